@@ -146,7 +146,7 @@ final class SinkParser {
     } catch (URISyntaxException e) {
       // As for any other unfit text.
     }
-    throw new InvalidInputException("webhook.url: got another text, want " + want);
+    throw new InvalidInputException("webhook.url: got an unfit URL (not shown), want " + want);
   }
 
   /** The error does not quote the value, which may be the secret itself. */
@@ -158,7 +158,7 @@ final class SinkParser {
     }
     throw new InvalidInputException(
         "%s: got %s, want the name of a file in the folder parley.sinks.secrets"
-            .formatted(field, value == null ? "nothing" : "another text"));
+            .formatted(field, value == null ? "nothing" : "what may be a secret itself"));
   }
 
   private static Format format(@Nullable Object value) {

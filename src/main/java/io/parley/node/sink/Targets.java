@@ -35,7 +35,7 @@ public record Targets(
     if (definition.destination() instanceof SinkDefinition.Webhook webhook) {
       if (!new AllowedUrls(settings.get(SinkSettings.URLS)).allow(webhook.url())) {
         throw new InvalidInputException(
-            "webhook.url: got a URL of %s, want one that begins with a prefix in this node's setting %s"
+            "webhook.url: got a URL of %s, want one whose scheme, host, port and first path segments are those of a prefix in this node's setting %s"
                 .formatted(webhook.origin(), SinkSettings.URLS.name()));
       }
       return new WebhookTarget(webhook, secrets(), formats, poster.get(), time);

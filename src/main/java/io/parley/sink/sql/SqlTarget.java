@@ -78,7 +78,10 @@ public final class SqlTarget implements Target {
     expected =
         connected(
             session -> {
-              State state = columns.isEmpty() ? null : positions(session).read().orElse(null);
+              // Someone may have dropped the table, or altered a column so that it would round.
+              boolean fits =
+                  !columns.isEmpty() && columns.equals(Schema.read(session, sql.table()));
+              State state = fits ? positions(session).read().orElse(null) : null;
               if (state == null || !state.owner().sink().equals(sink)) {
                 state = prepare(session);
               }
@@ -114,10 +117,12 @@ public final class SqlTarget implements Target {
     String owner = positions.lock().map(state -> state.owner().sink()).orElse(null);
     if (!sink.equals(owner)) {
       if (owner != null && !table(session).isEmpty()) {
+        String remedy =
+            owner.endsWith(" " + rows.fingerprint())
+                ? "has rows of the sink \"%s\". Use that name to go on with them"
+                : "has rows of another definition, from the sink \"%s\". Drop it";
         throw TargetException.outage(
-            about(
-                "has rows of another definition, from the sink \"%s\". Drop it, or choose another table"
-                    .formatted(owner.split(" ", 2)[0])),
+            about(remedy.replace("%s", owner.split(" ", 2)[0]) + ", or choose another table"),
             null);
       }
       positions.claim(sink);

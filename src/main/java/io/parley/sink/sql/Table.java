@@ -68,7 +68,7 @@ record Table(Session session, String name) {
     }
   }
 
-  private static void bind(
+  private void bind(
       PreparedStatement insert, int at, Column.Type type, Schema.Found to, @Nullable Object value)
       throws SQLException {
     // A database would round without an error.
@@ -79,6 +79,10 @@ record Table(Session session, String name) {
           "column %s has %d decimal places, and would round %s"
               .formatted(quoted(to.name()), to.scale(), number.toPlainString()),
           "22003");
+    }
+    if (session.postgres && value instanceof String text && text.indexOf('\0') >= 0) {
+      throw new SQLDataException(
+          "column %s cannot hold the character U+0000".formatted(quoted(to.name())), "22021");
     }
     if (to.isJson()) {
       insert.setObject(at, value, Types.OTHER);

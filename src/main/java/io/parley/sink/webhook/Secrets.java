@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -23,6 +25,10 @@ public final class Secrets {
   private static final int MAX_KEYS = 4;
   private static final int MIN_KEY_BYTES = 24;
 
+  /** A shorter word, such as the scheme of an Authorization header, is no secret. */
+  private static final int MIN_HIDDEN_CHARS = 7;
+
+  private final List<String> hidden = new ArrayList<>();
   private final List<Mac> keys = new ArrayList<>();
   private final Map<String, String> headers = new LinkedHashMap<>();
 
@@ -44,6 +50,24 @@ public final class Secrets {
                     header(
                         new PrivateFile(
                             "webhook.headers." + name, folder.resolve(value), MAX_BYTES))));
+    List<String> whole = new ArrayList<>(headers.values());
+    lines.forEach(line -> whole.add(line.replaceFirst("^whsec_", "")));
+    hidden.addAll(whole);
+    whole.add(webhook.url().getRawPath());
+    whole.add(Objects.toString(webhook.url().getRawQuery(), ""));
+    whole.stream()
+        .flatMap(text -> Arrays.stream(text.split("[ /?&=,;]", -1)))
+        .filter(word -> word.length() >= MIN_HIDDEN_CHARS)
+        .forEach(hidden::add);
+  }
+
+  /** A receiver may echo a header or the URL, and errors are replicated and shown to readers. */
+  String hide(String text) {
+    String shown = text;
+    for (String secret : hidden) {
+      shown = shown.replace(secret, "***");
+    }
+    return shown;
   }
 
   private static List<String> lines(PrivateFile file) {

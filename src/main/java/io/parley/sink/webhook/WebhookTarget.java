@@ -119,7 +119,8 @@ public final class WebhookTarget implements Target {
     } catch (IOException e) {
       String cause = e instanceof UnknownHostException ? "the host is unknown" : e.getMessage();
       throw TargetException.outage(
-          "The request to %s has failed: %s".formatted(webhook.origin(), cause == null ? e : cause),
+          "The request to %s has failed: %s"
+              .formatted(webhook.origin(), cause == null ? e : secrets().hide(cause)),
           e);
     }
   }
@@ -147,8 +148,8 @@ public final class WebhookTarget implements Target {
     return response.status() / 100 == 3 ? text + ", and redirects are not followed" : text;
   }
 
-  private static String withBody(Poster.Response response) {
-    String body = response.body().strip().replaceAll("[\\s\\p{Cc}]+", " ");
+  private String withBody(Poster.Response response) throws TargetException {
+    String body = secrets().hide(response.body()).strip().replaceAll("[\\s\\p{Cc}]+", " ");
     int length = Math.min(SHOWN_CHARS, body.codePointCount(0, body.length()));
     return describe(response)
         + (body.isEmpty() ? "" : ": " + body.substring(0, body.offsetByCodePoints(0, length)));

@@ -14,6 +14,7 @@ import io.parley.it.support.Eventually;
 import io.parley.it.support.FeedConsumer;
 import io.parley.it.support.NodeClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,8 @@ class SyslogIT extends ApiTest {
   void eachLineIsStoredOnceAfterLostResponsesAndARestart() throws Exception {
     assumeTrue(isInstalled(), "there is no " + SYSLOG_NG + " with the module http");
     configure();
-    HttpServer relay = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer relay =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     relay.createContext("/", this::relay);
     relay.start();
     try {

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Receiver {
   /**
+   * What was received.
+   *
    * @param headers by lower-case name
    * @param status what the receiver responded with
    */
@@ -79,7 +82,8 @@ public final class Receiver {
   public synchronized void start() {
     if (server == null) {
       try {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+        server =
+            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -58,7 +58,6 @@ class TableSinkTest {
       a.put(SINK, ENTRIES);
       run(3);
       database.sql("ALTER TABLE t ALTER payload TYPE jsonb USING payload::jsonb");
-      a.restart();
       a.node.append("use", "k", null, "{'n':1}");
       a.node.append("use", "k", null, "{");
       run(3);
@@ -181,6 +180,7 @@ class TableSinkTest {
     void aValueThatAColumnWouldRoundOrRefusesIsParked() {
       a.node.define("v", VIEW);
       a.put(SINK, ROWS);
+      run(3);
       assertTrue(a.sinks.test(SINK).join().ok());
       database.sql("ALTER TABLE `t` ALTER COLUMN `Sum` SET DATA TYPE NUMERIC(4,2)");
       Stream.of("1.50", "1.505", "2", "100").forEach(amount -> use(null, "'x'", amount));
@@ -211,9 +211,12 @@ class TableSinkTest {
       run(3);
       assertEquals(List.of("1", "2"), payloads());
       database.sql("DROP TABLE `t`");
-      a.node.append("use", "k", null, "3");
       run(10);
-      assertEquals(List.of("1", "2", "3"), payloads());
+      assertEquals(List.of("1", "2"), payloads());
+
+      a.node.write(a.sinks.deleting(SINK, false));
+      a.put("other", ENTRIES);
+      assertTrue(a.sinks.test("other").join().message().contains("Use that name"));
     }
 
     @Test

@@ -103,6 +103,23 @@ class WebhookSinkTest {
   }
 
   @Test
+  void anErrorHidesTheSecretsThatAReceiverEchoes() {
+    SinkNode.writeSecret(secrets, "token", "Bearer 0123456789");
+    receiver.behavior =
+        request ->
+            new Poster.Response(
+                400, null, null, "0123456789 may not post to /hooks/a?key=abcdefgh");
+    append(1);
+    a.put(
+        SINK,
+        definition(",'headers':{'Authorization':'token'}").replace("/a'", "/a?key=abcdefgh'"));
+    run(3);
+    String hidden = "The receiver responded with status 400: *** may not post to /hooks/a?key=***";
+    assertEquals(hidden, a.parked(SINK).get(0).error());
+    assertEquals(hidden, a.sinks.test(SINK).join().message());
+  }
+
+  @Test
   void cloudEventsComeInBatchesWithTheirIds() {
     append(1, 2, 3);
     a.put(SINK, definition(",'format':'cloudevents','batch':2"));
@@ -280,7 +297,7 @@ class WebhookSinkTest {
           /a' | /%2E%2e/admin' | .. in its path
           'hook' | '../hook' | name of a file
           'hook' | 'other' | does not exist
-          'hook' | 'whsec_AAAA' | got another text
+          'hook' | 'whsec_AAAA' | may be a secret itself
           'hook' | 'hook','batch':0 | webhook.batch
           'hook' | 'hook','timeout':'1h' | webhook.timeout
           'hook' | 'hook','headers':{'Webhook-Id':'hook'} | webhook.headers
