@@ -13,7 +13,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectPackages("io.parley.it")
 @IncludeEngines("junit-jupiter")
 @IncludeClassNamePatterns(".*IT")
-@ExcludeTags({"cluster", "product", WithOthersSuite.TAG})
+@ExcludeTags({"cluster", "product", ClusterOperationSuite.TAG, WithOthersSuite.TAG})
 class OtherServersSuite {
   @BeforeSuite
   static void begin() {
