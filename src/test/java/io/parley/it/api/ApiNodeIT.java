@@ -8,6 +8,7 @@ import io.parley.it.PayaraShortSuite;
 import io.parley.it.PayaraSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.support.SinkTargets;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -37,7 +38,13 @@ class ApiNodeIT extends ApiTest {
   void everyMetricThatAnAlertOrTheDashboardNamesIsThere() throws IOException {
     String group = "/groups/" + RUN + "-metrics";
     api.call("PUT", group, bytes("{\"streams\":[\"none\"]}"), "Content-Type", JSON).is(201);
+    String sink = "/sinks/" + RUN + "-metrics";
+    String paused =
+        "{'streams':['none'],'paused':true,'sql':{'dataSource':'%s','table':'none'}}"
+            .formatted(SinkTargets.DATA_SOURCE);
+    api.call("PUT", sink, bytes(paused.replace('\'', '"')), "Content-Type", JSON).is(201);
     String metrics = api.get("/metrics").is(200).text();
+    api.call("DELETE", sink + "?force=true", null).is(204);
     api.call("DELETE", group, null).is(204);
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Set<String> named =
