@@ -50,10 +50,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Empties a backlog into tables and a webhook, beside plain JDBC and the feed. The node is on H2.
- * {@code -Dparley.bench.events} sets the number of entries.
  */
 final class SinkBenchmark {
-  private static final int EVENTS = Integer.getInteger("parley.bench.events", 100_000);
+  private static final int EVENTS = 50_000;
   private static final int BATCH = 1000;
 
   /** The first round warms up. */
