@@ -2,6 +2,7 @@ package io.parley.statement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.view.JsonLibrary;
 import io.parley.view.Measure;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonBuilderFactory;
@@ -45,7 +46,7 @@ public final class Records {
   public static final String SEAL = "seal";
 
   /** Cached, because looking up the provider scans the class path. */
-  private static final JsonProvider PROVIDER = JsonProvider.provider();
+  private static final JsonProvider PROVIDER = JsonLibrary.PROVIDER;
 
   private static final JsonBuilderFactory BUILDERS = PROVIDER.createBuilderFactory(Map.of());
   private static final JsonReaderFactory READERS = PROVIDER.createReaderFactory(Map.of());

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * written, so no server's parser rounds it or refuses it.
  */
 final class JsonTree {
-  /** Cached, because looking up the provider scans the class path. */
-  static final JsonProvider PROVIDER = JsonProvider.provider();
+  static final JsonProvider PROVIDER = JsonLibrary.PROVIDER;
 
   private static final JsonParserFactory PARSERS = PROVIDER.createParserFactory(Map.of());
   private static final int MAX_DEPTH = 128;

@@ -1,5 +1,6 @@
 package io.parley.api.text;
 
+import io.parley.view.JsonLibrary;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -14,8 +15,7 @@ import java.util.function.Function;
  * binding.
  */
 public final class Json {
-  /** Cached, because looking up the provider scans the class path. */
-  public static final JsonProvider PROVIDER = JsonProvider.provider();
+  public static final JsonProvider PROVIDER = JsonLibrary.PROVIDER;
 
   private Json() {}
 

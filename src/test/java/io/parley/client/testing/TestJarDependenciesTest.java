@@ -36,16 +36,30 @@ class TestJarDependenciesTest {
       Class<?> type = loader.loadClass(InMemoryClusterTest.class.getName());
       for (Method method : methods()) {
         if (method.isAnnotationPresent(Test.class)) {
-          Object test = ReflectionSupport.newInstance(type);
-          try {
-            ReflectionSupport.invokeMethod(type.getMethod(method.getName()), test);
-          } finally {
-            ReflectionSupport.invokeMethod(type.getDeclaredMethod("close"), test);
-          }
+          run(type, method.getName());
         }
       }
     } finally {
       thread.setContextClassLoader(before);
+    }
+  }
+
+  /** The JDK's timer thread keeps the context class loader of its first user, and passes it on. */
+  @Test
+  void aCallWorksFromAThreadWithAnotherContextClassLoader() throws Exception {
+    try (URLClassLoader loader =
+        new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader())) {
+      Class<?> type = loader.loadClass(InMemoryClusterTest.class.getName());
+      run(type, "aViewIsDefinedReplacedAndDeletedAtAllNodes");
+    }
+  }
+
+  private static void run(Class<?> type, String method) throws NoSuchMethodException {
+    Object test = ReflectionSupport.newInstance(type);
+    try {
+      ReflectionSupport.invokeMethod(type.getMethod(method), test);
+    } finally {
+      ReflectionSupport.invokeMethod(type.getDeclaredMethod("close"), test);
     }
   }
 
