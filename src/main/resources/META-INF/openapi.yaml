@@ -6129,7 +6129,7 @@ paths:
       description: Needs `parley-admin`, and is audited. Its table stays.
       parameters:
       - $ref: '#/components/parameters/sink'
-      - {name: force, in: query, description: Deletes it even if its table may still have rows to erase, schema: {type: boolean}}
+      - {name: force, in: query, description: 'Needed for a sink with a table, because erasures no longer reach its rows', schema: {type: boolean}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -9254,7 +9254,7 @@ components:
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state, or the group belongs to a sink.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SinkConflict:
-      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, the table may still have rows to erase,
+      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, a sink with a table is deleted without `force`,
         or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClosingConflict:

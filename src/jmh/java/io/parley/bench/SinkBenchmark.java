@@ -165,7 +165,7 @@ final class SinkBenchmark {
                 Thread.sleep(20);
               }
             });
-    commit(sinks.deleting("bench", false));
+    commit(sinks.deleting("bench", true));
     return seconds;
   }
 

@@ -56,19 +56,17 @@ function rewind(view, api, {name, definition}) {
 }
 
 /** @type {(view: View, sink: Sink) => void} */
-function remove(view, {name, definition}) {
+function remove(view, {name}) {
   const where = path('sinks', name);
   const content = [
     el('p', {}, 'The sink stops, and loses its cursor and parked entries. This cannot be undone. The entries stay in their streams.'),
-    definition?.sql && el('p', {}, 'The table stays, and later erasures no longer delete rows from it.'),
   ];
   view.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
     await send('DELETE', where).catch(async failure => {
       if (!(failure instanceof Refusal && failure.problem.type === 'urn:parley:problem:merge-conflict')) {
         throw failure;
       }
-      const consequence = 'If you force it, rows of erased entries may stay in the table until you delete them.';
-      await view.confirm('Force deletion', [el('p', {}, failure.message), el('p', {}, consequence)]);
+      await view.confirm('Force deletion', [el('p', {}, failure.message)]);
       await send('DELETE', `${where}?force=true`);
     });
     location.hash = '#sinks';

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Sinks as one caller sees them.
  *
  * @param only the sink that the request is about, so that no other's lag is counted; null for all
- * @param force whether to delete a sink whose table may still have rows to erase
+ * @param force confirms that erasures will no longer reach the table of a deleted sink
  */
 record SinkType(Sinks sinks, Caller caller, @Nullable String only, boolean force)
     implements DefinitionType {

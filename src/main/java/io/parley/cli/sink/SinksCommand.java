@@ -154,8 +154,7 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
   static final class Delete extends OneSink {
     @Option(
         names = "--force",
-        description =
-            "Also if its table may still have erased entries, which you must then delete.")
+        description = "Needed for a sink with a table, because erasures no longer reach its rows.")
     boolean force;
 
     @Override

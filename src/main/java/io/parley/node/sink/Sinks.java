@@ -263,14 +263,15 @@ public final class Sinks {
   /**
    * Deletes a sink with its cursor and parked entries. Its table stays.
    *
-   * @param force whether to do so although the table still has rows to erase
+   * @param force confirms that erasures will no longer reach its table
    */
   public Write<Definition> deleting(String name, boolean force) {
     Sink sink = refresh().get(name);
-    if (!force && sink != null && sink.owesErasures()) {
+    if (!force && sink != null && sink.setup().mayHaveTable()) {
       throw new MergeConflictException(
-          "sink \"%s\": its table may still have erased entries. Try again, or force the deletion and remove the rows yourself"
-              .formatted(name));
+          "sink \"%s\": its table stays, and later erasures will not reach it.%s Force the deletion, and then drop the table or erase its rows yourself"
+              .formatted(
+                  name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
     }
     Write<Definition> delete = definitions.deleting(KIND, name);
     return new Write<>(

@@ -121,7 +121,8 @@ class SinkApiIT extends ApiTest {
     await("it has caught up", one -> one.getJsonObject("lag").getInt("entries") == 0);
     JsonObject tested = post("/test").is(200).json();
     assertTrue(tested.getBoolean("ok"), tested::toString);
-    api.call("DELETE", sink, null).is(204);
+    assertRefused(api.call("DELETE", sink, null), 409, "merge-conflict", "later erasures");
+    api.call("DELETE", sink + "?force=true", null).is(204);
     assertEquals(
         List.of("{\"n\":1}", "{\"n\":2}"),
         SinkTargets.column("select \"payload\" from \"%s\" order by \"sequence\"".formatted(id)));

@@ -152,7 +152,7 @@ class TableSinkTest {
       a.node.define("v", VIEW.replace("/m", "/other"));
       run(3);
       assertEquals(SinkStatus.State.FAILING, a.sinks.status(SINK).state());
-      a.node.write(a.sinks.deleting(SINK, false));
+      a.node.write(a.sinks.deleting(SINK, true));
       a.put(SINK, ROWS);
       run(3);
       assertTrue(error().contains("has rows of another definition"), error());
@@ -214,9 +214,15 @@ class TableSinkTest {
       run(10);
       assertEquals(List.of("1", "2"), payloads());
 
-      a.node.write(a.sinks.deleting(SINK, false));
+      assertFalse(refusedDeletion().contains("erased entries"));
+      a.node.write(a.sinks.deleting(SINK, true));
       a.put("other", ENTRIES);
       assertTrue(a.sinks.test("other").join().message().contains("Use that name"));
+    }
+
+    private String refusedDeletion() {
+      return assertThrows(MergeConflictException.class, () -> a.sinks.deleting(SINK, false))
+          .getMessage();
     }
 
     @Test
@@ -249,7 +255,7 @@ class TableSinkTest {
       run(10);
       assertFalse(a.hasErased());
       assertTrue(a.sinks.warnings().get(0).contains("The database is down"));
-      assertThrows(MergeConflictException.class, () -> a.sinks.deleting(SINK, false));
+      assertTrue(refusedDeletion().contains("erased entries"));
 
       database.fault = point -> {};
       run(6);
