@@ -9126,7 +9126,7 @@ components:
       properties:
         version: {type: integer, format: int64}
         time: {$ref: '#/components/schemas/Time'}
-        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure, definition]}
+        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure, definition, record]}
         action: {type: string, enum: [rewrite, superseded, drop, needs-amount], description: What a resolution would do with it}
         sequence: {type: integer, format: int64}
         stream: {$ref: '#/components/schemas/StreamName'}

@@ -4,6 +4,7 @@ import io.parley.replica.internal.DefinitionKind;
 import io.parley.replica.internal.KindTraits;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.PolicyWrites;
+import io.parley.replica.internal.RecordKind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -44,7 +45,8 @@ public final class CellKinds {
           SourceCell.BEHAVIOR,
           DefinitionCell.BEHAVIOR,
           PatternPolicyCell.BEHAVIOR,
-          PatternLockCell.BEHAVIOR);
+          PatternLockCell.BEHAVIOR,
+          RecordCell.BEHAVIOR);
 
   public static final List<CellKind<?>> ALL =
       BEHAVIORS.stream().<CellKind<?>>map(KindBehavior::kind).toList();
@@ -67,6 +69,11 @@ public final class CellKinds {
    */
   public static DefinitionKind<CellKind<?>, NamedCell, Stamp> definitions() {
     return DefinitionCell.ACCESS;
+  }
+
+  /** The cells of features' records, for Parley's other packages. */
+  public static RecordKind<CellKind<?>, NamedCell, Stamp> records() {
+    return RecordCell.ACCESS;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.replica.internal.Provenance;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -189,6 +190,9 @@ public final class Entry implements Cell {
   public int since() {
     if (absence != null) {
       return isArchived() ? ArchiveCell.SINCE : Absence.SINCE;
+    }
+    if (attributes().from() != null) {
+      return Provenance.SINCE;
     }
     return header.isPlain() && attributeBytes() == 0 ? 0 : STREAMS_SINCE;
   }

@@ -1,6 +1,8 @@
 package io.parley.replica;
 
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.Provenance;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param fingerprint a hash of the payload's meaning, for formats with several encodings of one
  *     content. It is compared in place of the payload
  * @param copyOf for an entry that is written again under another origin: names the original
+ * @param from for a copy from another cluster. Programs cannot use its type
  */
 public record EntryAttributes(
     @Nullable String key,
     @Nullable Identity identity,
     @Nullable String writer,
     @Nullable Hash fingerprint,
-    @Nullable String copyOf) {
+    @Nullable String copyOf,
+    @Nullable Provenance from) {
   /** The length limit of each text. */
   public static final int MAX_CHARS = 512;
 
@@ -26,11 +30,24 @@ public record EntryAttributes(
 
   private static final int TAG = 1;
 
+  /** Fits the longest attributes twice, because headquarters passes a site's entries on. */
+  private static final int MAX_PROOF_BYTES = 32 * 1024;
+
   /** Refuses invalid values with an {@link io.parley.crdt.InvalidInputException}. */
   public EntryAttributes {
     check("key", key);
     check("writer", writer);
     check("copy of", copyOf);
+  }
+
+  /** The fields of an entry that is no copy from another cluster. */
+  public EntryAttributes(
+      @Nullable String key,
+      @Nullable Identity identity,
+      @Nullable String writer,
+      @Nullable Hash fingerprint,
+      @Nullable String copyOf) {
+    this(key, identity, writer, fingerprint, copyOf, null);
   }
 
   /** The fields of an ordinary append. */
@@ -48,7 +65,7 @@ public record EntryAttributes(
 
   /** The same fields with another writer. */
   public EntryAttributes withWriter(@Nullable String name) {
-    return new EntryAttributes(key, identity, name, fingerprint, copyOf);
+    return new EntryAttributes(key, identity, name, fingerprint, copyOf, from);
   }
 
   public int partition() {
@@ -67,15 +84,51 @@ public record EntryAttributes(
     if (equals(NONE)) {
       return new byte[0];
     }
-    return new CanonicalWriter(TAG)
-        .text(writer)
-        .text(key)
-        .text(identity == null ? null : identity.id())
-        .text(identity == null ? null : identity.source())
-        .number(identity == null ? 0 : identity.sequence())
-        .bytes(fingerprint == null ? null : fingerprint.bytes())
-        .text(copyOf)
-        .toByteArray();
+    CanonicalWriter out =
+        new CanonicalWriter(TAG)
+            .text(writer)
+            .text(key)
+            .text(identity == null ? null : identity.id())
+            .text(identity == null ? null : identity.source())
+            .number(identity == null ? 0 : identity.sequence())
+            .bytes(fingerprint == null ? null : fingerprint.bytes())
+            .text(copyOf);
+    if (from != null) {
+      out.text(from.site())
+          .text(from.origin().node())
+          .number(from.origin().incarnation())
+          .number(from.sequence())
+          .number(from.timestamp())
+          .number(from.time() - from.timestamp())
+          .number(from.skew())
+          .bytes(from.proof());
+    }
+    return out.toByteArray();
+  }
+
+  private static @Nullable Provenance readProvenance(CanonicalReader in) {
+    String site = in.text();
+    if (site == null) {
+      return null;
+    }
+    check("site", site);
+    Origin origin = new Origin(in.name(), in.number());
+    long sequence = in.natural();
+    long timestamp = in.natural();
+    long time = timestamp + in.number();
+    long skew = in.number();
+    byte[] proof = in.bytes();
+    if (proof == null) {
+      throw new IllegalArgumentException("proof: got none, want one beside a site");
+    }
+    return new Provenance(
+        site,
+        origin,
+        sequence,
+        timestamp,
+        time,
+        skew,
+        Checks.bytes("proof", proof, MAX_PROOF_BYTES));
   }
 
   static EntryAttributes decode(byte[] bytes) {
@@ -95,7 +148,8 @@ public record EntryAttributes(
                 : new Identity(id, source, sequence),
             writer,
             fingerprint == null ? null : Hash.of(fingerprint),
-            in.text());
+            in.text(),
+            readProvenance(in));
     in.end();
     if (tag != TAG || attributes.equals(NONE)) {
       throw new IllegalArgumentException(

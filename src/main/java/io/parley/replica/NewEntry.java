@@ -33,7 +33,8 @@ public record NewEntry(
         entry.mediaType(),
         entry.payload(),
         noted
-            ? new EntryAttributes(its.key(), its.identity(), its.writer(), its.fingerprint(), note)
+            ? new EntryAttributes(
+                its.key(), its.identity(), its.writer(), its.fingerprint(), note, its.from())
             : its);
   }
 

@@ -14,8 +14,11 @@ import java.util.Map;
  * tiles that it has read. Not thread-safe.
  */
 public final class TiledTree {
+  private static final int MAX_ROOTS = 4096;
+
   private final TileSource source;
   private final long size;
+  private final Map<Range, Hash> roots = new HashMap<>();
   private final Map<Tile, List<Hash>> tiles = new HashMap<>();
 
   /** The tree over a log's first {@code size} entries. */
@@ -82,7 +85,23 @@ public final class TiledTree {
     return from + Long.highestOneBit(to - from - 1);
   }
 
+  private record Range(long from, long to) {}
+
+  /** The proofs of neighboring entries share most of their hashes. */
   private Hash hash(long from, long to) {
+    Range range = new Range(from, to);
+    Hash root = roots.get(range);
+    if (root == null) {
+      root = compute(from, to);
+      if (roots.size() == MAX_ROOTS) {
+        roots.clear();
+      }
+      roots.put(range, root);
+    }
+    return root;
+  }
+
+  private Hash compute(long from, long to) {
     if (Long.bitCount(to - from) > 1) {
       return MerkleTree.nodeHash(hash(from, split(from, to)), hash(split(from, to), to));
     }

@@ -140,6 +140,12 @@ class CanonicalTest {
           ofArchive(vector.getString("kind"), new Stamp(origin, version, timestamp));
       case "definition" ->
           new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", "{}");
+      case "record" ->
+          new RecordCell(
+              new Stamp(origin, version, timestamp),
+              "r",
+              VersionVector.EMPTY.with(origin, 2),
+              new byte[] {7});
       case "deleted definition" ->
           new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", null);
       case "pattern policy",

@@ -1,0 +1,114 @@
+package io.parley.replica;
+
+import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.RecordKind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One value of a multi-value register. Merge: a write replaces those that it has seen.
+ *
+ * @param seen the writes of this name that it replaces, also indirectly
+ */
+record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) implements NamedCell {
+  private static final int MAX_BYTES = 512 * 1024;
+
+  static final CellKind<RecordCell> KIND =
+      new CellKind<>(
+          35,
+          Provenance.SINCE,
+          RecordCell.class,
+          false,
+          (stamp, in) ->
+              new RecordCell(
+                  stamp,
+                  in.name(),
+                  Records.readVector(in),
+                  Objects.requireNonNullElse(in.bytes(), new byte[0])));
+
+  static final KindBehavior<RecordCell> BEHAVIOR = new KindBehavior<>(KIND, "record");
+
+  static final RecordKind<CellKind<?>, NamedCell, Stamp> ACCESS =
+      new RecordKind<>() {
+        @Override
+        public CellKind<?> kind() {
+          return KIND;
+        }
+
+        @Override
+        public NamedCell cell(
+            Stamp stamp, String name, List<? extends NamedCell> present, byte[] value) {
+          VersionVector seen = VersionVector.EMPTY;
+          for (NamedCell one : present) {
+            seen = seen.merge(((RecordCell) one).clock());
+          }
+          return new RecordCell(stamp, name, seen, value);
+        }
+
+        @Override
+        public byte[] value(NamedCell cell) {
+          return ((RecordCell) cell).value();
+        }
+      };
+
+  RecordCell {
+    Checks.name(name);
+    Checks.bytes("record", value, MAX_BYTES);
+  }
+
+  private VersionVector clock() {
+    return seen.with(origin(), Math.max(version(), seen.get(origin())));
+  }
+
+  @Override
+  public CellKind<RecordCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    Records.writeVector(seen, to.text(name));
+    to.bytes(value.length == 0 ? null : value);
+  }
+
+  /** Clocks can be equal only after a fork, whose sides have used the same versions. */
+  @Override
+  public boolean replaces(NamedCell other) {
+    VersionVector own = clock();
+    VersionVector its = ((RecordCell) other).clock();
+    return own.covers(its) && (!own.equals(its) || CellMerge.ORDER.compare(this, other) > 0);
+  }
+
+  @Override
+  public boolean confidential() {
+    return true;
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof RecordCell that
+        && stamp.equals(that.stamp)
+        && name.equals(that.name)
+        && seen.equals(that.seen)
+        && Arrays.equals(value, that.value);
+  }
+
+  @Override
+  public int hashCode() {
+    return stamp.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "Record[%s %s v%s]".formatted(name, origin(), version());
+  }
+}

@@ -1,0 +1,191 @@
+package io.parley.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.head.KeyNames;
+import io.parley.merkle.Hash;
+import io.parley.merkle.InclusionProof;
+import io.parley.replica.CanonicalReader;
+import io.parley.replica.CanonicalWriter;
+import io.parley.replica.CopyNote;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryBody;
+import io.parley.replica.EntryHeader;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Provenance;
+import io.parley.tlog.NoteSignature;
+import io.parley.tlog.Receipt;
+import io.parley.tlog.SignedNote;
+import io.parley.tlog.TreeHead;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** An entry of another cluster, with its proof under that cluster's signature. */
+public final class Original {
+  private static final int TAG = 1;
+
+  private final Entry entry;
+  private final long headSize;
+  private final byte[] path;
+  private final int keyId;
+  private final byte[] signature;
+
+  /**
+   * @param path the hashes of the inclusion proof, one after the other
+   */
+  Original(Entry entry, long headSize, byte[] path, int keyId, byte[] signature) {
+    this.entry = entry;
+    this.headSize = headSize;
+    this.path = path;
+    this.keyId = keyId;
+    this.signature = signature;
+  }
+
+  /** Empty if the entry is no copy from another cluster, or has no body. */
+  public static Optional<Original> of(Entry copy) {
+    Provenance from = copy.attributes().from();
+    if (from == null) {
+      return Optional.empty();
+    }
+    CanonicalReader in = new CanonicalReader(from.proof());
+    if (in.number() != TAG) {
+      throw new IllegalArgumentException("proof: got another tag, want " + TAG);
+    }
+    Stamp stamp = new Stamp(from.origin(), in.natural(), from.timestamp());
+    Entry entry =
+        entry(stamp, from.sequence(), copy.stream(), copy.mediaType(), bytes(in), copy.payload());
+    return Optional.of(new Original(entry, in.natural(), bytes(in), (int) in.number(), bytes(in)));
+  }
+
+  private static byte[] bytes(CanonicalReader in) {
+    return Objects.requireNonNullElse(in.bytes(), new byte[0]);
+  }
+
+  static Entry entry(
+      Stamp stamp, long sequence, String stream, String mediaType, byte[] prefix, byte[] payload) {
+    EntryAttributes attributes = EntryBody.attributesIn(prefix);
+    EntryBody body = new EntryBody(prefix, payload);
+    Identity identity = attributes.identity();
+    return new Entry(
+        stamp,
+        new EntryHeader(
+            sequence,
+            mediaType,
+            payload.length,
+            body.digest(),
+            stream,
+            attributes.partition(),
+            identity == null ? null : identity.hash(stream)),
+        body);
+  }
+
+  /** As its own cluster has it. */
+  public Entry entry() {
+    return entry;
+  }
+
+  /** The receipt that its own cluster would give, without witnesses. */
+  public Receipt receipt(boolean withBody) {
+    String log = KeyNames.log(entry.origin());
+    SignedNote note =
+        new SignedNote(
+            new TreeHead(log, headSize, root()).text(),
+            List.of(new NoteSignature(log, keyId, signature)));
+    return withBody
+        ? Receipt.of(entry.canonical(), entry.salt(), entry.payload(), inclusion(), note)
+        : Receipt.of(entry.canonical(), null, null, inclusion(), note);
+  }
+
+  /** Where the path leads. */
+  Hash root() {
+    return inclusion()
+        .root(entry.leaf())
+        .orElseThrow(() -> new IllegalArgumentException("path: got a wrong length"));
+  }
+
+  private InclusionProof inclusion() {
+    List<Hash> hashes = new ArrayList<>();
+    for (int at = 0; at < path.length; at += Hash.SIZE) {
+      hashes.add(Hash.of(Arrays.copyOfRange(path, at, at + Hash.SIZE)));
+    }
+    return new InclusionProof(entry.sequence(), headSize, hashes);
+  }
+
+  /**
+   * The entry that the receiver appends.
+   *
+   * @param skew how far the sender's clock is ahead
+   */
+  public NewEntry copy(String site, long skew) {
+    byte[] proof =
+        new CanonicalWriter(TAG)
+            .number(entry.version())
+            .bytes(entry.salt())
+            .number(headSize)
+            .bytes(path)
+            .number(Integer.toUnsignedLong(keyId))
+            .bytes(signature)
+            .toByteArray();
+    EntryAttributes its = entry.attributes();
+    return new NewEntry(
+        entry.stream(),
+        entry.mediaType(),
+        entry.payload(),
+        new EntryAttributes(
+            its.key(),
+            identity(site, subject(entry)),
+            writer(site),
+            its.fingerprint(),
+            null,
+            new Provenance(
+                site,
+                entry.origin(),
+                entry.sequence(),
+                entry.timestamp(),
+                Math.max(0, firstWritten(entry).timestamp()),
+                skew,
+                proof)));
+  }
+
+  /** The writer of a site's copies and erasures. No user's name has a colon. */
+  public static String writer(String site) {
+    return "site:" + site;
+  }
+
+  /**
+   * Is the same for an entry, a client's repeat of it, and what a fork's resolution makes of it.
+   */
+  public static Hash subject(Entry entry) {
+    Hash identity = entry.header().identity();
+    if (identity != null) {
+      return identity;
+    }
+    CopyNote first = firstWritten(entry);
+    return Hash.sha256(
+        new CanonicalWriter(TAG)
+            .text(first.origin().node())
+            .number(first.origin().incarnation())
+            .number(first.sequence())
+            .number(first.timestamp())
+            .toByteArray());
+  }
+
+  private static CopyNote firstWritten(Entry entry) {
+    CopyNote own = new CopyNote(entry.origin(), entry.sequence(), entry.timestamp());
+    return entry.attributes().copyOf() == null ? own : CopyNote.in(entry).orElse(own);
+  }
+
+  /** A copy's id, which no other site can produce. */
+  public static Identity identity(String site, Hash subject) {
+    byte[] hash = Hash.sha256(subject.bytes(), site.getBytes(UTF_8)).bytes();
+    return Identity.of(
+        Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(hash, 16)));
+  }
+}
