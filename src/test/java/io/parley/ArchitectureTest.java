@@ -57,9 +57,9 @@ class ArchitectureTest {
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
-          List.of("sink", "statement"),
+          List.of("sink", "site", "statement"),
           List.of("archive", "view"),
-          List.of("identity", "concurrent"),
+          List.of("identity", "concurrent", "outbound"),
           List.of("export", "retention"),
           List.of("checkpoint", "gossip", "group"),
           List.of("head"),
@@ -71,7 +71,15 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.admin", "node.export", "node.monitor", "node.sink", "node.statement"),
+          List.of(
+              "node.admin",
+              "node.export",
+              "node.link",
+              "node.monitor",
+              "node.sink",
+              "node.site",
+              "node.statement"),
+          List.of("node.transfer"),
           List.of(
               "node.archive",
               "node.fork",
@@ -90,7 +98,7 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin", "api.export"),
-          List.of("api.sink", "api.statement"),
+          List.of("api.link", "api.sink", "api.site", "api.statement"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),
@@ -229,7 +237,10 @@ class ArchitectureTest {
     Map<String, Integer> files = new TreeMap<>();
     classes.stream()
         .filter(JavaClass::isTopLevelClass)
-        .filter(IN_CORE.or(resideInAnyPackage(CLIENT, packageOf("wire.proto"))).negate())
+        .filter(
+            IN_CORE
+                .or(resideInAnyPackage(CLIENT, packageOf("wire.proto"), packageOf("site.proto")))
+                .negate())
         .forEach(type -> files.merge(type.getPackageName(), 1, Integer::sum));
     files.values().removeIf(count -> count <= MAX_FILES);
     assertEquals(Map.of(), files);

@@ -51,7 +51,15 @@ class InternalsTest {
   @ArchTest
   static final ArchRule librariesAreConfined =
       CompositeArchRule.of(confined("com.hazelcast", "hazelcast"))
-          .and(confined("com.google.protobuf", "wire", "hazelcast"))
+          .and(
+              confined(
+                  "com.google.protobuf",
+                  "wire",
+                  "hazelcast",
+                  "site",
+                  "node.transfer",
+                  "node.site",
+                  "node.link"))
           .and(confined("com.google.gson", "cli"))
           .and(confined("picocli", "cli"))
           .and(confined("io.parley.cli", "cli"))

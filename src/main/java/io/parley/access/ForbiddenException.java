@@ -4,7 +4,7 @@ package io.parley.access;
 public final class ForbiddenException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  ForbiddenException(String message) {
+  public ForbiddenException(String message) {
     super(message, null, false, false);
   }
 }

@@ -31,6 +31,7 @@ final class CommitObserver implements WriterObserver {
     node.checkpoints.committed(changes);
     clusterUsers.committed(changes);
     node.views.committed(changes);
+    node.links.transfers.committed(changes);
     node.erasures.committed(changes);
     node.data.log().counts().committed(changes);
     node.data.retention().dropped().committed(changes);

@@ -50,7 +50,7 @@ final class NodeComponents {
             .tick(node.backups::tick)
             .warnings(node.backups::warnings)
             .stop(node.backups::stop),
-        // These four stop after the archive, which ends the reads that they may wait for.
+        // These five stop after the archive, which ends the reads that they may wait for.
         new Component("views")
             .metrics(all -> NodeGauges.registerViews(all, node.views))
             .tick(node.viewTask::tick)
@@ -66,6 +66,10 @@ final class NodeComponents {
             .tick(node.sinks::tick)
             .warnings(node.sinks.sinks()::warnings)
             .stop(node.sinks::stop),
+        new Component("links")
+            .tick(node.links::tick)
+            .warnings(node.links::warnings)
+            .stop(node.links::stop),
         new Component("erasures")
             .metrics(
                 all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))

@@ -111,6 +111,7 @@ final class RunningNode implements AutoCloseable {
   final Statements statements;
   final StatementTask statementTask;
   final SinkTask sinks;
+  final TransferTask links;
   final Integrity integrity;
   private final Components components;
 
@@ -269,6 +270,8 @@ final class RunningNode implements AutoCloseable {
             formats,
             executor,
             executor.getThreadFactory());
+    this.links = new TransferTask(this, store, tiles, core.minNodes(), executor);
+    statements.awaitSites(links.transfers.sites());
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -294,7 +297,7 @@ final class RunningNode implements AutoCloseable {
                 database.lease().isPresent(),
                 core.minNodes(),
                 clock::time),
-            List.of(archive.erasureStep(), sinks.erasureStep()),
+            List.of(archive.erasureStep(), sinks.erasureStep(), links.erasureStep()),
             settings.get(LimitSettings.ERASURE_DEADLINE),
             executor);
     this.partitionStates =

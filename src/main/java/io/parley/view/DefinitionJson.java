@@ -79,7 +79,7 @@ public final class DefinitionJson {
   }
 
   /** A single value counts as an array of one. */
-  static List<String> texts(String field, @Nullable Object value, int max, String what) {
+  public static List<String> texts(String field, @Nullable Object value, int max, String what) {
     List<?> items = value instanceof List<?> array ? array : Collections.singletonList(value);
     if (items.isEmpty() || items.size() > max) {
       throw new InvalidInputException(

@@ -15,6 +15,7 @@ import io.parley.limit.FairShares;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.LinkSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import jakarta.annotation.PostConstruct;
@@ -95,7 +96,7 @@ public class BodyBuffers {
     return Optional.of(
         new BufferedBody(
             request.getInputStream(),
-            max(),
+            max(request),
             pieces,
             waiting,
             caller,
@@ -163,7 +164,10 @@ public class BodyBuffers {
         "Requests in progress fill this user's share of the heap. Try again in a moment.");
   }
 
-  private int max() {
+  private int max(HttpServletRequest request) {
+    if (RequestContext.of(request).route().is(Route.Trait.SITE)) {
+      return LinkSettings.maxBodyBytes(settings.get());
+    }
     return Math.max(
         settings.get().get(LimitSettings.MAX_VALUE),
         settings.get().get(LimitSettings.MAX_LINES_BYTES));
@@ -172,13 +176,13 @@ public class BodyBuffers {
   /** Refuses a body before reading it if its declared length is too large for any call. */
   public Optional<Problem> problem(HttpServletRequest request) {
     long length = request.getContentLengthLong();
-    return !node.started() || isStreamed(request) || length <= max()
+    return !node.started() || isStreamed(request) || length <= max(request)
         ? Optional.empty()
         : Optional.of(
             Problem.of(
                 ProblemKind.TOO_LARGE,
                 "body: got %d bytes, want at most %d (%s)"
-                    .formatted(length, max(), LimitSettings.MAX_LINES_BYTES.name())));
+                    .formatted(length, max(request), LimitSettings.MAX_LINES_BYTES.name())));
   }
 
   /**

@@ -16,7 +16,9 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ParleyException;
+import io.parley.node.site.Hub;
 import io.parley.persistence.admin.StoredEvent;
+import io.parley.site.Secret;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -45,6 +47,7 @@ public class AccessControl {
   @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
   @Inject private Service<Access> access;
+  @Inject private Service<Hub> hub;
   @Inject private Service<AuditTrail> audit;
 
   /** The nodes whose pages may call this one. */
@@ -107,12 +110,18 @@ public class AccessControl {
   }
 
   private Optional<Problem> login(RequestContext context, List<String> authorization, String from) {
-    Login login = access.get().authenticator().login(authorization, from);
+    boolean ofSite = context.route().is(Route.Trait.SITE);
+    Login login =
+        ofSite
+            ? SiteLogin.check(hub.get(), authorization, context.path().endsWith("/enrol"))
+            : access.get().authenticator().login(authorization, from);
     if (login instanceof Login.Accepted accepted) {
       context.setCaller(accepted.caller());
       return Optional.empty();
     } else if (login instanceof Login.Refused refused) {
-      return unauthenticated(refused.why());
+      return ofSite
+          ? unauthenticated(refused.why(), List.of(Secret.SCHEME))
+          : unauthenticated(refused.why());
     } else if (login instanceof Login.TooMany many) {
       return Optional.of(
           Problem.of(
@@ -212,11 +221,13 @@ public class AccessControl {
   }
 
   private Optional<Problem> unauthenticated(String why) {
+    return unauthenticated(why, access.get().authenticator().challenges());
+  }
+
+  private static Optional<Problem> unauthenticated(String why, List<String> challenges) {
     return Optional.of(
         Problem.of(ProblemKind.UNAUTHENTICATED, why)
-            .with(
-                HttpHeaders.WWW_AUTHENTICATE,
-                String.join(", ", access.get().authenticator().challenges())));
+            .with(HttpHeaders.WWW_AUTHENTICATE, String.join(", ", challenges)));
   }
 
   private static Optional<Problem> role(RequestContext context) {

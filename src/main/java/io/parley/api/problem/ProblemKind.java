@@ -1,5 +1,7 @@
 package io.parley.api.problem;
 
+import java.util.Arrays;
+
 /** What can be wrong with a call: the stable types of problems (RFC 9457) with status and title. */
 public enum ProblemKind {
   INVALID_REQUEST("invalid-request", 400, "The request is not valid"),
@@ -56,6 +58,14 @@ public enum ProblemKind {
     this.name = name;
     this.status = status;
     this.title = title;
+  }
+
+  /** The kind whose type ends with this name. */
+  static ProblemKind named(String name) {
+    return Arrays.stream(values())
+        .filter(kind -> kind.name.equals(name))
+        .findFirst()
+        .orElse(INTERNAL);
   }
 
   /** The type's URI; it never changes. */

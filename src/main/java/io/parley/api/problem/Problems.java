@@ -21,6 +21,7 @@ import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import io.parley.retention.ErasureForbiddenException;
+import io.parley.site.LinkException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
@@ -79,6 +80,9 @@ public final class Problems {
     }
     if (cause instanceof GroupRefusedException refused) {
       return Problem.of(kind(refused.reason()), String.valueOf(refused.getMessage()));
+    }
+    if (cause instanceof LinkException refused) {
+      return Problem.of(ProblemKind.named(refused.type()), String.valueOf(refused.getMessage()));
     }
     if (cause instanceof ArchiveException) {
       return Problem.of(ProblemKind.ARCHIVE_UNAVAILABLE, String.valueOf(cause.getMessage()));

@@ -29,6 +29,7 @@ final class RouteRow {
   private boolean readOnly;
   private boolean uncached;
   private boolean gzip;
+  private boolean forSites;
   private boolean indexed;
 
   RouteRow(String path) {
@@ -82,6 +83,12 @@ final class RouteRow {
   RouteRow gzip() {
     gzip = true;
     return this;
+  }
+
+  /** A POST has {@link Trait#SITE}. */
+  RouteRow forSites() {
+    forSites = true;
+    return allow(Role.WRITER, "POST");
   }
 
   /** The API's index lists the path. */
@@ -161,6 +168,9 @@ final class RouteRow {
     }
     if (gzip && method.equals("POST")) {
       traits.add(Trait.GZIP_BODY);
+    }
+    if (forSites && method.equals("POST")) {
+      traits.add(Trait.SITE);
     }
     if (uncached) {
       traits.add(Trait.UNCACHED);

@@ -59,6 +59,12 @@ public final class Routes {
           // A test stores nothing that could replicate.
           path("sinks/*/test", READER),
           path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),
+          path("sites/**", READER).accepts(NODES).cells().uncached().indexed(),
+          path("site-templates/**", READER).accepts(NODES).cells().uncached().indexed(),
+          path("link/enrol", ADMIN).forSites(),
+          path("link/up", ADMIN).forSites(),
+          path("link/down", ADMIN).forSites().readOnly(),
+          path("link/**", READER).accepts(NODES).cells().uncached().indexed(),
           group("groups/*/members/*/poll", "POST").readOnly(),
           group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),
           group("groups/*/partitions/*/states", "POST")

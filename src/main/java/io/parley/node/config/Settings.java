@@ -48,6 +48,7 @@ public final class Settings {
               WitnessSettings.ALL,
               ArchiveSettings.ALL,
               SinkSettings.ALL,
+              LinkSettings.ALL,
               BackupSettings.ALL,
               AccessSettings.ALL)
           .flatMap(List::stream)

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ public final class RetentionService {
   private final PolicyService policies;
   private final ErasedErrors errors;
   private final DroppedBodies dropped = new DroppedBodies();
+  private volatile Function<Entry, Consumer<WriteBatch>> describer = entry -> batch -> {};
 
   /** {@code time} gives the node's time in microseconds. */
   public RetentionService(Writes writer, Store store, WholeLog whole, LongSupplier time) {
@@ -54,6 +56,11 @@ public final class RetentionService {
 
   public DroppedBodies dropped() {
     return dropped;
+  }
+
+  /** Sets what reads an entry before its erasure, and gives a further write for that commit. */
+  public void describeWith(Function<Entry, Consumer<WriteBatch>> reader) {
+    describer = reader;
   }
 
   public PolicyService policies() {
@@ -73,6 +80,7 @@ public final class RetentionService {
       Function<ReplicaState, RuntimeException> absent) {
     Optional<Entry> known =
         header(writer.state().of(origin), sequence).or(() -> whole.cutHeader(origin, sequence));
+    Optional<Consumer<WriteBatch>> description = known.map(describer);
     return writing(
         batch -> {
           ReplicaState state = writer.state();
@@ -83,6 +91,9 @@ public final class RetentionService {
           long before = batch.version(batch.current());
           Erasures.Result result = Erasures.entry(batch, entry, reason, by);
           boolean wrote = batch.version(batch.current()) > before;
+          if (wrote) {
+            description.orElseGet(() -> describer.apply(entry)).accept(batch);
+          }
           errors.removeErased(batch);
           return wrote && isInArchive(batch, entry)
               ? new Erasures.Result(result.absence(), 1, true, result.skippedStreams())

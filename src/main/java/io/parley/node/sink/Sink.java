@@ -3,10 +3,10 @@ package io.parley.node.sink;
 import io.parley.concurrent.SerialTask;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
-import io.parley.group.Members;
 import io.parley.group.Partition;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.group.GroupLag;
+import io.parley.node.group.SoleLease;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.StoreException;
 import io.parley.sink.Target;
@@ -16,8 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,7 +52,7 @@ final class Sink {
   private volatile RemovalSet.Erasures erased = RemovalSet.Erasures.NONE;
 
   /** For {@link #supervise} alone. */
-  private CompletableFuture<?> lease = CompletableFuture.completedFuture(null);
+  private final SoleLease lease;
 
   // For the task alone.
   private long nextIdle;
@@ -67,6 +65,7 @@ final class Sink {
     this.parts = parts;
     this.name = setup.stored().name();
     this.setup = setup;
+    this.lease = new SoleLease(parts::submit);
     // Readiness reports a store that fails and a node that takes no writes.
     this.task =
         new SerialTask(
@@ -107,7 +106,8 @@ final class Sink {
             .orElse(null);
     sending =
         group != null
-            && keepLease(group, problem == null && !notes.paused() && isMyTurn(group, notes));
+            && lease.keep(
+                group, parts.self(), problem == null && !notes.paused() && isMyTurn(group, notes));
     if (sending || hasErasuresToApply()) {
       task.ask();
     }
@@ -119,22 +119,6 @@ final class Sink {
         .filter(one -> one.tries() >= TRIES_AT_ONE_NODE)
         .map(one -> group.now() >= one.retry() + (one.node().equals(parts.self()) ? HEAD_START : 0))
         .orElse(true);
-  }
-
-  /** Only the sender is a member, so that the other nodes write nothing. */
-  private boolean keepLease(Group group, boolean wanted) {
-    String self = parts.self();
-    Optional<String> owner = group.placement().owner(0);
-    boolean stays = wanted && owner.orElse(self).equals(self);
-    if (lease.isDone()) {
-      if (stays && Members.unchanged(group, self, Set.of()).isEmpty()) {
-        lease = parts.submit(batch -> Members.renew(batch, group.name(), self, Set.of()));
-      } else if (!stays && group.member(self).isPresent()) {
-        lease = parts.submit(batch -> Members.leave(batch, group.name(), self));
-      }
-    }
-    // A node that has just joined waits a tick, in which it hears of a rival.
-    return stays && owner.isPresent();
   }
 
   private boolean hasErasuresToApply() {

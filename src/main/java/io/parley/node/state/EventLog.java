@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -157,6 +158,42 @@ public final class EventLog {
     return results;
   }
 
+  /**
+   * What {@link #copy} has appended.
+   *
+   * @param conflicts those of the entries whose identity was known with other content
+   */
+  public record Copied(int entries, int conflicts) {}
+
+  /**
+   * Stages copies from another cluster, except those that are here already. One that conflicts is
+   * appended too, because refusing it would stop its link for ever. Call it within {@link
+   * WriteBatch#together}.
+   */
+  public Copied copy(WriteBatch batch, List<NewEntry> entries, @Nullable String tenant) {
+    if (!entries.isEmpty()) {
+      limits.requireForEntries(batch, entries.stream().mapToLong(EventLog::weight).sum());
+    }
+    List<String> created = tenant == null ? List.of() : created(batch, entries);
+    int appended = 0;
+    int conflicts = 0;
+    for (NewEntry entry : entries) {
+      Deduplicator.Status status = stageUnlessKnown(batch, entry).status();
+      if (status == Deduplicator.Status.CONFLICT) {
+        batch.append(entry);
+        conflicts++;
+      }
+      appended += status == Deduplicator.Status.DUPLICATE ? 0 : 1;
+    }
+    created.forEach(stream -> streams.claim(batch, stream, Objects.requireNonNull(tenant)));
+    return new Copied(appended, conflicts);
+  }
+
+  /** Queues a write that appends. Its repeats are compared with the archive too. */
+  public <T> CompletableFuture<T> submit(Write<T> write) {
+    return writer.submit(write.operation(), write.bytes());
+  }
+
   private List<String> created(WriteBatch batch, List<NewEntry> entries) {
     return entries.stream()
         .map(NewEntry::stream)
@@ -167,12 +204,16 @@ public final class EventLog {
 
   /** The entry may still repeat an earlier one of the same request. */
   private Appended stageOne(WriteBatch batch, NewEntry entry) {
+    return result(entry, stageUnlessKnown(batch, entry));
+  }
+
+  private Deduplicator.Result stageUnlessKnown(WriteBatch batch, NewEntry entry) {
     HardLimitCheck.require(batch, entry);
     if (streams.isEmpty(entry.stream())) {
       streams.requireRoom(batch, writer.state(), entry.stream());
     }
     try {
-      return result(entry, deduplicator.append(batch, entry));
+      return deduplicator.append(batch, entry);
     } catch (UnknownKindException e) {
       throw new ReplicationException(e.getMessage(), e);
     }

@@ -11,6 +11,7 @@ import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /** Named last-writer-wins values. Thread-safe. */
@@ -18,6 +19,7 @@ public final class RegisterService {
   private final Store store;
   private final StorageLimits limits;
   private final LongSupplier time;
+  private volatile BiConsumer<String, Boolean> guard = (name, deletion) -> {};
 
   /** Values expire by {@code time}, the node's time in microseconds. */
   public RegisterService(Store store, StorageLimits limits, LongSupplier time) {
@@ -52,6 +54,7 @@ public final class RegisterService {
   public Write<RegisterCell> putting(
       String name, String mediaType, byte[] value, Precondition precondition, Expiry expiry) {
     refuseReserved(name);
+    guard.accept(name, false);
     return new Write<>(
         batch -> {
           Optional<RegisterCell> present = present(batch, name, precondition);
@@ -63,9 +66,21 @@ public final class RegisterService {
         value.length + 400);
   }
 
+  /** Lets a check refuse local writes. It gets the name, and whether the write is a deletion. */
+  public void guardWith(BiConsumer<String, Boolean> check) {
+    guard = check;
+  }
+
+  /** Stages a value from another cluster, to which the guard does not apply. */
+  public void copy(WriteBatch batch, String name, String mediaType, byte[] value, long expires) {
+    limits.requireForRegister(batch, present(batch, name, Precondition.NONE), value.length);
+    batch.put(name, mediaType, value, expires);
+  }
+
   /** Writes a deletion, which wins or loses like any other write. */
   public Write<RegisterCell> deleting(String name, Precondition precondition) {
     refuseReserved(name);
+    guard.accept(name, true);
     return new Write<>(
         batch -> {
           Optional<RegisterCell> present = present(batch, name, precondition);

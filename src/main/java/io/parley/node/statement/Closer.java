@@ -2,8 +2,10 @@ package io.parley.node.statement;
 
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.Reports;
 import io.parley.node.statement.Statements.Closed;
 import io.parley.node.view.DefinitionService;
+import io.parley.node.view.SiteReports;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
 import io.parley.replica.ReplicaState;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +119,7 @@ final class Closer {
     return false;
   }
 
-  /** The nodes that are missing, once it may go on without them; null while it waits. */
+  /** The nodes and sites that are missing, once it may go on without them; null while it waits. */
   private @Nullable List<String> awaitReports(Reports reports, Ledger ledger, long now) {
     Period period = order.period();
     if (now < period.end() && !order.force()) {
@@ -125,8 +128,10 @@ final class Closer {
               .formatted(period.name(), EventTime.format(period.end(), ledger.definition.zone())),
           List.of());
     }
-    List<String> lacking = reports.unreachable();
-    if (lacking.isEmpty()) {
+    List<SiteReports.Sent> sent = ledger.sites();
+    List<String> sites = Missing.sites(sent, period);
+    List<String> nodes = reports.unreachable();
+    if (nodes.isEmpty()) {
       if (barrier == null) {
         barrier =
             StatementWriter.commit(
@@ -134,24 +139,26 @@ final class Closer {
                 batch -> DefinitionService.record(batch, Views.CLOSING, "barrier", "0"));
       }
       deadline = deadline == 0 ? now + REPORTS_TIMEOUT : deadline;
-      if (reports.isStable(barrier)) {
-        return List.of();
-      }
-      if (now < deadline) {
+      boolean stable = reports.isStable(barrier);
+      // A connected site reports within seconds.
+      boolean reporting =
+          now >= period.end()
+              && sent.stream().anyMatch(one -> one.connected() && one.complete() < period.end());
+      if (now < deadline && (!stable || reporting)) {
         return null;
       }
-      lacking = reports.lacking(barrier);
+      nodes = stable ? List.of() : reports.lacking(barrier);
     }
-    if (order.force()) {
+    List<String> lacking = Stream.concat(nodes.stream(), sites.stream()).toList();
+    if (lacking.isEmpty() || order.force()) {
       return lacking;
     }
     throw new ClosingRefusedException(
-        "Period %s waits for %s to report. Start or remove them, or force it and get their entries in a supplement"
+        "Period %s waits for %s to report. %s them, or force it and get their entries in a supplement"
             .formatted(
                 period.name(),
-                lacking.equals(List.of("*"))
-                    ? "nodes that this one has never met"
-                    : "the nodes " + lacking),
+                Missing.text(lacking),
+                sites.isEmpty() ? "Start or remove" : "Connect or revoke"),
         lacking);
   }
 

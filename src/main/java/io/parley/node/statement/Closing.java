@@ -151,14 +151,20 @@ final class Closing {
         .toList();
   }
 
-  /** Retention did not wait before the view was defined, and a hard limit never does. */
+  /**
+   * Retention did not wait before the view was defined, and a hard limit never does, here or at a
+   * site.
+   */
   private boolean isPartial() {
     long defined = ledger.view.stored().time();
     long since =
         chain.all().isEmpty()
             ? defined
             : Math.min(defined, chain.all().get(0).summary().place().opened());
-    return Overruns.affect(views, order.view(), order.period(), earlier)
+    return (earlier.isEmpty()
+            && ledger.sites().stream()
+                .anyMatch(one -> one.gap() >= Math.max(1, order.period().start())))
+        || Overruns.affect(views, order.view(), order.period(), earlier)
         || (earlier.isEmpty()
             && ledger.expiredUpTo(cell -> cell.timestamp() < since)
                 >= Math.max(1, order.period().start()));

@@ -13,7 +13,10 @@ public final class ClosingRefusedException extends RuntimeException {
     this.missing = missing.toArray(String[]::new);
   }
 
-  /** The nodes that have not reported. Empty if the cause is that the period has not ended. */
+  /**
+   * The nodes and sites that have not reported. Empty if the cause is that the period has not
+   * ended.
+   */
   public List<String> missing() {
     return List.of(missing);
   }

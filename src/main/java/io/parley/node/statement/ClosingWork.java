@@ -4,6 +4,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.Reports;
 import io.parley.node.view.ViewBehindException;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
@@ -187,7 +188,7 @@ final class ClosingWork {
     }
     long turn = now - TURN * reports.rank(parts.writer().state().current().node());
     review.periods().stream()
-        .filter(one -> one.due().orElse(Long.MAX_VALUE) <= turn)
+        .filter(one -> one.due().orElse(Long.MAX_VALUE) <= turn && one.missing().isEmpty())
         .reduce((later, earlier) -> earlier)
         .ifPresent(
             one ->

@@ -2,6 +2,7 @@ package io.parley.node.statement;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.view.SiteReports;
 import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.replica.ExpiryCell;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the rows of one view with its statements. Thread-safe. */
 final class Ledger {
@@ -68,13 +70,15 @@ final class Ledger {
   final ViewDefinition definition;
   private final Views views;
   private final StatementReader reader;
+  private final SiteReports sites;
   private final Map<Period, Late> late = new ConcurrentHashMap<>();
   private volatile long generation;
 
   /** As of the last review in the background. */
   volatile Review reviewed = new Review(List.of(), VersionVector.EMPTY, 0);
 
-  Ledger(View view, Views views, StatementReader reader) {
+  Ledger(View view, Views views, StatementReader reader, SiteReports sites) {
+    this.sites = sites;
     this.view = view;
     this.definition = view.definition();
     this.views = views;
@@ -102,6 +106,11 @@ final class Ledger {
                 .toList();
     return new Unbilled(
         definition, period, chain.of(period), elsewhere, billing, new PeriodRows(rows), reader);
+  }
+
+  /** The sites that feed the view. */
+  List<SiteReports.Sent> sites() {
+    return sites.of(definition);
   }
 
   /** Tests whether a statement's entries may have expired. */
@@ -136,12 +145,13 @@ final class Ledger {
     List<PeriodStatus> periods = new ArrayList<>();
     Map<Origin, Long> billed = new HashMap<>(read.asMap());
     Chain sealed = chain.sealed();
-    long work = all.size();
+    List<SiteReports.Sent> sent = sites();
+    long work = all.size() + sent.size();
     for (Map.Entry<Long, List<Span>> one : spans.entrySet()) {
       List<Statement> closed = chain.byPeriod().getOrDefault(one.getKey(), List.of());
       Period period = closed.isEmpty() ? definition.periodAt(one.getKey()) : closed.get(0).period();
       Late found = late(rows, chain, period, one.getValue());
-      periods.add(status(period, closed, one.getValue(), found, now, unreachable));
+      periods.add(status(period, closed, one.getValue(), found, now, unreachable, sent));
       work += closed.isEmpty() ? 0 : found.count();
       Map<Origin, Long> first =
           sealed.of(period).size() == closed.size()
@@ -159,7 +169,13 @@ final class Ledger {
       ViewReader rows, Chain chain, Period period, long now, List<String> unreachable) {
     List<Span> spans = new PeriodRows(rows).spans(period);
     return status(
-        period, chain.of(period), spans, late(rows, chain, period, spans), now, unreachable);
+        period,
+        chain.of(period),
+        spans,
+        late(rows, chain, period, spans),
+        now,
+        unreachable,
+        sites());
   }
 
   /** No statement needs a rejected entry, whose time may only be that of its append. */
@@ -214,7 +230,8 @@ final class Ledger {
       List<Span> spans,
       Late found,
       long now,
-      List<String> unreachable) {
+      List<String> unreachable,
+      List<SiteReports.Sent> sent) {
     Duration grace = definition.grace();
     long delay = grace == null ? 0 : TimeUnit.MICROSECONDS.convert(grace);
     OptionalLong due = OptionalLong.empty();
@@ -231,10 +248,9 @@ final class Ledger {
     PeriodStatus.State unclosed =
         now < period.end() + delay ? PeriodStatus.State.OPEN : PeriodStatus.State.WAITING;
     PeriodStatus.State state = closed.isEmpty() ? unclosed : PeriodStatus.State.CLOSED;
-    boolean waits =
-        state == PeriodStatus.State.WAITING
-            || now >= due.orElse(Long.MAX_VALUE)
-            || !closed.stream().allMatch(Statement::isSealed);
+    boolean needsStatement =
+        state == PeriodStatus.State.WAITING || now >= due.orElse(Long.MAX_VALUE);
+    boolean waits = needsStatement || !closed.stream().allMatch(Statement::isSealed);
     return new PeriodStatus(
         period,
         state,
@@ -243,6 +259,11 @@ final class Ledger {
         spans.stream().mapToLong(span -> span.counts().rejected()).sum(),
         due,
         due.isPresent() && now - OVERDUE > due.getAsLong(),
-        waits ? unreachable : List.of());
+        waits
+            ? Stream.concat(
+                    unreachable.stream(),
+                    needsStatement ? Missing.sites(sent, period).stream() : Stream.empty())
+                .toList()
+            : List.of());
   }
 }

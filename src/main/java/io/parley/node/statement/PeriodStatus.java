@@ -12,7 +12,8 @@ import java.util.OptionalLong;
  * @param unbilled the counted entries that are in none of them
  * @param rejected the period's entries that the view cannot read
  * @param due when its next statement is made without a request, in microseconds since the epoch
- * @param missing the unreachable nodes that a statement, or its becoming final, waits for
+ * @param missing the unreachable nodes, and the sites, that a statement, or its becoming final,
+ *     waits for
  */
 public record PeriodStatus(
     Period period,

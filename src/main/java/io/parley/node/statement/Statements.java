@@ -4,7 +4,9 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.head.LogTiles;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.Reports;
 import io.parley.node.state.WholeLog;
+import io.parley.node.view.SiteReports;
 import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Writes;
@@ -65,6 +67,7 @@ public final class Statements implements StatementHolds {
   private final StatementReader reader;
   private final ClosingWork work;
   private volatile Map<String, Ledger> ledgers = Map.of();
+  private volatile SiteReports sites = SiteReports.NONE;
   private volatile Runnable onOrder = () -> {};
 
   /** Reads nothing before its first use. */
@@ -85,7 +88,7 @@ public final class Statements implements StatementHolds {
         Ledger ledger =
             known != null && known.view.equals(view)
                 ? known
-                : new Ledger(view, parts.views(), reader);
+                : new Ledger(view, parts.views(), reader, of -> sites.of(of));
         ledger.reloaded(parts.log().local().generation());
         next.put(view.name(), ledger);
       }
@@ -164,6 +167,11 @@ public final class Statements implements StatementHolds {
     return result;
   }
 
+  /** Makes periods wait for sites. */
+  public void awaitSites(SiteReports reports) {
+    sites = reports;
+  }
+
   void onOrder(Runnable listener) {
     onOrder = listener;
   }
@@ -234,7 +242,7 @@ public final class Statements implements StatementHolds {
                               one.period().name(),
                               one.missing().isEmpty()
                                   ? ""
-                                  : ", and waits for the nodes " + one.missing())));
+                                  : ", and waits for " + Missing.text(one.missing()))));
     }
     return warnings;
   }

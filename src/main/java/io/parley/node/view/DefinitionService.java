@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** The named, replicated definitions of all features. It does not read their JSON. Thread-safe. */
 public final class DefinitionService {
   /** The kinds that this release serves. */
-  static final List<String> KINDS = List.of("view", "closing", "sink", "sink-note");
+  static final List<String> KINDS =
+      List.of("view", "closing", "sink", "sink-note", "site", "site-template");
 
   private static final DefinitionKind<CellKind<?>, NamedCell, Stamp> CELLS =
       CellKinds.definitions();

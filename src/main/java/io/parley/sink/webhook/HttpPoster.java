@@ -2,122 +2,38 @@ package io.parley.sink.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.outbound.HttpCalls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import org.apache.hc.client5.http.classic.methods.HttpPost;
-import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.HttpEntity;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
-import org.apache.hc.core5.util.TimeValue;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Posts over kept connections, and follows no redirect. Java 17's own client cannot be closed, and
- * {@code HttpURLConnection} cannot abort a response that trickles in.
- */
+/** Posts webhooks over HTTP. */
 public final class HttpPoster implements Poster, Closeable {
   private static final int MAX_BODY_BYTES = 8192;
-  private static final int MAX_LINE_CHARS = 16_384;
-  private static final int MAX_HEADERS = 200;
 
-  /** More than there can be senders, so that none waits for another's connection. */
-  private static final int MAX_CONNECTIONS = 256;
-
-  private final CloseableHttpClient client;
-  private final ScheduledThreadPoolExecutor timeouts;
+  private final HttpCalls calls;
 
   public HttpPoster(ThreadFactory threads) {
-    Http1Config limits =
-        Http1Config.custom()
-            .setMaxLineLength(MAX_LINE_CHARS)
-            .setMaxHeaderCount(MAX_HEADERS)
-            .build();
-    this.client =
-        HttpClients.custom()
-            .useSystemProperties()
-            .setConnectionManager(
-                PoolingHttpClientConnectionManagerBuilder.create()
-                    .useSystemProperties()
-                    .setConnectionFactory(
-                        ManagedHttpClientConnectionFactory.builder().http1Config(limits).build())
-                    .setDefaultConnectionConfig(
-                        ConnectionConfig.custom()
-                            .setValidateAfterInactivity(TimeValue.ofMilliseconds(500))
-                            // So that a changed DNS record takes effect.
-                            .setTimeToLive(TimeValue.ofMinutes(5))
-                            .build())
-                    .setMaxConnTotal(MAX_CONNECTIONS)
-                    .setMaxConnPerRoute(MAX_CONNECTIONS)
-                    .build())
-            .setUserAgent("Parley")
-            .disableRedirectHandling()
-            .disableAutomaticRetries()
-            .disableCookieManagement()
-            .disableContentCompression()
-            .disableAuthCaching()
-            .build();
-    this.timeouts = new ScheduledThreadPoolExecutor(1, threads);
-    timeouts.setRemoveOnCancelPolicy(true);
+    this.calls = new HttpCalls(threads, null, null);
   }
 
   @Override
   public Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
       throws IOException {
-    HttpPost request = new HttpPost(url);
-    headers.forEach(request::setHeader);
-    request.setEntity(new ByteArrayEntity(body, null));
-    Future<?> abort = timeouts.schedule(request::cancel, timeout.toNanos(), TimeUnit.NANOSECONDS);
-    try {
-      ClassicHttpResponse response = client.executeOpen(null, request, null);
-      return new Response(
-          response.getCode(),
-          header(response, "Retry-After"),
-          header(response, "Date"),
-          beginning(response.getEntity()));
-    } catch (IOException | IllegalStateException e) {
-      if (request.isCancelled()) {
-        throw new IOException("no response within " + timeout.toMillis() + " ms", e);
-      }
-      throw e;
-    } finally {
-      abort.cancel(false);
-      // A body that was read to its end has returned its connection. Any other is not awaited.
-      request.cancel();
-    }
-  }
-
-  private static @Nullable String header(ClassicHttpResponse response, String name) {
-    Header header = response.getFirstHeader(name);
-    return header == null ? null : header.getValue();
-  }
-
-  private static String beginning(@Nullable HttpEntity body) {
-    try {
-      return body == null ? "" : new String(body.getContent().readNBytes(MAX_BODY_BYTES), UTF_8);
-    } catch (IOException e) {
-      // The status decides.
-      return "";
-    }
+    HttpCalls.Response response = calls.post(url, headers, body, timeout, MAX_BODY_BYTES);
+    return new Response(
+        response.status(),
+        response.header("Retry-After").orElse(null),
+        response.header("Date").orElse(null),
+        new String(response.body(), UTF_8));
   }
 
   /** Also aborts the requests that are under way. */
   @Override
   public void close() throws IOException {
-    timeouts.shutdownNow().forEach(Runnable::run);
-    client.close();
+    calls.close();
   }
 }

@@ -42,6 +42,11 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
           all.stream().filter(ErasureCell::narrowed).mapToLong(one -> hash(one.stamp())).sum();
     }
 
+    /** Does not depend on their order, and is the sum of the hashes of any parts. */
+    public static long hashOf(List<ErasureCell> some) {
+      return some.stream().mapToLong(one -> hash(one.stamp())).sum();
+    }
+
     private static long hash(Stamp stamp) {
       Key hash = new Bytes.Writer().origin(stamp.origin()).fixed(stamp.timestamp()).toHash(8);
       return ByteBuffer.wrap(hash.bytes()).getLong();

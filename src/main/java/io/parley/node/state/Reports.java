@@ -1,4 +1,4 @@
-package io.parley.node.statement;
+package io.parley.node.state;
 
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.GossipStatus;
@@ -7,9 +7,11 @@ import io.parley.replica.Stamp;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 
 /** What the peers have reported, as of one moment. */
-final class Reports {
+@NullMarked
+public final class Reports {
   /** Stands for nodes that this one has never met. */
   private static final String UNKNOWN = "*";
 
@@ -20,7 +22,7 @@ final class Reports {
   /**
    * @param minNodes the number of nodes to assume while no peer is known
    */
-  Reports(GossipStatus status, IntSupplier minNodes) {
+  public Reports(GossipStatus status, IntSupplier minNodes) {
     this.status = status;
     this.peers =
         status.peers().stream()
@@ -37,27 +39,35 @@ final class Reports {
   }
 
   /** Whether a version may name two writes, or writes may be missing below it. */
-  boolean isUnsettled() {
+  public boolean isUnsettled() {
     return !status.forks().isEmpty() || status.importing();
   }
 
-  boolean isWritable() {
+  public boolean isWritable() {
     return status.writable() && !isUnsettled();
   }
 
   /** Whether every node has a write, and this one has all that they wrote before they had it. */
-  boolean isStable(Stamp write) {
-    VersionVector stable = hasUnknownNodes || isUnsettled() ? VersionVector.EMPTY : status.stable();
-    return write.version() <= stable.get(write.origin());
+  public boolean isStable(Stamp write) {
+    return write.version() <= stable().get(write.origin());
   }
 
-  List<String> unreachable() {
+  /** The writes that are {@link #isStable stable}. */
+  public VersionVector stable() {
+    return hasUnknownNodes || isUnsettled() ? VersionVector.EMPTY : status.stable();
+  }
+
+  public boolean hasLivePeer() {
+    return peers.stream().anyMatch(peer -> peer.state() == Peer.State.LIVE);
+  }
+
+  public List<String> unreachable() {
     List<String> names = names(peer -> peer.state() != Peer.State.LIVE);
     return names.isEmpty() && hasUnknownNodes ? List.of(UNKNOWN) : names;
   }
 
   /** The nodes for which a write is not stable. */
-  List<String> lacking(Stamp write) {
+  public List<String> lacking(Stamp write) {
     List<String> names =
         names(
             peer ->
@@ -70,12 +80,12 @@ final class Reports {
     return hasUnknownNodes || peers.isEmpty() ? List.of(UNKNOWN) : names(peer -> true);
   }
 
-  boolean isPeer(String node) {
+  public boolean isPeer(String node) {
     return peers.stream().anyMatch(peer -> peer.node().equals(node));
   }
 
   /** How many reachable peers have a lower id. */
-  int rank(String self) {
+  public int rank(String self) {
     return names(peer -> peer.state() == Peer.State.LIVE && peer.node().compareTo(self) < 0).size();
   }
 

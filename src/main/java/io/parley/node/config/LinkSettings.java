@@ -1,0 +1,72 @@
+package io.parley.node.config;
+
+import io.parley.replica.Limits;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** What makes a node part of a site. */
+@NullMarked
+public final class LinkSettings {
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
+
+  public static final Setting<Optional<URI>> URL =
+      new Setting<>(
+          "parley.link.url",
+          "",
+          "an https URL without login or query, such as https://hq.example.org/parley; http only on loopback",
+          "The headquarters to which this site connects. Left out: the node is no site.",
+          text -> text.isEmpty() ? Optional.empty() : Optional.of(headquarters(text)),
+          // Somebody may write the token into the URL, which is refused.
+          true);
+
+  public static final Setting<Optional<Path>> TOKEN_FILE =
+      Setting.file(
+          "parley.link.token-file",
+          "A file with the site's token. Every node of the site needs it, also after enrolment.");
+
+  public static final Setting<Optional<Path>> AUTHORITIES =
+      Setting.file(
+          "parley.link.authorities",
+          "A PEM file with the certificates by which to trust headquarters. Left out: Java's own.");
+
+  public static final Setting<Optional<URI>> PROXY =
+      new Setting<>(
+          "parley.link.proxy",
+          "",
+          "an http URL without login or query, such as http://proxy:3128",
+          "The proxy through which this site connects. Left out: that of Java's system properties.",
+          text -> text.isEmpty() ? Optional.empty() : Optional.of(Setting.httpUrl(text)),
+          true);
+
+  public static final Setting<Duration> MARGIN =
+      Setting.duration(
+          "parley.link.margin",
+          Duration.ofDays(7),
+          Duration.ZERO,
+          Duration.ofDays(3650),
+          "How long a site keeps what it has delivered, so that headquarters can be restored from a backup of that age.");
+
+  static final List<Setting<?>> ALL = List.of(URL, TOKEN_FILE, AUTHORITIES, PROXY, MARGIN);
+
+  private LinkSettings() {}
+
+  /** The largest request of a site. A page holds a whole commit, which may not compress. */
+  public static int maxBodyBytes(Settings settings) {
+    return 2 * Math.max(settings.get(LimitSettings.MAX_LINES_BYTES), 2 * Limits.MAX_VALUE_BYTES);
+  }
+
+  private static URI headquarters(String text) {
+    URI url = Setting.httpUrl(text.replaceFirst("(/api/v1)?/*$", ""));
+    Setting.require(
+        url.getScheme().equalsIgnoreCase("https") || LOOPBACK.matcher(url.getHost()).matches(),
+        "https");
+    return url;
+  }
+}

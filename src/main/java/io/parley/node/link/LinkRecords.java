@@ -1,0 +1,57 @@
+package io.parley.node.link;
+
+import io.parley.node.transfer.Host;
+import io.parley.node.transfer.SharedRecords;
+import io.parley.node.writer.Write;
+import io.parley.replica.Stamp;
+import io.parley.site.proto.Flag;
+import io.parley.site.proto.LinkState;
+import io.parley.site.proto.Rules;
+import java.util.Optional;
+
+/** What the nodes of a site share about its link. Thread-safe. */
+record LinkRecords(Host host) {
+  private static final String RULES = "link/rules";
+  private static final String STATE = "link/state";
+  private static final String PAUSED = "link/paused";
+  private static final String BARRIER = "link/barrier";
+
+  /** Empty until headquarters has given any. */
+  Optional<Rules> rules() {
+    return host.records().get(RULES, Rules.parser()).latest();
+  }
+
+  /** Returns whether they were new. */
+  boolean adopt(Rules next) {
+    if (rules().equals(Optional.of(next))) {
+      return false;
+    }
+    host.commit(batch -> SharedRecords.write(batch, RULES, next));
+    return true;
+  }
+
+  LinkState state() {
+    return host.records()
+        .get(STATE, LinkState.parser())
+        .latest()
+        .orElse(LinkState.getDefaultInstance());
+  }
+
+  Write<Stamp> storing(LinkState state) {
+    return Host.atomic(batch -> SharedRecords.write(batch, STATE, state), 0);
+  }
+
+  boolean isPaused() {
+    return host.records().get(PAUSED, Flag.parser()).latest().map(Flag::getValue).orElse(false);
+  }
+
+  Write<Stamp> pausing(boolean paused) {
+    return Host.atomic(
+        batch -> SharedRecords.write(batch, PAUSED, Flag.newBuilder().setValue(paused).build()), 0);
+  }
+
+  /** Once this write is stable, the node has all that any node of the site wrote before it. */
+  Stamp barrier() {
+    return host.commit(batch -> SharedRecords.write(batch, BARRIER, Flag.getDefaultInstance()));
+  }
+}

@@ -1,0 +1,202 @@
+package io.parley.node.link;
+
+import io.parley.node.transfer.Host;
+import io.parley.node.transfer.Sender;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Provenance;
+import io.parley.site.LinkException;
+import io.parley.site.Position;
+import io.parley.site.Wire;
+import io.parley.site.proto.LinkState;
+import io.parley.site.proto.Page;
+import io.parley.site.proto.Progress;
+import io.parley.site.proto.Ref;
+import io.parley.site.proto.Report;
+import io.parley.site.proto.UpRequest;
+import io.parley.site.proto.UpResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a site's erasures and entries. It asks for its position at each start and after each
+ * failure, so either end may crash or be restored at any time. One thread at a time calls {@link
+ * #step}.
+ */
+final class Uplink {
+  private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+  private static final long HEARTBEAT = 15 * SECOND;
+
+  /** How soon a forked site hears that it may resync. */
+  private static final long FORKED_HEARTBEAT = 2 * SECOND;
+
+  /** Less cannot be told from latency. */
+  private static final long MIN_SKEW = 5 * SECOND;
+
+  /** After this many, a node of headquarters may take entries that another one has too. */
+  private static final int TRIES_BEHIND = 4;
+
+  private final Link link;
+  private final Host host;
+  private final Sender sender;
+
+  /** Null if the position must be asked for. */
+  private volatile @Nullable UpResponse last;
+
+  private volatile LinkState state = LinkState.getDefaultInstance();
+  private List<Ref> seen = List.of();
+  private int behind;
+  private Report reported = Report.getDefaultInstance();
+  private long erasuresSent;
+  private @Nullable Stamp barrier;
+
+  Uplink(Link link) {
+    this.link = link;
+    this.host = link.host;
+    this.sender = new Sender(host);
+  }
+
+  /** As of the last exchange; its contact is 0 if this node has had none. */
+  LinkState state() {
+    return state;
+  }
+
+  /** Another node may have sent meanwhile. */
+  void forget() {
+    last = null;
+  }
+
+  Direction.Step step() {
+    UpResponse known = last;
+    if (link.records.isPaused()) {
+      if (known != null) {
+        exchange(UpRequest.newBuilder());
+        last = null;
+      }
+      return Direction.Step.DONE;
+    }
+    if (known == null) {
+      exchange(UpRequest.newBuilder());
+      return Direction.Step.PREPARED;
+    }
+    Progress progress = known.getProgress();
+    List<String> patterns = known.getRules().getUpList();
+    UpRequest.Builder request = UpRequest.newBuilder();
+    long now = host.now();
+    if (Math.abs(now - erasuresSent) >= SECOND) {
+      link.erasures
+          .next(progress, link.session.site(), Provenance.HQ, Set.copyOf(patterns))
+          .ifPresent(request::setErasures);
+      erasuresSent = request.hasErasures() ? now : erasuresSent;
+    }
+    Sender.Reading reading =
+        sender.read(
+            progress,
+            new Sender.Order(
+                Provenance.HQ,
+                patterns,
+                0,
+                progress.getResync(),
+                fallback(progress),
+                complete(known),
+                link.up.pageBytes()));
+    Page page = reading.page();
+    boolean forked = page == null ? progress.getForkedCount() > 0 : page.getForkedCount() > 0;
+    if (!forked && (page == null || !page.getRestarted())) {
+      link.outbox.release(known, reading.cursor());
+      state = state.toBuilder().setProgress(progress).build();
+    }
+    if (page != null) {
+      request.setPage(page);
+    }
+    boolean due = Math.abs(now - state.getContact()) >= (forked ? FORKED_HEARTBEAT : HEARTBEAT);
+    if (page == null
+        && !request.hasErasures()
+        && !due
+        && !hasNews()
+        && link.records.rules().equals(Optional.of(known.getRules()))) {
+      return Direction.Step.DONE;
+    }
+    exchange(request);
+    return page == null ? Direction.Step.DONE : Direction.Step.MORE;
+  }
+
+  /** A position that this database has compared with its logs. A backup holds an earlier one. */
+  private Position fallback(Progress progress) {
+    Progress stored = link.records.state().getProgress();
+    return stored.getEpoch() == progress.getEpoch()
+        ? Position.of(stored.getLanesList())
+        : Position.NONE;
+  }
+
+  /** The end of the period that headquarters waits for, once this node has all from before it. */
+  private long complete(UpResponse known) {
+    long wanted = Math.max(known.getWanted(), link.wanted);
+    List<String> patterns = known.getRules().getUpList();
+    if (wanted <= Position.of(known.getProgress().getLanesList()).complete(patterns)
+        || host.now() < wanted) {
+      barrier = null;
+      return 0;
+    }
+    Stamp written = barrier;
+    if (written == null
+        || written.timestamp() < wanted
+        || written.version() > host.state().version(written.origin())) {
+      written = link.records.barrier();
+      barrier = written;
+    }
+    return host.reports().isStable(written) ? wanted : 0;
+  }
+
+  private boolean hasNews() {
+    Report.Builder now = link.report();
+    return !now.getFailure().getType().equals(reported.getFailure().getType())
+        || (now.hasErased() && !now.getErased().equals(reported.getErased()))
+        || !now.getGap().equals(reported.getGap());
+  }
+
+  private void exchange(UpRequest.Builder request) {
+    Report.Builder report = link.report().setSkew(state.getSkew());
+    LinkStatus.Lag lag =
+        link.lag(
+            request.getPage().getLanesCount() > 0
+                ? request.getPage().getLanesList()
+                : link.lanes());
+    report.setWaiting(lag.entries()).setOldest(lag.oldest());
+    request.setVersion(Wire.VERSION).setReport(report);
+    if (behind < TRIES_BEHIND) {
+      request.addAllSeen(seen);
+    }
+    last = null;
+    UpResponse response;
+    try {
+      response = link.session.call("up", request.build(), UpResponse.parser());
+    } catch (LinkException e) {
+      behind += e.type().equals(LinkException.BEHIND) ? 1 : 0;
+      throw e;
+    }
+    long now = host.now();
+    long skew = now - response.getTime();
+    if (Math.abs(skew - state.getSkew()) < MIN_SKEW) {
+      skew = state.getSkew();
+    }
+    behind = 0;
+    seen = response.getAtList();
+    reported = report.build();
+    Progress.Builder checked =
+        (state.getContact() == 0 ? link.records.state() : state).getProgress().toBuilder();
+    Progress theirs = response.getProgress();
+    checked.clearForked().addAllForked(theirs.getResync() ? List.of() : theirs.getForkedList());
+    state =
+        LinkState.newBuilder()
+            .setSite(link.session.site())
+            .setContact(now)
+            .setSkew(Math.abs(skew) < MIN_SKEW ? 0 : skew)
+            .setProgress(checked)
+            .build();
+    link.records.adopt(response.getRules());
+    last = response;
+  }
+}

@@ -1,0 +1,153 @@
+package io.parley.node.site;
+
+import io.parley.node.transfer.Host;
+import io.parley.node.transfer.SharedRecords;
+import io.parley.site.LinkException;
+import io.parley.site.Wire;
+import io.parley.site.proto.Contact;
+import io.parley.site.proto.ContactList;
+import io.parley.site.proto.Report;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When each site was last heard, and what it said. A node tells its peers about many sites in one
+ * write, so an idle site causes almost none. Thread-safe.
+ */
+final class Contacts {
+  private static final int SHARDS = 8;
+  private static final int MAX_MESSAGE_CHARS = 300;
+  private static final int MAX_REPORT_BYTES = 8192;
+  private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+  private static final long SHARE = 30 * SECOND;
+  private static final long SHARE_CHANGE = 2 * SECOND;
+
+  /** A site calls every 15 s. */
+  private static final long SILENCE = 40 * SECOND;
+
+  /** A site's last contact with any node. */
+  record Last(Contact contact, @Nullable String node, boolean connected) {}
+
+  private final Host host;
+  private final Map<String, Contact> own = new ConcurrentHashMap<>();
+
+  /** By shard, when it is to be written. */
+  private final Map<Integer, Long> due = new ConcurrentHashMap<>();
+
+  Contacts(Host host) {
+    this.host = host;
+  }
+
+  private static int shard(String site) {
+    return Math.floorMod(site.hashCode(), SHARDS);
+  }
+
+  private static String record(String node, int shard) {
+    return "contacts/" + node + "/" + shard;
+  }
+
+  void heard(String site, Report said) {
+    Report.Builder report = said.toBuilder();
+    String message = said.getFailure().getMessage();
+    if (message.codePointCount(0, message.length()) > MAX_MESSAGE_CHARS) {
+      report
+          .getFailureBuilder()
+          .setMessage(message.substring(0, message.offsetByCodePoints(0, MAX_MESSAGE_CHARS)) + "…");
+    }
+    if (report.build().getSerializedSize() > MAX_REPORT_BYTES) {
+      throw new LinkException(
+          LinkException.INVALID,
+          "report: got more than %d bytes, want fewer".formatted(MAX_REPORT_BYTES));
+    }
+    var unused = Wire.vector(said.getErased().getCursorList());
+    Contact here = own.get(site);
+    long now = host.now();
+    boolean returned = here == null || now - here.getTime() > SILENCE;
+    Report before = here == null || returned ? last(site).contact().getReport() : here.getReport();
+    if (!said.hasErased()) {
+      report.setErased(before.getErased());
+    }
+    Report next = report.build();
+    own.put(site, Contact.newBuilder().setSite(site).setTime(now).setReport(next).build());
+    boolean changed =
+        (returned && !isShared(site, now))
+            || next.getPaused() != before.getPaused()
+            || !next.getFailure().getType().equals(before.getFailure().getType())
+            || !next.getErased().equals(before.getErased());
+    due.merge(shard(site), now + (changed ? SHARE_CHANGE : SHARE), Math::min);
+  }
+
+  /** Whether the peers already take the site for connected. */
+  private boolean isShared(String site, long now) {
+    return nodes().stream()
+        .anyMatch(
+            node -> stored(node, site).filter(one -> now - one.getTime() < SHARE).isPresent());
+  }
+
+  private Set<String> nodes() {
+    Set<String> nodes = new TreeSet<>();
+    host.state().states().forEach((origin, state) -> nodes.add(origin.node()));
+    return nodes;
+  }
+
+  private Stream<Contact> stored(String node, int shard) {
+    return host.records().get(record(node, shard), ContactList.parser()).all().stream()
+        .flatMap(list -> list.getContactsList().stream());
+  }
+
+  private Optional<Contact> stored(String node, String site) {
+    return stored(node, shard(site))
+        .filter(one -> one.getSite().equals(site))
+        .max(Comparator.comparingLong(Contact::getTime));
+  }
+
+  /** Its node is null if there was none. */
+  Last last(String site) {
+    long now = host.now();
+    Contact here = own.get(site);
+    Last last =
+        here == null
+            ? new Last(Contact.getDefaultInstance(), null, false)
+            : new Last(here, host.self(), now - here.getTime() <= SILENCE);
+    for (String node : nodes()) {
+      Contact there = stored(node, site).orElse(null);
+      if (there != null && there.getTime() > last.contact().getTime()) {
+        last = new Last(there, node, now - there.getTime() <= SILENCE + SHARE);
+      }
+    }
+    return last;
+  }
+
+  /** Writes what is due, without waiting. A write that fails is made up for by the next. */
+  void share(Predicate<String> exists) {
+    long now = host.now();
+    for (Map.Entry<Integer, Long> one : due.entrySet()) {
+      int shard = one.getKey();
+      if (now < one.getValue() && now >= one.getValue() - SHARE) {
+        continue;
+      }
+      due.remove(shard);
+      own.keySet().removeIf(exists.negate());
+      SortedMap<String, Contact> all = new TreeMap<>();
+      stored(host.self(), shard).forEach(old -> all.put(old.getSite(), old));
+      all.putAll(own);
+      all.keySet().removeIf(site -> shard(site) != shard || !exists.test(site));
+      ContactList list = ContactList.newBuilder().addAllContacts(all.values()).build();
+      var unused =
+          host.submit(
+              Host.atomic(
+                  batch -> SharedRecords.write(batch, record(host.self(), shard), list),
+                  list.getSerializedSize()));
+    }
+  }
+}

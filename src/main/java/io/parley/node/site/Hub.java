@@ -1,0 +1,310 @@
+package io.parley.node.site;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.parley.crdt.Origin;
+import io.parley.head.KeyNames;
+import io.parley.node.config.LinkSettings;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.transfer.ErasureReceiver;
+import io.parley.node.transfer.Host;
+import io.parley.node.transfer.Received;
+import io.parley.node.transfer.Receiver;
+import io.parley.node.transfer.RegisterIndex;
+import io.parley.node.transfer.RegisterSender;
+import io.parley.node.transfer.Sender;
+import io.parley.node.writer.Write;
+import io.parley.replica.Changes;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Provenance;
+import io.parley.site.LinkException;
+import io.parley.site.Position;
+import io.parley.site.Secret;
+import io.parley.site.Wire;
+import io.parley.site.proto.DownRequest;
+import io.parley.site.proto.DownResponse;
+import io.parley.site.proto.EnrolRequest;
+import io.parley.site.proto.Page;
+import io.parley.site.proto.Rules;
+import io.parley.site.proto.SiteAccess;
+import io.parley.site.proto.SiteKey;
+import io.parley.site.proto.UpRequest;
+import io.parley.site.proto.UpResponse;
+import io.parley.tlog.VerifierKey;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Responds to sites. Any node of headquarters can take any request, because all that a site has
+ * sent is recorded in the log. Thread-safe.
+ */
+public final class Hub {
+  /** The requests that wait for a worker. */
+  private static final int MAX_QUEUED_BYTES = 64 << 20;
+
+  /** The copies that wait for the writer. Its other callers queue behind no more than this. */
+  private static final int WRITING_BYTES = 512 * 1024;
+
+  private static final int MIN_PAGE_BYTES = 1024;
+
+  private final Sites sites;
+  private final Host host;
+  private final Executor workers;
+  private final Sender sender;
+  private final Receiver receiver;
+  private final RegisterSender registers;
+  private final Polls polls;
+  private final Semaphore queued = new Semaphore(MAX_QUEUED_BYTES);
+  private final Semaphore writing = new Semaphore(WRITING_BYTES, true);
+
+  /**
+   * @param workers have a few threads, which may block
+   */
+  public Hub(Sites sites, RegisterIndex index, Executor workers) {
+    this.sites = sites;
+    this.host = sites.host;
+    this.workers = workers;
+    this.sender = new Sender(host);
+    this.receiver = new Receiver(host);
+    this.registers = new RegisterSender(host, index);
+    this.polls = new Polls(workers, host.time());
+  }
+
+  /**
+   * Throws a {@link LinkException} unless a secret is a site's current one.
+   *
+   * @param token whether it must be the token, and not the credential
+   */
+  public Site authenticate(Secret secret, boolean token) {
+    Site site = sites.directory.find(secret.site()).orElseThrow(Credentials::unknown);
+    SiteAccess access = sites.credentials.of(site.name());
+    Credentials.require(access, token ? access.getTokenHash() : access.getCredentialHash(), secret);
+    return site;
+  }
+
+  /** Whether {@link #authenticate} would pass. */
+  public boolean accepts(Secret secret, boolean token) {
+    try {
+      var unused = authenticate(secret, token);
+      return true;
+    } catch (LinkException e) {
+      return false;
+    }
+  }
+
+  private Site served(Secret credential) {
+    Site site = authenticate(credential, false);
+    if (site.problem() != null) {
+      throw new LinkException(
+          LinkException.CONFLICT,
+          "Headquarters cannot serve site %s: %s".formatted(site.name(), site.problem()));
+    }
+    return site;
+  }
+
+  /** The largest body of a request. */
+  public int maxBodyBytes() {
+    return LinkSettings.maxBodyBytes(host.data().settings());
+  }
+
+  private <M> CompletableFuture<byte[]> serve(
+      Parser<M> parser, byte[] body, Function<M, CompletableFuture<? extends MessageLite>> work) {
+    int weight = Math.min(body.length, MAX_QUEUED_BYTES);
+    if (!queued.tryAcquire(weight)) {
+      throw new LinkException(LinkException.BUSY, "Headquarters is busy with other sites");
+    }
+    CompletableFuture<CompletableFuture<? extends MessageLite>> begun;
+    try {
+      int max = (int) Math.min(Wire.MAX_BYTES, 8L * maxBodyBytes());
+      begun =
+          CompletableFuture.supplyAsync(() -> work.apply(Wire.decode(parser, body, max)), workers);
+    } catch (RejectedExecutionException e) {
+      begun = CompletableFuture.failedFuture(new ReplicationException("This node is stopping", e));
+    }
+    return begun
+        .whenComplete((response, failure) -> queued.release(weight))
+        .thenCompose(response -> response.thenApply(Wire::encode));
+  }
+
+  /** Uses up a token. Repeating the request is harmless. */
+  public CompletableFuture<byte[]> enrol(Secret token, byte[] body) {
+    return serve(
+        EnrolRequest.parser(),
+        body,
+        request -> {
+          Wire.requireVersion(request.getVersion());
+          Site site = authenticate(token, true);
+          requireValid(request);
+          return host.submit(
+              Host.atomic(
+                  batch -> {
+                    if (Credentials.enrol(batch, token, request.getCredentialHash())) {
+                      PinnedKeys.pin(batch, site.name(), request.getKeysList());
+                    }
+                    return site.rules();
+                  },
+                  0));
+        });
+  }
+
+  private static void requireValid(EnrolRequest request) {
+    try {
+      var unused = Wire.hash(request.getCredentialHash());
+      for (SiteKey key : request.getKeysList()) {
+        VerifierKey parsed = VerifierKey.parse(key.getVkey());
+        if (parsed.type() != VerifierKey.Type.SIGNATURE
+            || !parsed.name().equals(KeyNames.node(Origin.requireNodeId(key.getSigner())))) {
+          throw new IllegalArgumentException("key: got " + parsed.name() + ", want that of a node");
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new LinkException(LinkException.INVALID, "enrolment: " + e.getMessage(), e);
+    }
+  }
+
+  /** Takes a site's erasures and entries, and responds with its position. */
+  public CompletableFuture<byte[]> up(Secret credential, byte[] body) {
+    return serve(UpRequest.parser(), body, request -> up(credential, request));
+  }
+
+  private CompletableFuture<UpResponse> up(Secret credential, UpRequest request) {
+    Wire.requireVersion(request.getVersion());
+    Site site = served(credential);
+    sites.contacts.heard(site.name(), request.getReport());
+    if (!host.hasAll(Wire.vector(request.getSeenList()))) {
+      throw new LinkException(
+          LinkException.BEHIND,
+          "Node %s of headquarters has yet to get what this site has sent to another"
+              .formatted(host.self()));
+    }
+    Rules rules = site.rules();
+    Receiver.Source source =
+        new Receiver.Source(
+            site.name(),
+            rules.getUpList(),
+            request.getReport().getSkew(),
+            rules.getBytesPerDay(),
+            true);
+    if (request.hasErasures()) {
+      new ErasureReceiver(host).receive(source, request.getErasures());
+    }
+    CompletableFuture<Received> stored =
+        request.hasPage()
+            ? store(credential, source, request.getPage())
+            : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
+    long wanted = sites.wanted(site);
+    return stored.thenApply(
+        received ->
+            UpResponse.newBuilder()
+                .setRules(rules)
+                .setTime(host.now())
+                .setProgress(received.progress())
+                .addAllAt(Wire.refs(received.writes()))
+                .addAllStable(Wire.refs(host.reports().stable()))
+                .setWanted(wanted)
+                .build());
+  }
+
+  private CompletableFuture<Received> store(Secret credential, Receiver.Source source, Page page) {
+    Consumer<WriteBatch> pin;
+    try {
+      pin = sites.keys.check(source.name(), page, sites.credentials.of(source.name()).getIssued());
+    } catch (IllegalArgumentException e) {
+      throw new LinkException(LinkException.INVALID, "page: " + e.getMessage(), e);
+    }
+    // The site may be revoked while its page waits.
+    Write<Received> write =
+        receiver.receiving(source, page, pin.andThen(batch -> served(credential)));
+    int weight = Math.min(write.bytes(), WRITING_BYTES);
+    writing.acquireUninterruptibly(weight);
+    try {
+      return receiver.submit(write).whenComplete((received, failure) -> writing.release(weight));
+    } catch (RuntimeException e) {
+      writing.release(weight);
+      throw e;
+    }
+  }
+
+  /** Responds with erasures, entries and registers, if need be after waiting for some. */
+  public CompletableFuture<byte[]> down(Secret credential, byte[] body) {
+    return serve(
+        DownRequest.parser(),
+        body,
+        request -> {
+          Wire.requireVersion(request.getVersion());
+          return request.getWait()
+              ? polls.add(
+                  served(credential).rules(),
+                  () -> find(credential, request),
+                  () ->
+                      !accepts(credential, false)
+                          || isNew(authenticate(credential, false), request))
+              : CompletableFuture.completedFuture(find(credential, request).response());
+        });
+  }
+
+  private boolean isNew(Site site, DownRequest request) {
+    return !site.rules().equals(request.getRules()) || sites.wanted(site) > request.getWanted();
+  }
+
+  private Polls.Found find(Secret credential, DownRequest request) {
+    Site site = served(credential);
+    Rules rules = site.rules();
+    DownResponse.Builder response =
+        DownResponse.newBuilder().setRules(rules).setWanted(sites.wanted(site));
+    if (isNew(site, request)) {
+      return new Polls.Found(response.build(), false, false);
+    }
+    Set<String> shared = new TreeSet<>(rules.getUpList());
+    shared.addAll(rules.getDownList());
+    shared.addAll(Received.from(host.records(), site.name()).position().patterns());
+    sites
+        .erasures
+        .next(request.getProgress(), Provenance.HQ, site.name(), shared)
+        .ifPresent(response::setErasures);
+    int bytes = Math.max(MIN_PAGE_BYTES, Math.min(Sender.PAGE_BYTES, request.getPageBytes()));
+    long enrolled = sites.credentials.of(site.name()).getEnrolled();
+    Sender.Reading reading =
+        sender.read(
+            request.getProgress(),
+            new Sender.Order(
+                site.name(), rules.getDownList(), enrolled, true, Position.NONE, 0, bytes));
+    Optional.ofNullable(reading.page()).ifPresent(response::setPage);
+    if (request.hasRegisters() && rules.getRegistersCount() > 0) {
+      // A listing from a node that lags would delete prices.
+      if (host.state().isReconciled()
+          && host.hasAll(Wire.vector(request.getRegisters().getSeenList()))) {
+        registers.next(request, rules.getRegistersList(), bytes).ifPresent(response::setRegisters);
+      } else {
+        response.setBehind(true);
+      }
+    }
+    return new Polls.Found(
+        response.build(),
+        !response.hasErasures() && !response.hasPage() && !response.hasRegisters(),
+        reading.more() || response.getBehind());
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    polls.committed(changes);
+  }
+
+  /** Call it once a second, from one thread at a time. Without sites it costs no query. */
+  public void tick() {
+    polls.tick();
+    sites.contacts.share(name -> sites.directory.find(name).isPresent());
+  }
+
+  /** Ends the requests that wait. */
+  public void stop() {
+    polls.stop();
+  }
+}

@@ -1,0 +1,70 @@
+package io.parley.node.site;
+
+import io.parley.node.view.DefinitionService;
+import io.parley.replica.internal.Definition;
+import io.parley.site.SiteDefinition;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The sites and templates that this node has. It costs no query while they stay. Thread-safe. */
+final class SiteDirectory {
+  private record Parsed(
+      List<Definition> from,
+      SortedMap<String, Definition> templates,
+      SortedMap<String, Site> sites) {}
+
+  private final DefinitionService definitions;
+  private volatile Parsed parsed = new Parsed(List.of(), new TreeMap<>(), new TreeMap<>());
+
+  SiteDirectory(DefinitionService definitions) {
+    this.definitions = definitions;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The list is the same object until it changes.
+  private Parsed current() {
+    List<Definition> now = definitions.all();
+    Parsed before = parsed;
+    if (before.from() == now) {
+      return before;
+    }
+    SortedMap<String, Definition> templates = new TreeMap<>();
+    now.stream()
+        .filter(one -> one.kind().equals(Sites.TEMPLATE))
+        .forEach(one -> templates.put(one.name(), one));
+    Map<String, Site> known = templates.equals(before.templates()) ? before.sites() : Map.of();
+    SortedMap<String, Site> sites = new TreeMap<>();
+    for (Definition one : now) {
+      if (one.kind().equals(Sites.KIND)) {
+        Site same = known.get(one.name());
+        sites.put(
+            one.name(), same != null && same.stored().equals(one) ? same : Site.of(one, templates));
+      }
+    }
+    Parsed next = new Parsed(now, templates, sites);
+    parsed = next;
+    return next;
+  }
+
+  /** By name. */
+  Collection<Site> all() {
+    return current().sites().values();
+  }
+
+  Optional<Site> find(String name) {
+    return Optional.ofNullable(current().sites().get(name));
+  }
+
+  Site get(String name) {
+    return find(SiteDefinition.requireName(Sites.KIND, name))
+        .orElseThrow(() -> DefinitionService.unknown(Sites.KIND, name));
+  }
+
+  /** By name. */
+  Map<String, Definition> templates() {
+    return current().templates();
+  }
+}

@@ -1,0 +1,266 @@
+package io.parley.node.site;
+
+import io.parley.node.config.LinkSettings;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.transfer.ErasureSender;
+import io.parley.node.transfer.Host;
+import io.parley.node.transfer.Received;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.SiteReports;
+import io.parley.node.view.View;
+import io.parley.node.writer.Write;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Definition;
+import io.parley.site.Secret;
+import io.parley.site.SiteDefinition;
+import io.parley.site.proto.ErasureMark;
+import io.parley.site.proto.Progress;
+import io.parley.site.proto.Report;
+import io.parley.site.proto.SiteAccess;
+import io.parley.site.proto.SiteKey;
+import io.parley.view.ViewDefinition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/** The administration of a cluster's sites. Thread-safe. */
+public final class Sites implements SiteReports {
+  /** The kind of a site's {@link Definition}. */
+  public static final String KIND = "site";
+
+  public static final String TEMPLATE = "site-template";
+
+  private static final int MAX_SITES = 5000;
+  private static final int MAX_TEMPLATES = 100;
+
+  final Host host;
+  final SiteDirectory directory;
+  final Credentials credentials;
+  final PinnedKeys keys;
+  final Contacts contacts;
+  final ErasureSender erasures;
+  private final DefinitionService definitions;
+  private final RandomGenerator random;
+
+  /**
+   * @param random for tokens
+   */
+  public Sites(Host host, ErasureSender erasures, RandomGenerator random) {
+    this.host = host;
+    this.definitions = host.views().definitions();
+    this.directory = new SiteDirectory(definitions);
+    this.credentials = new Credentials(host.records());
+    this.keys = new PinnedKeys(host.records());
+    this.contacts = new Contacts(host);
+    this.erasures = erasures;
+    this.random = random;
+  }
+
+  public boolean isEmpty() {
+    return directory.all().isEmpty();
+  }
+
+  /** A token for {@link #putting} or {@link #replacing}. It is stored nowhere. */
+  public Secret newToken(String name) {
+    return Secret.create(SiteDefinition.requireName(KIND, name), random);
+  }
+
+  /** Creates or changes the token's site. The token counts only if the site is created. */
+  public Write<DefinitionService.Stored> putting(Secret token, String json) {
+    if (host.data().settings().get(LinkSettings.URL).isPresent()) {
+      throw new MergeConflictException(
+          "This node is part of a site (%s), and a site cannot have sites of its own"
+              .formatted(LinkSettings.URL.name()));
+    }
+    SiteDefinition definition = SiteDefinition.parse(json);
+    var unused = Site.rules(token.site(), definition, directory.templates()::get);
+    Write<DefinitionService.Stored> put =
+        definitions.putting(KIND, token.site(), definition.json().toString(), MAX_SITES);
+    return Host.atomic(
+        batch -> {
+          DefinitionService.Stored stored = put.operation().stage(batch);
+          if (stored.created()) {
+            Credentials.issue(batch, token);
+          }
+          return stored;
+        },
+        put.bytes());
+  }
+
+  /** Whether a token is the site's current one. */
+  public boolean isCurrent(Secret token) {
+    return credentials.of(token.site()).getTokenHash().equals(token.hash());
+  }
+
+  /** Ends a site's access, and lets this token enrol its replacement. Its position stays. */
+  public Write<Stamp> replacing(Secret token) {
+    var unused = directory.get(token.site());
+    return Host.atomic(batch -> Credentials.issue(batch, token), 0);
+  }
+
+  public Write<Stamp> revoking(String name) {
+    var unused = directory.get(name);
+    return Host.atomic(batch -> Credentials.revoke(batch, name), 0);
+  }
+
+  /** Its entries, position and keys stay, so a site of the same name doubles nothing. */
+  public Write<Definition> deleting(String name) {
+    Write<Definition> delete = definitions.deleting(KIND, SiteDefinition.requireName(KIND, name));
+    return Host.atomic(
+        batch -> {
+          Definition deleted = delete.operation().stage(batch);
+          Credentials.revoke(batch, name);
+          return deleted;
+        },
+        0);
+  }
+
+  /** Lets a forked site send its logs again. What has arrived before is left out. */
+  public Write<Received> resyncing(String name) {
+    var unused = directory.get(name);
+    return Host.atomic(
+        batch -> {
+          Progress progress = Received.from(batch, name).progress();
+          if (progress.getForkedCount() == 0) {
+            throw new MergeConflictException(
+                "site \"%s\": it is not forked at this node, so it needs no resync"
+                    .formatted(name));
+          }
+          return Received.store(batch, name, progress.toBuilder().setResync(true).build());
+        },
+        0);
+  }
+
+  /** By name. */
+  public List<Definition> templates() {
+    return List.copyOf(directory.templates().values());
+  }
+
+  /** The names of the sites that use a template. */
+  public List<String> using(String template) {
+    return directory.all().stream()
+        .filter(site -> site.definition() != null && template.equals(site.definition().template()))
+        .map(Site::name)
+        .toList();
+  }
+
+  /** Creates a template, or changes the rules of all its sites. */
+  public Write<DefinitionService.Stored> puttingTemplate(String name, String json) {
+    SiteDefinition template = SiteDefinition.parseTemplate(json);
+    using(SiteDefinition.requireName("template", name)).forEach(template::rules);
+    return definitions.putting(TEMPLATE, name, template.json().toString(), MAX_TEMPLATES);
+  }
+
+  public Write<Definition> deletingTemplate(String name) {
+    List<String> sites = using(SiteDefinition.requireName("template", name));
+    if (!sites.isEmpty()) {
+      throw new MergeConflictException(
+          "template \"%s\": it is used by %d of the sites, such as %s. Change or delete those first"
+              .formatted(name, sites.size(), sites.get(0)));
+    }
+    return definitions.deleting(TEMPLATE, name);
+  }
+
+  /** The keys that have signed a site's entries, also after its deletion. The oldest first. */
+  public List<SiteKey> keys(String name) {
+    String record = SiteDefinition.requireName(KIND, name);
+    if (directory.find(record).isEmpty() && !keys.exist(record)) {
+      throw DefinitionService.unknown(KIND, name);
+    }
+    return keys.of(name);
+  }
+
+  /** By name. */
+  public List<SiteStatus> all() {
+    Map<ErasureMark, List<ErasureCell>> pending = new HashMap<>();
+    return directory.all().stream().map(site -> status(site, pending)).toList();
+  }
+
+  /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
+  public SiteStatus status(String name) {
+    return status(directory.get(name), new HashMap<>());
+  }
+
+  private SiteStatus status(Site site, Map<ErasureMark, List<ErasureCell>> pending) {
+    SiteAccess access = credentials.of(site.name());
+    Received received = Received.from(host.records(), site.name());
+    Contacts.Last last = contacts.last(site.name());
+    Report report = last.contact().getReport();
+    List<ErasureCell> unconfirmed =
+        access.getEnrolled() == 0
+            ? List.of()
+            : pending.computeIfAbsent(report.getErased(), erasures::after);
+    List<String> up = site.rules().getUpList();
+    return new SiteStatus(
+        site,
+        state(site, access, received.progress(), last),
+        access.getEnrolled(),
+        last.contact().getTime(),
+        last.node(),
+        report,
+        received.progress(),
+        received.bytesOfDay(host.now()),
+        up.isEmpty() ? 0 : received.position().complete(up),
+        unconfirmed.size(),
+        unconfirmed.isEmpty() ? 0 : unconfirmed.get(0).absence().time());
+  }
+
+  private static SiteStatus.State state(
+      Site site, SiteAccess access, Progress progress, Contacts.Last last) {
+    Report report = last.contact().getReport();
+    if (access.getRevoked()) {
+      return SiteStatus.State.REVOKED;
+    } else if (access.getCredentialHash().isEmpty()) {
+      return SiteStatus.State.INVITED;
+    } else if (progress.getForkedCount() > 0 && !progress.getResync()) {
+      return SiteStatus.State.FORKED;
+    } else if (site.problem() != null) {
+      return SiteStatus.State.FAILING;
+    } else if (report.getPaused()) {
+      return SiteStatus.State.PAUSED;
+    } else if (!last.connected()) {
+      return SiteStatus.State.OFFLINE;
+    }
+    return report.hasFailure() ? SiteStatus.State.FAILING : SiteStatus.State.CONNECTED;
+  }
+
+  /**
+   * Those that have enrolled and are not revoked. One whose rules are unknown may feed any view.
+   */
+  @Override
+  public List<Sent> of(ViewDefinition view) {
+    List<Sent> all = new ArrayList<>();
+    for (Site site : directory.all()) {
+      if (site.problem() == null && !site.feeds(view.streams())) {
+        continue;
+      }
+      SiteAccess access = credentials.of(site.name());
+      if (access.getEnrolled() > 0 && !access.getRevoked()) {
+        Received received = Received.from(host.records(), site.name());
+        Contacts.Last last = contacts.last(site.name());
+        all.add(
+            new Sent(
+                site.name(),
+                site.problem() == null ? received.position().complete(site.rules().getUpList()) : 0,
+                state(site, access, received.progress(), last) == SiteStatus.State.CONNECTED,
+                received.progress().getGap().getLatest()));
+      }
+    }
+    return all;
+  }
+
+  /** The end of the latest period that has ended in a view that the site feeds; or 0. */
+  long wanted(Site site) {
+    long now = host.now();
+    return host.views().all().stream()
+        .filter(View::hasPeriods)
+        .map(View::definition)
+        .filter(view -> site.feeds(view.streams()))
+        .mapToLong(view -> view.periodAt(now).start())
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,46 @@
+package io.parley.node.statement;
+
+import io.parley.node.view.SiteReports;
+import io.parley.view.Period;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the nodes and sites that a period waits for. */
+final class Missing {
+  /** No node's id has a colon. */
+  private static final String SITE = "site:";
+
+  private static final int SHOWN = 20;
+
+  private Missing() {}
+
+  /** Those that have not sent everything up to the period's end. */
+  static List<String> sites(List<SiteReports.Sent> all, Period period) {
+    return all.stream()
+        .filter(one -> one.complete() < period.end())
+        .map(one -> SITE + one.site())
+        .toList();
+  }
+
+  /** For a message. */
+  static String text(List<String> missing) {
+    List<String> nodes = missing.stream().filter(one -> !one.startsWith(SITE)).toList();
+    List<String> sites =
+        missing.stream()
+            .filter(one -> one.startsWith(SITE))
+            .map(one -> one.substring(SITE.length()))
+            .toList();
+    List<String> parts = new ArrayList<>();
+    if (!nodes.isEmpty()) {
+      parts.add(
+          nodes.equals(List.of("*")) ? "nodes that this one has never met" : "the nodes " + nodes);
+    }
+    if (!sites.isEmpty()) {
+      parts.add("the sites " + sites.stream().limit(SHOWN).toList());
+    }
+    if (sites.size() > SHOWN) {
+      parts.add((sites.size() - SHOWN) + " more");
+    }
+    return String.join(" and ", parts);
+  }
+}

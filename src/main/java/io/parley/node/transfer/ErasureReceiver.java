@@ -1,0 +1,215 @@
+package io.parley.node.transfer;
+
+import com.google.protobuf.ByteString;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.site.Original;
+import io.parley.site.Position;
+import io.parley.site.Wire;
+import io.parley.site.proto.EntryErasure;
+import io.parley.site.proto.ErasureBatch;
+import io.parley.site.proto.ErasureMark;
+import io.parley.site.proto.KeyErasure;
+import io.parley.site.proto.Progress;
+import io.parley.site.proto.Ref;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the other end's erasures. This node may lack entries that they concern, so it applies
+ * them again once all nodes have reported, and only then counts them as done. Thread-safe.
+ */
+public record ErasureReceiver(Host host) {
+  /**
+   * Applies a batch, or does nothing while it waits for the nodes. The sender repeats it until the
+   * progress has its mark.
+   */
+  public void receive(Receiver.Source source, ErasureBatch erasures) {
+    Progress before = Received.from(host.records(), source.name()).progress();
+    ErasureMark mark = erasures.getMark();
+    boolean begun = before.hasBarrier() && before.getErasing().equals(mark);
+    if (before.getErased().equals(mark) || (begun && !isStable(before.getBarrier()))) {
+      return;
+    }
+    int spared = apply(source, erasures, Position.of(before.getLanesList()).patterns());
+    boolean done = begun || erasures.getKeysCount() + erasures.getEntriesCount() == 0;
+    host.commit(
+        batch -> {
+          Progress.Builder next = Received.from(batch, source.name()).progress().toBuilder();
+          if (done) {
+            next.setErased(mark).clearErasing().clearBarrier().setSpared(next.getSpared() + spared);
+          } else {
+            Origin own = batch.current();
+            next.setErasing(mark).setBarrier(Wire.ref(own, batch.version(own) + 1));
+          }
+          return Received.store(batch, source.name(), next.build());
+        });
+  }
+
+  private boolean isStable(Ref barrier) {
+    Origin origin = Origin.parse(barrier.getOrigin());
+    // A fork's resolution may have moved the write.
+    long version = Math.min(barrier.getVersion(), host.state().version(origin));
+    return version == 0 || host.reports().isStable(new Stamp(origin, version, 0));
+  }
+
+  private int apply(Receiver.Source source, ErasureBatch erasures, Set<String> patterns) {
+    Search search = new Search(host);
+    String reason = source.isSite() ? "Erased at site " + source.name() : "Erased at headquarters";
+    List<Entry> found =
+        new ArrayList<>(copiesOf(source, erasures.getEntriesList(), patterns, search));
+    int spared = 0;
+    if (source.isSite()) {
+      found.addAll(copiesWithKeys(source, erasures.getKeysList(), patterns, search));
+    } else {
+      erasures.getEntriesList().forEach(one -> original(one, search).ifPresent(found::add));
+      spared = eraseKeys(source, erasures.getKeysList(), reason, search);
+    }
+    return spared + search.erase(found, reason, Original.writer(source.name()));
+  }
+
+  private static Optional<Entry> original(EntryErasure erasure, Search search) {
+    Ref ref = erasure.getOriginal();
+    return erasure.hasOriginal()
+        ? search
+            .withBody(new EntryRef(Origin.parse(ref.getOrigin()), ref.getVersion()))
+            .filter(entry -> Wire.bytes(entry.digest()).equals(erasure.getOriginalDigest()))
+        : Optional.empty();
+  }
+
+  private static boolean isFrom(Receiver.Source source, Entry entry) {
+    Provenance from = entry.attributes().from();
+    return from != null && from.site().equals(source.name());
+  }
+
+  private static List<Entry> copiesOf(
+      Receiver.Source source, List<EntryErasure> erasures, Set<String> patterns, Search search) {
+    Map<Hash, List<EntryErasure>> byIdentity =
+        erasures.stream().collect(Collectors.groupingBy(one -> Wire.hash(one.getSubject())));
+    return search.withIdentities(byIdentity.keySet(), patterns).stream()
+        .flatMap(ref -> search.withBody(ref).stream())
+        .filter(copy -> isFrom(source, copy))
+        .filter(
+            copy -> {
+              // Other content may have the same id.
+              ByteString digest = Wire.bytes(Original.of(copy).orElseThrow().entry().digest());
+              return byIdentity.getOrDefault(copy.header().identity(), List.of()).stream()
+                  .anyMatch(one -> !one.getHasIdentity() || one.getDigest().equals(digest));
+            })
+        .toList();
+  }
+
+  /** The record that an erasure would have here. It covers what was written before a time. */
+  private static ErasureCell cell(
+      KeyErasure erasure,
+      Stamp stamp,
+      String reason,
+      @Nullable String by,
+      List<String> except,
+      long time) {
+    return new ErasureCell(
+        stamp,
+        reason,
+        by,
+        Wire.hash(erasure.getKeyHash()),
+        erasure.getStream().isEmpty() ? null : erasure.getStream(),
+        except,
+        null,
+        Math.max(1, time));
+  }
+
+  private ErasureCell probe(KeyErasure erasure, long time) {
+    Stamp last = new Stamp(host.state().current(), 1, Long.MAX_VALUE);
+    return cell(erasure, last, "search", null, erasure.getExceptList(), time);
+  }
+
+  /** A site's erasure reaches only that site's own copies. */
+  private List<Entry> copiesWithKeys(
+      Receiver.Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
+    Map<Hash, List<ErasureCell>> byKey =
+        erasures.stream()
+            .map(one -> probe(one, one.getTime()))
+            .collect(Collectors.groupingBy(ErasureCell::target));
+    List<Entry> found = new ArrayList<>();
+    for (EntryRef ref : search.withKeys(byKey.keySet(), patterns)) {
+      Entry copy = search.withBody(ref).filter(one -> isFrom(source, one)).orElse(null);
+      String key = copy == null ? null : copy.attributes().key();
+      if (copy != null && key != null) {
+        Entry first = LateCopies.at(copy, Objects.requireNonNull(copy.attributes().from()).time());
+        if (byKey.getOrDefault(ErasureCell.hashOf(key), List.of()).stream()
+            .anyMatch(one -> one.covers(first))) {
+          found.add(copy);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns how many entries a lock has kept. */
+  private int eraseKeys(
+      Receiver.Source source, List<KeyErasure> erasures, String reason, Search search) {
+    if (erasures.isEmpty()) {
+      return 0;
+    }
+    String by = Original.writer(source.name());
+    List<String> locks =
+        host.commit(
+            batch -> {
+              List<String> locked =
+                  List.copyOf(CellKinds.locks(host.store(), batch.changes().put()).locks());
+              erasures.forEach(
+                  one -> stage(batch, one, reason, by, locked, one.getTime() - source.skew()));
+              return locked;
+            });
+    List<ErasureCell> probes =
+        erasures.stream().map(one -> probe(one, one.getTime() - source.skew())).toList();
+    return (int)
+        search.withKeys(probes.stream().map(ErasureCell::target).toList(), locks).stream()
+            .flatMap(ref -> search.withBody(ref).stream())
+            .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)))
+            .count();
+  }
+
+  private static void stage(
+      WriteBatch batch,
+      KeyErasure erasure,
+      String reason,
+      String by,
+      List<String> locks,
+      long time) {
+    SortedSet<String> except = new TreeSet<>(erasure.getExceptList());
+    except.addAll(locks);
+    except.add(StatementStreams.of("**"));
+    Function<Stamp, ErasureCell> record =
+        stamp -> cell(erasure, stamp, reason, by, List.copyOf(except), time);
+    ErasureCell next = record.apply(new Stamp(batch.current(), 1, 0));
+    boolean known =
+        batch.named(ErasureCell.KIND, next.name()).stream()
+            .anyMatch(
+                one ->
+                    one.target().equals(next.target())
+                        && Objects.equals(one.stream(), next.stream())
+                        && one.original() >= next.original()
+                        && except.containsAll(one.except()));
+    if (!known) {
+      batch.write(record);
+    }
+  }
+}

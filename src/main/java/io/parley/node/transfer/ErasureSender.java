@@ -1,0 +1,184 @@
+package io.parley.node.transfer;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.site.Original;
+import io.parley.site.Position;
+import io.parley.site.Wire;
+import io.parley.site.proto.EntryErasure;
+import io.parley.site.proto.ErasureBatch;
+import io.parley.site.proto.ErasureMark;
+import io.parley.site.proto.KeyErasure;
+import io.parley.site.proto.Progress;
+import io.parley.view.index.RemovalSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Finds the erasures that the other end has yet to apply. Thread-safe. */
+public final class ErasureSender {
+  private static final int BATCH = 1024;
+
+  /** The erasures in the log's order, and their mark. */
+  private record Sorted(RemovalSet.Erasures of, List<ErasureCell> all, ErasureMark mark) {}
+
+  private final Host host;
+  private volatile Sorted sorted =
+      new Sorted(RemovalSet.Erasures.NONE, List.of(), ErasureMark.getDefaultInstance());
+
+  public ErasureSender(Host host) {
+    this.host = host;
+  }
+
+  private static String record(EntryRef entry) {
+    return "erased/" + entry;
+  }
+
+  /**
+   * Reads an entry that is about to be erased, and returns the write of what will find its copies
+   * and its original when it is gone.
+   */
+  public Consumer<WriteBatch> describing(Entry header) {
+    Entry entry = new Search(host).withBody(EntryRef.of(header)).orElse(header);
+    EntryErasure.Builder notice =
+        EntryErasure.newBuilder()
+            .setStream(entry.stream())
+            .setDigest(Wire.bytes(entry.digest()))
+            .setSubject(Wire.bytes(Original.subject(entry)))
+            .setHasIdentity(entry.header().identity() != null);
+    Original.of(entry)
+        .map(Original::entry)
+        .ifPresent(
+            original ->
+                notice
+                    .setSite(Objects.requireNonNull(entry.attributes().from()).site())
+                    .setOriginal(Wire.ref(original.origin(), original.version()))
+                    .setOriginalDigest(Wire.bytes(original.digest())));
+    return batch -> SharedRecords.write(batch, record(EntryRef.of(entry)), notice.build());
+  }
+
+  private Sorted sorted() {
+    RemovalSet.Erasures now = host.views().removals().erasures();
+    Sorted known = sorted;
+    if (!known.of().equals(now)) {
+      List<ErasureCell> all = new ArrayList<>(now.all());
+      all.sort(Comparator.comparingLong(ErasureCell::timestamp).thenComparing(ErasureCell::origin));
+      known = new Sorted(now, all, plus(ErasureMark.getDefaultInstance(), all));
+      sorted = known;
+    }
+    return known;
+  }
+
+  private static ErasureMark plus(ErasureMark mark, List<ErasureCell> more) {
+    Map<Origin, Long> versions = new HashMap<>(Wire.vector(mark.getCursorList()).asMap());
+    more.forEach(one -> versions.merge(one.origin(), one.version(), Math::max));
+    return ErasureMark.newBuilder()
+        .addAllCursor(Wire.refs(VersionVector.of(versions)))
+        .setHash(mark.getHash() + RemovalSet.Erasures.hashOf(more))
+        .build();
+  }
+
+  /** The mark, or an empty one if it is of another history, as after a restore of this cluster. */
+  private ErasureMark valid(ErasureMark mark, Sorted now) {
+    VersionVector cursor = Wire.vector(mark.getCursorList());
+    List<ErasureCell> covered = now.all().stream().filter(one -> isCovered(one, cursor)).toList();
+    return RemovalSet.Erasures.hashOf(covered) == mark.getHash() || !host.hasAll(cursor)
+        ? mark
+        : ErasureMark.getDefaultInstance();
+  }
+
+  private static boolean isCovered(ErasureCell erasure, VersionVector cursor) {
+    return erasure.version() <= cursor.get(erasure.origin());
+  }
+
+  /** The erasures that are not in a mark, the oldest first. */
+  public List<ErasureCell> after(ErasureMark mark) {
+    Sorted now = sorted();
+    if (mark.equals(now.mark())) {
+      return List.of();
+    }
+    VersionVector cursor = Wire.vector(valid(mark, now).getCursorList());
+    return now.all().stream().filter(one -> !isCovered(one, cursor)).toList();
+  }
+
+  /**
+   * The next erasures for a receiver; empty if it has all.
+   *
+   * @param progress the receiver's
+   * @param sender what the receiver calls this cluster
+   * @param patterns the streams that the two share. Those of the progress count too
+   */
+  public Optional<ErasureBatch> next(
+      Progress progress, String sender, String receiver, Set<String> patterns) {
+    Sorted now = sorted();
+    if (progress.getErased().equals(now.mark())) {
+      return Optional.empty();
+    }
+    ErasureMark start = valid(progress.getErased(), now);
+    VersionVector cursor = Wire.vector(start.getCursorList());
+    List<ErasureCell> due =
+        now.all().stream().filter(one -> !isCovered(one, cursor)).limit(BATCH).toList();
+    if (due.isEmpty()) {
+      return Optional.empty();
+    }
+    ErasureBatch.Builder batch = ErasureBatch.newBuilder().setMark(plus(start, due));
+    Set<String> shared = new HashSet<>(patterns);
+    shared.addAll(Position.of(progress.getLanesList()).patterns());
+    for (ErasureCell one : due) {
+      String stream = one.stream();
+      EntryRef entry = one.entry();
+      if (Original.writer(receiver).equals(one.by())
+          || (stream != null && !Patterns.anyCovers(shared, stream))) {
+        continue;
+      }
+      if (entry == null) {
+        batch.addKeys(
+            KeyErasure.newBuilder()
+                .setKeyHash(Wire.bytes(one.target()))
+                .setStream(Objects.requireNonNullElse(stream, ""))
+                .addAllExcept(
+                    one.except().stream().filter(locked -> overlaps(shared, locked)).toList())
+                .setTime(one.absence().time()));
+      } else {
+        host.records()
+            .read(record(entry), EntryErasure.parser())
+            .latest()
+            .filter(
+                notice ->
+                    !notice.getSite().equals(Provenance.HQ)
+                        && Patterns.anyCovers(shared, notice.getStream()))
+            .map(notice -> forReceiver(notice, sender, receiver))
+            .ifPresent(batch::addEntries);
+      }
+    }
+    return Optional.of(batch.build());
+  }
+
+  private static boolean overlaps(Set<String> patterns, String other) {
+    return patterns.stream().anyMatch(one -> Patterns.intersection(one, other).isPresent());
+  }
+
+  /** A site learns nothing about another site, and cannot erase an original at headquarters. */
+  private static EntryErasure forReceiver(EntryErasure notice, String sender, String receiver) {
+    Hash identity =
+        Original.identity(sender, Wire.hash(notice.getSubject())).hash(notice.getStream());
+    EntryErasure.Builder sent =
+        notice.toBuilder().clearStream().clearSite().setSubject(Wire.bytes(identity));
+    return (notice.getSite().equals(receiver) ? sent : sent.clearOriginal().clearOriginalDigest())
+        .build();
+  }
+}

@@ -1,0 +1,201 @@
+package io.parley.node.transfer;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.head.HeadsState;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.site.LinkException;
+import io.parley.site.Position;
+import io.parley.site.Proofs;
+import io.parley.site.proto.Mark;
+import io.parley.site.proto.Page;
+import io.parley.site.proto.Progress;
+import io.parley.view.index.RemovalSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the page that follows a receiver's position. It keeps no position itself. Thread-safe. */
+public final class Sender {
+  /** The usual size of a page, before compression. */
+  public static final int PAGE_BYTES = 1 << 20;
+
+  /** A mark moves past this many other entries, so that it stays ahead of cuts and the archive. */
+  private static final long IDLE_ENTRIES = 10_000;
+
+  /**
+   * What a receiver is to get.
+   *
+   * @param receiver gets none of its own entries back
+   * @param since entries that expired before this time are no gap
+   * @param resync whether a forked log is sent again
+   * @param fallback see {@link Marks#check}
+   * @param complete a time before which this node has all of its cluster's entries; or 0
+   */
+  public record Order(
+      String receiver,
+      List<String> patterns,
+      long since,
+      boolean resync,
+      Position fallback,
+      long complete,
+      int bytes) {}
+
+  /**
+   * The result of a read.
+   *
+   * @param page null if there is nothing to send
+   * @param cursor covers only what the receiver has had before the page
+   * @param more whether entries may follow the page, or will be ready without a further write
+   */
+  public record Reading(@Nullable Page page, VersionVector cursor, boolean more) {}
+
+  private final Host host;
+  private final Marks marks;
+
+  public Sender(Host host) {
+    this.host = host;
+    this.marks = new Marks(host);
+  }
+
+  public Reading read(Progress progress, Order order) {
+    if (order.patterns().isEmpty()) {
+      return new Reading(null, VersionVector.EMPTY, false);
+    }
+    if (host.reports().isUnsettled()) {
+      throw new LinkException(
+          LinkException.BEHIND,
+          "Node %s sends no entries while a fork is reported or a file is partly imported"
+              .formatted(host.self()));
+    }
+    HeadsState heads = host.heads().get();
+    ReplicaState state = host.state();
+    Position position = Position.of(progress.getLanesList());
+    Marks.Checked checked = marks.check(position, order.fallback(), state);
+    Position start = checked.position();
+    VersionVector from = start.cursor(order.patterns()).minimum(state.version());
+    Page.Builder page = Page.newBuilder().setBase(position.hash()).addAllPatterns(order.patterns());
+    if (!checked.forked().isEmpty() && !order.resync()) {
+      boolean known = checked.forked().equals(Set.copyOf(progress.getForkedList()));
+      return new Reading(known ? null : page.addAllForked(checked.forked()).build(), from, false);
+    }
+    EntryFilter filter = Position.filter(order.patterns());
+    Slice slice = new Slice(host, heads, state, filter, from, order.bytes());
+    List<Mark> reached = reached(slice, from, state, heads);
+    boolean all = !slice.more && !checked.undecided();
+    Position next = start.advance(order.patterns(), reached, all ? order.complete() : 0);
+    VersionVector to = next.cursor(order.patterns()).minimum(state.version());
+    long gap = gap(slice, start, from, to, order);
+    boolean needed =
+        checked.restarted()
+            || progress.getForkedCount() > 0
+            || gap > 0
+            || next.complete(order.patterns()) > start.complete(order.patterns())
+            || isWorthPassing(filter, from, to, slice, state);
+    if (!needed) {
+      return new Reading(null, from, !all);
+    }
+    Proofs.add(page, selected(slice, start, order), slice::head, host.tiles());
+    page.addAllLanes(next.lanes()).setGap(gap).setRestarted(checked.restarted());
+    return new Reading(page.build(), from, !all);
+  }
+
+  /** No mark passes an entry that is not signed, because a crash can take that back. */
+  private List<Mark> reached(
+      Slice slice, VersionVector from, ReplicaState state, HeadsState heads) {
+    Map<Origin, Entry> last = new HashMap<>();
+    slice.entries.forEach(entry -> last.put(entry.origin(), entry));
+    List<Mark> reached = new ArrayList<>();
+    slice
+        .next
+        .minimum(state.version())
+        .above(from)
+        .forEach(
+            (origin, version) -> {
+              OriginState log = state.of(origin);
+              Entry entry = last.get(origin);
+              long latest = entry == null ? 0 : entry.timestamp();
+              long size = marks.sizeAt(log, version);
+              if (size > 0 && size <= heads.log(origin).size()) {
+                marks.of(log, version, size, latest).ifPresent(reached::add);
+              } else if (entry != null) {
+                marks
+                    .of(log, entry.version(), entry.sequence() + 1, latest)
+                    .ifPresent(reached::add);
+              }
+            });
+    return reached;
+  }
+
+  /** A page that passes only duplicates still lets retention go on. */
+  private boolean isWorthPassing(
+      EntryFilter filter, VersionVector from, VersionVector to, Slice slice, ReplicaState state) {
+    if (!slice.entries.isEmpty()) {
+      return true;
+    }
+    for (Map.Entry<Origin, Long> end : to.above(from).entrySet()) {
+      Origin origin = end.getKey();
+      long after = from.get(origin);
+      OriginState log = state.of(origin);
+      if (after < log.pruning().cutVersion()
+          || !host.log().local().headers(filter, origin, after, end.getValue(), 1).isEmpty()
+          || (end.getValue() - after > IDLE_ENTRIES
+              && marks.sizeAt(log, end.getValue()) - marks.sizeAt(log, after) > IDLE_ENTRIES)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<Entry> selected(Slice slice, Position start, Order order) {
+    RemovalSet.Erasures erasures = host.views().removals().erasures();
+    Map<String, VersionVector> had = new HashMap<>();
+    List<Entry> selected = new ArrayList<>();
+    for (Entry entry : slice.entries) {
+      Provenance from = entry.attributes().from();
+      VersionVector cursor = had.computeIfAbsent(entry.stream(), one -> start.cursor(List.of(one)));
+      if (entry.hasBody()
+          && entry.version() > cursor.get(entry.origin())
+          && (from == null || !from.site().equals(order.receiver()))
+          && !StatementStreams.includes(entry.stream())
+          && !erasures.covers(entry)) {
+        selected.add(entry);
+      }
+    }
+    return selected;
+  }
+
+  /** Ask after the read, which a cut may have overtaken. */
+  private long gap(Slice slice, Position start, VersionVector from, VersionVector to, Order order) {
+    long expired =
+        host.views()
+            .removals()
+            .expiries()
+            .latest(
+                expiry -> {
+                  Origin origin = expiry.upTo().origin();
+                  if (to.get(origin) <= from.get(origin)
+                      || expiry.timestamp() <= order.since()
+                      || !Patterns.anyCovers(order.patterns(), expiry.name())) {
+                    return false;
+                  }
+                  Mark had = start.mark(expiry.name(), origin);
+                  return expiry.upTo().version() > had.getVersion()
+                      && (expiry.latest() == 0 || expiry.latest() > had.getLatest());
+                });
+    return slice.entries.stream()
+        .filter(entry -> entry.absence() != null && entry.absence().cause() == Absence.Cause.LOST)
+        .mapToLong(Entry::timestamp)
+        .reduce(expired, Math::max);
+  }
+}
