@@ -68,7 +68,7 @@ final class Downlink {
     }
     // Erasures come again until all nodes of the site have reported, so they wait for the next
     // tick.
-    return more || !response.hasErasures() ? Direction.Step.MORE : Direction.Step.DONE;
+    return more ? Direction.Step.MORE : Direction.Step.DONE;
   }
 
   private void apply(DownRequest request, DownResponse response) {

@@ -113,19 +113,19 @@ final class Contacts {
 
   /** Its node is null if there was none. */
   Last last(String site) {
-    long now = host.now();
-    Contact here = own.get(site);
-    Last last =
-        here == null
-            ? new Last(Contact.getDefaultInstance(), null, false)
-            : new Last(here, host.self(), now - here.getTime() <= SILENCE);
-    for (String node : nodes()) {
-      Contact there = stored(node, site).orElse(null);
-      if (there != null && there.getTime() > last.contact().getTime()) {
-        last = new Last(there, node, now - there.getTime() <= SILENCE + SHARE);
+    Contact latest = own.getOrDefault(site, Contact.getDefaultInstance());
+    String heard = own.containsKey(site) ? host.self() : null;
+    Set<String> nodes = nodes();
+    for (String node : nodes) {
+      Contact there = stored(node, site).orElse(latest);
+      if (there.getTime() > latest.getTime()) {
+        latest = there;
+        heard = node;
       }
     }
-    return last;
+    // Another node may have had a later call, and not have told this one yet.
+    long timeout = SILENCE + (nodes.size() > 1 ? SHARE : 0);
+    return new Last(latest, heard, heard != null && host.now() - latest.getTime() <= timeout);
   }
 
   /** Writes what is due, without waiting. A write that fails is made up for by the next. */

@@ -20,6 +20,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LostWrites;
 import io.parley.replica.NewEntry;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A node of a local network with views, whose commits of rows can fail. */
@@ -69,6 +71,12 @@ public final class ViewNode implements Writes {
   /** Runs before each write of the views. */
   public Runnable meanwhile = () -> {};
 
+  /** Is told of each commit that has succeeded. */
+  public Consumer<Changes> observer = changes -> {};
+
+  /** All commits of a node in memory. */
+  public List<Changes> history = List.of();
+
   private long loads;
 
   private ViewNode(String id, LocalNetwork network, Store own, LogIndex index, SortedRows rows) {
@@ -91,10 +99,19 @@ public final class ViewNode implements Writes {
   }
 
   public static ViewNode inMemory(String id, LocalNetwork network) {
+    return restored(id, network, List.of());
+  }
+
+  /** A node whose database has had these commits. */
+  public static ViewNode restored(String id, LocalNetwork network, List<Changes> dump) {
     MemoryStore store = new MemoryStore();
     MemoryRows rows = new MemoryRows();
-    store.afterCommit(rows::committed);
-    return new ViewNode(id, network, store, store.index(), rows);
+    List<Changes> history = new ArrayList<>();
+    store.afterCommit(((Consumer<Changes>) rows::committed).andThen(history::add));
+    dump.forEach(store::write);
+    ViewNode node = new ViewNode(id, network, store, store.index(), rows);
+    node.history = history;
+    return node;
   }
 
   public static ViewNode on(JpaStore store, String id, LocalNetwork network) {
@@ -133,6 +150,7 @@ public final class ViewNode implements Writes {
       throw new StoreException("the commit has failed", null);
     }
     views.committed(changes);
+    observer.accept(changes);
     return null;
   }
 
@@ -145,6 +163,11 @@ public final class ViewNode implements Writes {
   @Override
   public ReplicaState state() {
     return local.state();
+  }
+
+  @Override
+  public LostWrites lostWrites() {
+    return local.lostWrites();
   }
 
   @Override

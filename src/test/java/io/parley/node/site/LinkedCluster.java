@@ -1,0 +1,269 @@
+package io.parley.node.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.crdt.VersionVector;
+import io.parley.local.LocalNetwork;
+import io.parley.local.MemoryTiles;
+import io.parley.merkle.Hash;
+import io.parley.node.DataServices;
+import io.parley.node.Transfers;
+import io.parley.node.config.Settings;
+import io.parley.node.error.ParleyException;
+import io.parley.node.link.Link;
+import io.parley.node.link.LinkStatus;
+import io.parley.node.link.Transport;
+import io.parley.node.state.Precondition;
+import io.parley.node.statement.Statements;
+import io.parley.node.transfer.Host;
+import io.parley.node.transfer.SharedRecords;
+import io.parley.node.view.ViewNode;
+import io.parley.node.writer.Write;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.Feed;
+import io.parley.replica.RegisterCell;
+import io.parley.replica.StoreException;
+import io.parley.replica.WriteBatch;
+import io.parley.site.LinkException;
+import io.parley.site.Position;
+import io.parley.site.Secret;
+import io.parley.site.Wire;
+import io.parley.site.proto.DownRequest;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Headquarters or a site: a local network whose links work in the caller's thread. */
+final class LinkedCluster {
+  static final long START = 1_800_000_000_000_000L;
+
+  final String name;
+  final LocalNetwork network;
+  final List<Member> members = new ArrayList<>();
+  final Map<String, String> settings = new HashMap<>();
+
+  /** Null at headquarters. */
+  Transport transport;
+
+  Secret token;
+
+  /** Changes the nodes' keys. */
+  int keys;
+
+  private final Random random;
+
+  LinkedCluster(String name, long start, long seed) {
+    this.name = name;
+    this.network = new LocalNetwork(start, seed);
+    this.random = new Random(seed);
+  }
+
+  final class Member {
+    final String id;
+    ViewNode node;
+    Transfers transfers;
+    Statements statements;
+    Consumer<Changes> observer = changes -> {};
+
+    Member(String id) {
+      this.id = id;
+      restore(List.of());
+    }
+
+    /** Starts from a dump, as if nothing had happened since. */
+    void restore(List<Changes> dump) {
+      node = ViewNode.restored(id, network, dump);
+      node.failing = changes -> changes.own() > 0;
+      node.local.signWith(Hash.sha256((name + id + keys).getBytes(UTF_8)).bytes());
+      restart();
+    }
+
+    List<Changes> dump() {
+      return List.copyOf(node.history);
+    }
+
+    /** Forgets all that is not stored. */
+    void restart() {
+      if (transfers != null) {
+        transfers.stop();
+      }
+      node.restartViews();
+      DataServices data = node.data;
+      Host host =
+          new Host(
+              node.views,
+              node,
+              node.store,
+              new Host.Services(
+                  Settings.read(key -> Optional.ofNullable(settings.get(key)), id),
+                  data.log(),
+                  data.wholeLog(),
+                  data.registers(),
+                  data.groups(),
+                  data.retention()),
+              new SharedRecords(node.store, data.wholeLog().local()::generation),
+              node.local::heads,
+              new MemoryTiles(node.store),
+              () -> 1,
+              network::time,
+              prefix -> List.copyOf(registers(prefix).keySet()));
+      Link.Parts parts =
+          transport == null
+              ? null
+              : new Link.Parts(
+                  URI.create("https://hq.test/parley"),
+                  transport,
+                  () -> token,
+                  (cursor, filter) ->
+                      node.local.read(cursor, 100_000).entries().stream()
+                          .filter(filter::matches)
+                          .count(),
+                  () -> true,
+                  random,
+                  Runnable::run);
+      Transfers fresh = new Transfers(host, random, Runnable::run, parts);
+      node.observer =
+          ((Consumer<Changes>) fresh::committed).andThen(changes -> observer.accept(changes));
+      transfers = fresh;
+      statements =
+          new Statements(
+              new Statements.Parts(
+                  node.views,
+                  node,
+                  node.store,
+                  data.wholeLog(),
+                  host.tiles(),
+                  () -> 1,
+                  network::time));
+      statements.awaitSites(fresh.sites());
+    }
+
+    Sites sites() {
+      return transfers.sites();
+    }
+
+    LinkStatus link() {
+      return transfers.link().orElseThrow().status();
+    }
+
+    /** Creates or changes a site. */
+    Secret define(String site, String json) {
+      Secret created = sites().newToken(site);
+      node.write(sites().putting(created, json.replace('\'', '"')));
+      return created;
+    }
+
+    /** Responds as the API does, but lets no poll wait. */
+    byte[] serve(String route, Secret secret, byte[] body) {
+      Hub hub = transfers.hub();
+      try {
+        hub.authenticate(secret, route.equals("enrol"));
+        return Host.await(
+            switch (route) {
+              case "enrol" -> hub.enrol(secret, body);
+              case "up" -> hub.up(secret, body);
+              default ->
+                  hub.down(
+                      secret,
+                      Wire.decode(DownRequest.parser(), body, Wire.MAX_BYTES).toBuilder()
+                          .setWait(false)
+                          .build()
+                          .toByteArray());
+            });
+      } catch (StoreException e) {
+        restart();
+        throw new LinkException(LinkException.UNREACHABLE, "The node has crashed", e);
+      } catch (ParleyException e) {
+        throw new LinkException(LinkException.BUSY, e.getMessage(), e);
+      }
+    }
+
+    void write(Consumer<WriteBatch> change) {
+      node.write(
+          new Write<>(
+              batch -> {
+                change.accept(batch);
+                return true;
+              },
+              0));
+    }
+
+    void put(String register, String value) {
+      node.write(
+          node.data
+              .registers()
+              .putting(register, "text/plain", value.getBytes(UTF_8), Precondition.NONE));
+    }
+
+    void delete(String register) {
+      node.write(node.data.registers().deleting(register, Precondition.NONE));
+    }
+
+    SortedMap<String, String> registers(String prefix) {
+      SortedMap<String, String> all = new TreeMap<>();
+      node.store.all(RegisterCell.KIND).stream()
+          .filter(cell -> cell.live() && cell.name().startsWith(prefix))
+          .forEach(cell -> all.put(cell.name(), new String(cell.value(), UTF_8)));
+      return all;
+    }
+
+    /** What a consumer gets that has a body. */
+    List<Entry> feed(String pattern) {
+      List<Entry> all = new ArrayList<>();
+      VersionVector cursor = VersionVector.EMPTY;
+      for (boolean more = true; more; ) {
+        Feed page = node.data.feed().read(cursor, Position.filter(List.of(pattern)), 1000);
+        page.entries().stream().filter(Entry::hasBody).forEach(all::add);
+        cursor = page.next();
+        more = page.more() && !page.behind();
+      }
+      return all;
+    }
+
+    List<String> payloads(String pattern) {
+      return feed(pattern).stream().map(LinkedCluster::text).toList();
+    }
+
+    void eraseLateCopies() {
+      node.data.retention().erasures().forEach(transfers::eraseLateCopies);
+    }
+  }
+
+  static String text(Entry entry) {
+    return new String(entry.payload(), UTF_8);
+  }
+
+  LinkedCluster with(int nodes) {
+    for (int i = 1; i <= nodes; i++) {
+      members.add(new Member("n" + i));
+    }
+    network.settle();
+    return this;
+  }
+
+  Member first() {
+    return members.get(0);
+  }
+
+  /** A second passes, in which every node signs and ticks. */
+  void second() {
+    network.round();
+    network.sign();
+    members.forEach(one -> one.transfers.supervise());
+    network.round();
+  }
+
+  void advance(Duration time) {
+    network.advanceTo(network.time() + TimeUnit.MICROSECONDS.convert(time));
+  }
+}
