@@ -48,6 +48,7 @@ final class Uplink {
   private volatile LinkState state = LinkState.getDefaultInstance();
   private List<Ref> seen = List.of();
   private int behind;
+  private boolean announced;
   private Report reported = Report.getDefaultInstance();
   private long erasuresSent;
   private @Nullable Stamp barrier;
@@ -71,12 +72,15 @@ final class Uplink {
   Direction.Step step() {
     UpResponse known = last;
     if (link.records.isPaused()) {
-      if (known != null) {
+      // Headquarters is told once, if it can be reached.
+      if (!announced && state.getContact() > 0) {
+        announced = true;
         exchange(UpRequest.newBuilder());
-        last = null;
       }
+      last = null;
       return Direction.Step.DONE;
     }
+    announced = false;
     if (known == null) {
       exchange(UpRequest.newBuilder());
       return Direction.Step.PREPARED;
@@ -159,11 +163,9 @@ final class Uplink {
 
   private void exchange(UpRequest.Builder request) {
     Report.Builder report = link.report().setSkew(state.getSkew());
-    LinkStatus.Lag lag =
-        link.lag(
-            request.getPage().getLanesCount() > 0
-                ? request.getPage().getLanesList()
-                : link.lanes());
+    // What this page holds counts as sent, unless pages are being refused.
+    boolean sent = request.getPage().getLanesCount() > 0 && link.up.failure().isEmpty();
+    LinkStatus.Lag lag = link.lag(sent ? request.getPage().getLanesList() : link.lanes());
     report.setWaiting(lag.entries()).setOldest(lag.oldest());
     request.setVersion(Wire.VERSION).setReport(report);
     if (behind < TRIES_BEHIND) {

@@ -3,6 +3,7 @@ package io.parley.node.site;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.GossipStatus;
 import io.parley.local.LocalNetwork;
 import io.parley.local.MemoryTiles;
 import io.parley.merkle.Hash;
@@ -18,11 +19,15 @@ import io.parley.node.statement.Statements;
 import io.parley.node.transfer.Host;
 import io.parley.node.transfer.SharedRecords;
 import io.parley.node.view.ViewNode;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
+import io.parley.replica.LostWrites;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import io.parley.site.LinkException;
@@ -40,6 +45,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -102,7 +108,7 @@ final class LinkedCluster {
       Host host =
           new Host(
               node.views,
-              node,
+              new Refusing(node),
               node.store,
               new Host.Services(
                   Settings.read(key -> Optional.ofNullable(settings.get(key)), id),
@@ -236,6 +242,40 @@ final class LinkedCluster {
 
     void eraseLateCopies() {
       node.data.retention().erasures().forEach(transfers::eraseLateCopies);
+    }
+  }
+
+  /** Fails a refused write's future, as a server's writer does. Only a crash throws. */
+  private record Refusing(ViewNode node) implements Writes {
+    @Override
+    public ReplicaState state() {
+      return node.state();
+    }
+
+    @Override
+    public GossipStatus status() {
+      return node.status();
+    }
+
+    @Override
+    public LostWrites lostWrites() {
+      return node.lostWrites();
+    }
+
+    @Override
+    public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
+      try {
+        return node.submit(operation, bytes);
+      } catch (StoreException e) {
+        throw e;
+      } catch (RuntimeException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+
+    @Override
+    public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
+      return submit(operation, bytes);
     }
   }
 

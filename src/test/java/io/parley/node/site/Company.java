@@ -1,0 +1,88 @@
+package io.parley.node.site;
+
+import io.parley.node.site.LinkedCluster.Member;
+import io.parley.site.LinkException;
+import io.parley.site.Secret;
+import io.parley.site.Wire;
+import io.parley.site.proto.UpRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/** Headquarters with shops of one node each, on a line that a test controls. */
+final class Company {
+  static final String RULES =
+      "{'up':{'streams':['sales.{site}','shared']},'down':{'streams':['catalog','shared'],'registers':['price/']}}";
+
+  final LinkedCluster hq;
+  final List<LinkedCluster> shops = new ArrayList<>();
+  final Set<String> offline = new HashSet<>();
+
+  /** The node that sites reach. */
+  Member entrance;
+
+  /** May change a request upwards. */
+  UnaryOperator<UpRequest> tamper = request -> request;
+
+  Company(int nodes) {
+    hq = new LinkedCluster("hq", LinkedCluster.START, 1).with(nodes);
+    entrance = hq.first();
+  }
+
+  Member open(String name) {
+    return open(name, entrance.define(name, RULES), Duration.ZERO);
+  }
+
+  Member open(String name, Secret token, Duration skew) {
+    LinkedCluster shop =
+        new LinkedCluster(
+            name, hq.network.time() + TimeUnit.MICROSECONDS.convert(skew), 2L + shops.size());
+    shop.keys = shops.size();
+    shop.token = token;
+    shop.settings.put("parley.link.margin", "1h");
+    shop.transport =
+        (route, secret, body) -> {
+          if (offline.contains(name)) {
+            throw new LinkException(LinkException.UNREACHABLE, "The line is down");
+          }
+          return entrance.serve(
+              route,
+              secret,
+              route.equals("up")
+                  ? tamper
+                      .apply(Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES))
+                      .toByteArray()
+                  : body);
+        };
+    shops.add(shop.with(1));
+    // Joining has taken time.
+    hq.network.advanceTo(shop.network.time() - TimeUnit.MICROSECONDS.convert(skew));
+    shops.subList(0, shops.size() - 1).forEach(other -> other.network.advanceTo(hq.network.time()));
+    return shop.first();
+  }
+
+  void run(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      hq.second();
+      shops.forEach(LinkedCluster::second);
+    }
+  }
+
+  /** Long enough for any backoff, and for the reports that follow. */
+  void settle() {
+    run(40);
+  }
+
+  void advance(Duration time) {
+    hq.advance(time);
+    shops.forEach(shop -> shop.advance(time));
+  }
+
+  SiteStatus status(String site) {
+    return entrance.sites().status(site);
+  }
+}
