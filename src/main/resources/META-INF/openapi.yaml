@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -37,6 +37,8 @@ tags:
   description: Totals and searches over the entries of streams. Rights apply to each entry
 - name: sinks
   description: Delivery to webhooks and SQL tables. A sink is hidden unless the caller may read all streams that it can match
+- name: sites
+  description: Clusters that connect to this one as their headquarters, and a site's own link
 - name: counters
   description: Named counters that go up and down
 - name: registers
@@ -324,6 +326,10 @@ paths:
               description: If the entry has one; percent-encoded UTF-8
               schema:
                 type: string
+            Parley-From-Site:
+              description: The sender, if the entry is a copy from another cluster
+              schema:
+                type: string
             Parley-Copy-Of:
               description: The entry's `copyOf`, if it has one; percent-encoded UTF-8
               schema:
@@ -401,6 +407,7 @@ paths:
       description: The order respects causality, whatever arrives late. The cursor is a version vector, valid on
         every node. Duplicates are skipped, so a page may be empty although `more` is true. A node that must catch up with the cursor
         to recognise them responds 503 (`behind`). CSV has all pages up to the present end, and its last row has the cursor in the column `next`.
+        The columns `from.site`, `from.origin`, `from.sequence` and `from.timestamp` name the original of a copy from another cluster.
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
@@ -891,6 +898,7 @@ paths:
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
       - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
       - {name: wait, in: query, description: The timeout; more than 25 s counts as 25 s, schema: {type: string, default: PT5S}}
+      - {name: of, in: query, description: 'For a copy from another cluster, the receipt of its original under the sender''s key. 400 if the entry is no copy, and 410 if its body is gone', schema: {type: string, enum: [original]}}
       - {name: payload, in: query, description: 'Whether to include attributes and payload. True needs `parley-reader`, and is the default for that role', schema: {type: boolean}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -899,6 +907,7 @@ paths:
           description: A C2SP tlog-proof. Its `extra` holds the leaf and, optionally, the body's prefix (salt and attributes) and the payload. Leaf and prefix each follow their length in 2 bytes, big-endian
           content: {text/plain: {schema: {type: string}}}
           headers:
+            Parley-Timestamp: {description: 'With `of=original`, the timestamp of the copy', schema: {type: string, format: date-time}}
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -5679,9 +5688,10 @@ paths:
       - $ref: '#/components/parameters/eventFrom'
       - $ref: '#/components/parameters/eventTo'
       - $ref: '#/components/parameters/viewKey'
+      - $ref: '#/components/parameters/viewSite'
       - $ref: '#/components/parameters/missing'
       - {name: window, in: query, description: 'A calendar unit in the view''s time zone. Default: one total for all time', schema: {type: string, enum: [hour, day, month, year]}}
-      - {name: by, in: query, description: '`key`, `stream` and names of fields, separated by commas', schema: {type: string}}
+      - {name: by, in: query, description: '`key`, `stream`, `site` and names of fields, separated by commas', schema: {type: string}}
       - {name: values, in: query, description: 'Names of values, separated by commas. Default: all', schema: {type: string}}
       - {name: limit, in: query, description: 'The maximum number of totals in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
       - $ref: '#/components/parameters/after'
@@ -5720,6 +5730,7 @@ paths:
       - $ref: '#/components/parameters/eventFrom'
       - $ref: '#/components/parameters/eventTo'
       - $ref: '#/components/parameters/viewKey'
+      - $ref: '#/components/parameters/viewSite'
       - $ref: '#/components/parameters/missing'
       - {name: order, in: query, schema: {type: string, enum: [desc]}}
       - $ref: '#/components/parameters/limit'
@@ -5851,6 +5862,8 @@ paths:
       - $ref: '#/components/parameters/view'
       - $ref: '#/components/parameters/period'
       - $ref: '#/components/parameters/lineBy'
+      - $ref: '#/components/parameters/viewSite'
+      - $ref: '#/components/parameters/lineMissing'
       - $ref: '#/components/parameters/lineLimit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/separator'
@@ -5962,6 +5975,8 @@ paths:
       - $ref: '#/components/parameters/statementNumber'
       - {name: key, in: query, description: Only the line of this key, schema: {type: string}}
       - $ref: '#/components/parameters/lineBy'
+      - $ref: '#/components/parameters/viewSite'
+      - $ref: '#/components/parameters/lineMissing'
       - $ref: '#/components/parameters/lineLimit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/separator'
@@ -6421,6 +6436,648 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sites:
+    get:
+      operationId: listSites
+      tags: [sites]
+      summary: All sites, by name
+      description: Needs the right to read all streams and names.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The sites as this node sees them
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sites/{site}:
+    get:
+      operationId: getSite
+      tags: [sites]
+      summary: One site, with its state, lag and last error
+      description: Needs the right to read all streams and names.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The site as this node sees it
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putSite
+      tags: [sites]
+      summary: Define a site
+      description: Needs `parley-admin`, and is audited. A new site gets a `token`, which is shown once and never stored. A request that is repeated under an Idempotency-Key gets none.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SiteDefinition'}}}
+      responses:
+        '200':
+          description: Replaced or unchanged
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteSite
+      tags: [sites]
+      summary: Revoke and delete a site
+      description: Needs `parley-admin`, and is audited. Its entries and keys stay.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sites/{site}/token:
+    post:
+      operationId: issueSiteToken
+      tags: [sites]
+      summary: Issue a new token, to replace a site or to end its revocation
+      description: Needs `parley-admin`, and is audited. The old token and credential end at once. A request that is repeated under an Idempotency-Key gets no token.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The site with its `token`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sites/{site}/revoke:
+    post:
+      operationId: revokeSite
+      tags: [sites]
+      summary: End a site's access
+      description: Needs `parley-admin`, and is audited.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Revoked
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sites/{site}/resync:
+    post:
+      operationId: resyncSite
+      tags: [sites]
+      summary: Let a forked site send its logs again
+      description: Needs `parley-admin`, and is audited. Entries that have arrived before are left out.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The site may send again
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sites/{site}/keys:
+    get:
+      operationId: listSiteKeys
+      tags: [sites]
+      summary: The keys that sign a site's entries, oldest first
+      description: Needs only `parley-auditor`, and works after the site is deleted.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: All keys that the site has had
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteKeyList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sites/{site}/policy:
+    get:
+      operationId: getSitePolicy
+      tags: [sites]
+      summary: A trust policy for the receipts of a site's originals
+      description: Needs only `parley-auditor`, and works after the site is deleted.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A C2SP tlog-policy with all keys of the site and no witnesses
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/site-templates:
+    get:
+      operationId: listSiteTemplates
+      tags: [sites]
+      summary: All templates, by name
+      description: Needs the right to read all streams and names.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The templates
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteTemplateList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/site-templates/{template}:
+    get:
+      operationId: getSiteTemplate
+      tags: [sites]
+      summary: One template
+      description: Needs the right to read all streams and names.
+      parameters:
+      - $ref: '#/components/parameters/template'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The template
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteTemplate'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putSiteTemplate
+      tags: [sites]
+      summary: Define the rules of many sites
+      description: Needs `parley-admin`, and is audited. A change applies to all sites that use the template.
+      parameters:
+      - $ref: '#/components/parameters/template'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SiteRules'}}}
+      responses:
+        '200':
+          description: Replaced or unchanged
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteTemplate'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteTemplate'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteTemplate'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteSiteTemplate
+      tags: [sites]
+      summary: Delete a template that no site uses
+      description: Needs `parley-admin`, and is audited.
+      parameters:
+      - $ref: '#/components/parameters/template'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/link:
+    get:
+      operationId: getLink
+      tags: [sites]
+      summary: This site's link to its headquarters
+      description: Needs the right to read all streams and names. A node without `parley.link.url` responds 404.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The link as this node sees it
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteLink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/link/pause:
+    post:
+      operationId: pauseLink
+      tags: [sites]
+      summary: Stop sending and receiving
+      description: Needs `parley-admin`, and is audited. A node without `parley.link.url` responds 404.
+      parameters:
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Paused
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteLink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteLink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/link/resume:
+    post:
+      operationId: resumeLink
+      tags: [sites]
+      summary: Send and receive again
+      description: Needs `parley-admin`, and is audited. A node without `parley.link.url` responds 404.
+      parameters:
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Resumed
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteLink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/SiteLink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/link/enrol:
+    post:
+      operationId: linkEnrol
+      tags: [sites]
+      summary: Exchange a site's token for its credential
+      description: Used only by sites. The bodies are the messages `EnrolRequest` and `Rules` of link.proto, which may be compressed by gzip.
+      security:
+      - site: []
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/vnd.parley.link: {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: The site's rules
+          content: {application/vnd.parley.link: {schema: {type: string, format: binary}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/link/up:
+    post:
+      operationId: linkUp
+      tags: [sites]
+      summary: Take a site's entries and erasures
+      description: Used only by sites. The bodies are the messages `UpRequest` and `UpResponse` of link.proto, which may be compressed by gzip.
+      security:
+      - site: []
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/vnd.parley.link: {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: How far headquarters has them
+          content: {application/vnd.parley.link: {schema: {type: string, format: binary}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/link/down:
+    post:
+      operationId: linkDown
+      tags: [sites]
+      summary: Wait for entries, registers and erasures for a site
+      description: Used only by sites. The bodies are the messages `DownRequest` and `DownResponse` of link.proto, which may be compressed by gzip.
+      security:
+      - site: []
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/vnd.parley.link: {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: What the site lacks
+          content: {application/vnd.parley.link: {schema: {type: string, format: binary}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
 components:
   schemas:
     Status:
@@ -6449,7 +7106,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables; `sites`: sites and their links'
           items:
             type: string
         ready:
@@ -7121,6 +7778,7 @@ components:
         copyOf:
           type: string
           description: Names the original, if the entry was written again after a fork or by restamping
+        from: {$ref: '#/components/schemas/EntryOriginal'}
         conflict:
           type: boolean
           description: In the feed, if another entry has this identity and other content
@@ -7245,12 +7903,13 @@ components:
         since: {$ref: '#/components/schemas/Time'}
         overdue: {type: boolean, description: Whether the oldest is older than parley.erasure.deadline}
         heldBy: {type: array, items: {$ref: '#/components/schemas/ErasureHold'}}
+        sites: {$ref: '#/components/schemas/SiteConfirmations'}
     ErasureHold:
       type: object
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `views`, `states`, `responses`, `files`, `postgresql`, `archive` or `sinks`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `views`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -8486,13 +9145,14 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/View'}}
     Total:
       type: object
-      description: '`start` and `end` need a window. `key`, `stream` and each field are there if `by` names them, and null where the entries have none'
+      description: '`start` and `end` need a window. `key`, `stream`, `site` and each field are there if `by` names them, and null where the entries have none'
       required: [fields, values]
       properties:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
         key: {type: string, nullable: true}
         stream: {$ref: '#/components/schemas/StreamName'}
+        site: {type: string, nullable: true, description: Null for the cluster's own entries}
         fields: {type: object, additionalProperties: {type: string, nullable: true}}
         values: {type: object, additionalProperties: {type: string, nullable: true}, description: Numbers are exact decimals. Null where no entry has the value}
     TotalsPage:
@@ -8510,6 +9170,7 @@ components:
         properties:
           eventTime: {type: string, format: date-time, description: In the view's time zone}
           viewKey: {type: string}
+          site: {type: string, description: The site that has sent it}
           fields: {type: object, additionalProperties: true, description: 'Each is a string, an array of several, or null'}
           values: {type: object, additionalProperties: true, description: 'As `fields`, without counts'}
           outcome: {type: string, enum: [counted, rejected, conflict, skipped], description: In a dry run and among rejected entries}
@@ -8535,7 +9196,7 @@ components:
         rejected: {type: integer, format: int64, description: Its entries that the view cannot read. One whose time is unreadable counts when it was appended}
         due: {type: string, format: date-time, description: When its next statement is made without a request}
         overdue: {type: boolean}
-        missing: {type: array, items: {type: string}, description: The unreachable nodes that it waits for}
+        missing: {type: array, items: {type: string}, description: 'The unreachable nodes that it waits for, and the sites, such as `site:berlin`'}
         statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
     PeriodPage:
       type: object
@@ -8559,7 +9220,7 @@ components:
         node: {type: string}
         by: {type: string, description: Who asked for it. Absent if it was due}
         forced: {type: boolean}
-        missing: {type: array, items: {type: string}, description: The nodes that had not reported when it was forced}
+        missing: {type: array, items: {type: string}, description: The nodes and sites that had not reported when it was forced}
         partial: {type: boolean, description: True if entries may have expired before it was made}
         entries: {type: integer, format: int64}
         keys: {type: integer, format: int64}
@@ -8580,13 +9241,14 @@ components:
         superseded: {type: array, items: {$ref: '#/components/schemas/Statement'}}
     StatementItem:
       type: object
-      description: '`stream` and each field are there if `by` names them'
+      description: '`stream`, `site` and each field are there if `by` names them'
       required: [start, end, key, entries, fields, values]
       properties:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
         key: {type: string, nullable: true}
         stream: {$ref: '#/components/schemas/StreamName'}
+        site: {type: string, nullable: true, description: Null for the cluster's own entries}
         entries: {type: integer, format: int64}
         fields: {type: object, additionalProperties: {type: string, nullable: true}}
         values: {$ref: '#/components/schemas/StatementValues'}
@@ -8738,6 +9400,170 @@ components:
         ok: {type: boolean}
         message: {type: string}
         millis: {type: integer, format: int64}
+    SiteName:
+      type: string
+      description: Not `hq`
+      pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$'
+    SiteRules:
+      type: object
+      description: What a site may send and receive. In a definition, `{site}` stands for its name
+      properties:
+        up: {$ref: '#/components/schemas/SiteUp'}
+        down: {$ref: '#/components/schemas/SiteDown'}
+        quota: {$ref: '#/components/schemas/SiteQuota'}
+    SiteUp:
+      type: object
+      properties:
+        streams: {type: array, maxItems: 32, items: {type: string}, description: Names or patterns}
+    SiteDown:
+      type: object
+      properties:
+        streams: {type: array, maxItems: 32, items: {type: string}, description: Names or patterns}
+        registers: {type: array, maxItems: 32, items: {type: string}, description: Prefixes of names}
+    SiteQuota:
+      type: object
+      properties:
+        bytesPerDay: {type: integer, format: int64, minimum: 1, default: 1073741824, description: What the site may send on one day in UTC}
+    SiteDefinition:
+      type: object
+      description: Either rules, or `template` alone
+      properties:
+        template: {$ref: '#/components/schemas/SiteName'}
+        up: {$ref: '#/components/schemas/SiteUp'}
+        down: {$ref: '#/components/schemas/SiteDown'}
+        quota: {$ref: '#/components/schemas/SiteQuota'}
+    Site:
+      type: object
+      description: '`lastContact`, `node`, `lag` and `skewSeconds` are absent until the site has been heard. `gap` is in what goes up'
+      required: [name, definition, defined, state, received, erasures]
+      properties:
+        name: {$ref: '#/components/schemas/SiteName'}
+        definition: {$ref: '#/components/schemas/SiteDefinition'}
+        defined: {$ref: '#/components/schemas/Time'}
+        rules: {$ref: '#/components/schemas/SiteRules'}
+        state: {type: string, enum: [invited, connected, failing, forked, paused, offline, revoked], description: '`invited`: its token has not been used. `forked`: its log contradicts what it has sent'}
+        token: {type: string, description: Only in the response to the request that issued it}
+        enrolled: {$ref: '#/components/schemas/Time'}
+        lastContact: {$ref: '#/components/schemas/Time'}
+        node: {type: string, description: The node that heard it last}
+        lag: {$ref: '#/components/schemas/LinkLag'}
+        skewSeconds: {type: integer, format: int64, description: How far its clock is ahead; 0 if the clocks nearly agree}
+        complete: {type: string, format: date-time, description: All its entries from before this time have arrived}
+        received: {$ref: '#/components/schemas/SiteReceived'}
+        erasures: {$ref: '#/components/schemas/SiteErasures'}
+        error: {$ref: '#/components/schemas/LinkFailure'}
+        problem: {type: string, description: Why this node cannot serve it. `rules` is then absent}
+        forked: {type: array, items: {type: string}, description: The origins of the logs that contradict what it has sent}
+        gap: {$ref: '#/components/schemas/LinkGap'}
+        downGap: {$ref: '#/components/schemas/LinkGap'}
+    SiteReceived:
+      type: object
+      required: [entries, conflicts, unverified, bytesToday]
+      properties:
+        entries: {type: integer, format: int64}
+        conflicts: {type: integer, format: int64, description: Entries that have the identity of an earlier one and other content}
+        unverified: {type: integer, format: int64, description: Entries that were sent again and are so old that their copies cannot be found}
+        bytesToday: {type: integer, format: int64, description: What counts against the quota}
+    SiteErasures:
+      type: object
+      required: [unconfirmed, spared]
+      properties:
+        unconfirmed: {type: integer, description: The erasures that the site has not reported as finished}
+        since: {type: string, format: date-time, description: The time of the oldest of them}
+        spared: {type: integer, format: int64, description: 'Entries that locks have kept from erasures, in both directions'}
+    SiteList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Site'}}
+    SiteKey:
+      type: object
+      required: [signer, key, since]
+      properties:
+        signer: {type: string, description: 'A node of the site, or a custodian there'}
+        key: {$ref: '#/components/schemas/VerifierKey'}
+        since: {$ref: '#/components/schemas/Time'}
+    SiteKeyList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/SiteKey'}}
+    SiteTemplate:
+      type: object
+      required: [name, definition, defined, sites]
+      properties:
+        name: {$ref: '#/components/schemas/SiteName'}
+        definition: {$ref: '#/components/schemas/SiteRules'}
+        defined: {$ref: '#/components/schemas/Time'}
+        sites: {type: integer, description: How many sites use it}
+    SiteTemplateList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/SiteTemplate'}}
+    SiteConfirmations:
+      type: object
+      description: 'Which enrolled sites have finished all erasures. They never affect `finished`. Absent if there are none, if the node is not ready, or if the caller may not read all streams and names'
+      required: [confirmed, unconfirmed]
+      properties:
+        confirmed: {type: integer}
+        unconfirmed: {type: array, items: {$ref: '#/components/schemas/SiteName'}}
+    SiteLink:
+      type: object
+      description: '`site`, `lastContact` and `rules` are absent until headquarters has been reached'
+      required: [url, state, lag, skewSeconds, sent, received]
+      properties:
+        url: {type: string, description: Of headquarters}
+        site: {$ref: '#/components/schemas/SiteName'}
+        state: {type: string, enum: [connecting, connected, offline, failing, forked, paused]}
+        node: {type: string, description: The node that connects}
+        lastContact: {$ref: '#/components/schemas/Time'}
+        lag: {$ref: '#/components/schemas/LinkLag'}
+        skewSeconds: {type: integer, format: int64, description: How far the site's clock is ahead; 0 if the clocks nearly agree}
+        rules: {$ref: '#/components/schemas/SiteRules'}
+        error: {$ref: '#/components/schemas/LinkFailure'}
+        sent: {$ref: '#/components/schemas/LinkProgress'}
+        received: {$ref: '#/components/schemas/LinkProgress'}
+    LinkProgress:
+      type: object
+      required: [entries]
+      properties:
+        entries: {type: integer, format: int64}
+        conflicts: {type: integer, format: int64, description: Only in `sent`}
+        gap: {$ref: '#/components/schemas/LinkGap'}
+    LinkLag:
+      type: object
+      description: The entries that have yet to go up. Headquarters shows what the site last reported
+      required: [entries, seconds]
+      properties:
+        entries: {type: integer, format: int64}
+        seconds: {type: number, description: The age that the oldest has now}
+    LinkFailure:
+      type: object
+      required: [type, message]
+      properties:
+        type: {type: string, description: '`unreachable`, `site-forked`, `local` for a cause at the site, or the last part of a problem''s type'}
+        message: {type: string}
+        since: {$ref: '#/components/schemas/Time'}
+    LinkGap:
+      type: object
+      description: Entries that were gone before they could be sent
+      properties:
+        time: {type: string, format: date-time, description: When the last were reported}
+        latest: {type: string, format: date-time, description: The latest timestamp that they can have}
+    EntryOriginal:
+      type: object
+      description: The entry in another cluster of which this one is a copy
+      required: [site, origin, sequence, timestamp]
+      properties:
+        site: {type: string, description: 'The sender; `hq` at a site'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64}
+        timestamp: {$ref: '#/components/schemas/Time'}
+        writer: {$ref: '#/components/schemas/EntryText'}
+        id: {$ref: '#/components/schemas/EntryText'}
+        source: {$ref: '#/components/schemas/EntryText'}
+        sourceSequence: {type: integer, format: int64}
     GroupName:
       type: string
       description: The name of a group, a member, a state or a view
@@ -9178,6 +10004,11 @@ components:
       scheme: bearer
       bearerFormat: JWT
       description: A token of the issuer that this node is configured to trust
+    site:
+      type: apiKey
+      in: header
+      name: Authorization
+      description: Used only by sites. `Parley-Site`, a space, and the site's token or credential. It opens no other route
   responses:
     Unauthenticated:
       description: '`unauthenticated`: there are no credentials, or they are not right. WWW-Authenticate lists the accepted schemes.'
@@ -9257,8 +10088,12 @@ components:
       description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, a sink with a table is deleted without `force`,
         or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    SiteConflict:
+      description: '`merge-conflict`: this node is part of a site and cannot have sites, the site is not forked or cannot be served, the template is in use,
+        or the Idempotency-Key was used for another request.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClosingConflict:
-      description: '`period-open`: the period has not ended. `period-waiting`: the nodes in `missing` have not reported. `merge-conflict`: no statement can follow the view''s others.'
+      description: '`period-open`: the period has not ended. `period-waiting`: the nodes and sites in `missing` have not reported. `merge-conflict`: no statement can follow the view''s others.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     BackupConflict:
       description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
@@ -9587,14 +10422,18 @@ components:
         minimum: 1
     view: {name: view, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
     sink: {name: sink, in: path, required: true, description: At most 100 characters, schema: {$ref: '#/components/schemas/GroupName'}}
+    site: {name: site, in: path, required: true, schema: {$ref: '#/components/schemas/SiteName'}}
+    template: {name: template, in: path, required: true, schema: {$ref: '#/components/schemas/SiteName'}}
+    viewSite: {name: site, in: query, description: Only entries from this site, schema: {type: string}}
+    lineMissing: {name: missing, in: query, description: Only entries that came from no site, schema: {type: string, enum: [site]}}
     period: {name: period, in: path, required: true, description: 'A month such as `2027-01`, or a day such as `2027-01-05`', schema: {type: string}}
     statementNumber: {name: number, in: path, required: true, schema: {type: integer, minimum: 1}}
-    lineBy: {name: by, in: query, description: 'Splits each key further: `stream` and names of fields, separated by commas', schema: {type: string}}
+    lineBy: {name: by, in: query, description: 'Splits each key further: `stream`, `site` and names of fields, separated by commas', schema: {type: string}}
     lineLimit: {name: limit, in: query, description: 'The maximum number of keys in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
     eventFrom: {name: from, in: query, description: Only events at or after this time. A date or a local time is in the view's time zone, schema: {type: string}}
     eventTo: {name: to, in: query, description: Only events before this time, schema: {type: string}}
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
-    missing: {name: missing, in: query, description: 'Only entries without these: `key` and names of fields, separated by commas', schema: {type: string}}
+    missing: {name: missing, in: query, description: 'Only entries without these: `key`, `site` and names of fields, separated by commas', schema: {type: string}}
     partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}
     separator: {name: separator, in: query, description: 'Only with CSV; a comma by default. With semicolons, numbers have a decimal comma', schema: {type: string, enum: [comma, semicolon, tab]}}
     streamOrPattern: {name: stream, in: path, required: true, schema: {$ref: '#/components/schemas/StreamOrPattern'}}

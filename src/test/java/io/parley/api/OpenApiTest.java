@@ -3,6 +3,7 @@ package io.parley.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.route.ParleyHeader;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
@@ -42,6 +45,8 @@ class OpenApiTest {
               .getAnnotation(ApplicationPath.class)
               .value()
               .replaceAll("^/", "");
+
+  private static final Pattern CHOICE = Pattern.compile("\\{(\\w+): ([a-z|]+)}");
 
   private static final Map<String, Object> DOCUMENT = document();
 
@@ -104,7 +109,8 @@ class OpenApiTest {
           HttpMethod http = annotation.annotationType().getAnnotation(HttpMethod.class);
           if (http != null && !http.value().equals("HEAD")) {
             Path path = method.getAnnotation(Path.class);
-            calls.put(
+            add(
+                calls,
                 http.value()
                     + " "
                     + base
@@ -115,6 +121,19 @@ class OpenApiTest {
       }
     }
     return calls;
+  }
+
+  /** A parameter that only chooses among words stands for one call for each. */
+  private static void add(Map<String, Set<String>> calls, String call, Set<String> parameters) {
+    Matcher choice = CHOICE.matcher(call);
+    if (!choice.find()) {
+      assertNull(calls.put(call, parameters), "implemented twice: " + call);
+      return;
+    }
+    parameters.remove("path " + choice.group(1));
+    for (String word : choice.group(2).split("\\|", -1)) {
+      add(calls, call.replace(choice.group(), word), parameters);
+    }
   }
 
   private static Set<String> parameters(Method method) {

@@ -24,8 +24,12 @@ import org.yaml.snakeyaml.Yaml;
 class RolesTest {
   private static final String BASE = "/api/v1";
 
+  private static Route route(String method, List<String> path) {
+    return Routes.of(method, "", BASE + "/" + String.join("/", path).replaceAll("[{}]", ""));
+  }
+
   private static Role needed(String method, List<String> path) {
-    return Routes.of(method, "", BASE + "/" + String.join("/", path).replaceAll("[{}]", "")).role();
+    return route(method, path).role();
   }
 
   private static Map<String, String> table() throws IOException {
@@ -66,7 +70,8 @@ class RolesTest {
                   Arrays.stream(call.split(" ", -1)[1].substring(BASE.length()).split("/", -1))
                       .filter(s -> !s.isEmpty())
                       .toList();
-              assertEquals(role, needed(method, path).label(), call);
+              Route route = route(method, path);
+              assertEquals(role, route.is(Route.Trait.SITE) ? "site" : route.role().label(), call);
               if (method.equals("GET")) {
                 assertEquals(role, needed("HEAD", path).label(), call);
               }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public final class DiscoveryJson {
   private DiscoveryJson() {}
 
-  /** For the in-memory cluster, which has no sinks. */
+  /** For the in-memory cluster, which has neither sinks nor sites. */
   public static JsonObjectBuilder of(NodeStatus node) {
     return of(node, false);
   }
@@ -43,7 +43,7 @@ public final class DiscoveryJson {
       features.add("views").add("statements");
     }
     if (sinks) {
-      features.add("sinks");
+      features.add("sinks").add("sites");
     }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)

@@ -7,14 +7,17 @@ import io.parley.access.Rights;
 import io.parley.api.group.GroupMetrics;
 import io.parley.api.route.RequestContext;
 import io.parley.api.sink.SinkMetrics;
+import io.parley.api.site.SiteMetrics;
 import io.parley.api.statement.StatementMetrics;
 import io.parley.api.view.ViewMetrics;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.link.Link;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
 import io.parley.node.sink.Sinks;
+import io.parley.node.site.Sites;
 import io.parley.node.state.StreamService;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
@@ -29,6 +32,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 
 /** All metrics, for Prometheus. */
@@ -50,6 +54,8 @@ public class MetricsResource {
   @Inject private Service<Views> views;
   @Inject private Service<Statements> statements;
   @Inject private Service<Sinks> sinks;
+  @Inject private Service<Sites> sites;
+  @Inject private Service<Optional<Link>> link;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -94,6 +100,7 @@ public class MetricsResource {
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);
       SinkMetrics.register(registry, sinks.get(), rights);
+      SiteMetrics.register(registry, sites.get(), link.get(), rights, node.time());
       retention.addWipe(wipe.get());
     }
     return registry.scrape(SCRAPE_FORMAT);

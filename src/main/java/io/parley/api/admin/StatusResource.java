@@ -4,14 +4,17 @@ import io.parley.access.Rights;
 import io.parley.api.log.RetentionJson;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
+import io.parley.api.site.SiteErasures;
 import io.parley.api.text.Json;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.archive.NodeArchive;
 import io.parley.node.erasure.NodeErasures;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.site.Sites;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -30,12 +33,18 @@ public class StatusResource {
   @Inject private Service<NodeMonitor> monitor;
   @Inject private Service<NodeArchive> archive;
   @Inject private Service<NodeErasures> erasures;
+  @Inject private Service<Sites> sites;
 
   /** Returns the facts that decide readiness. */
   @GET
   public Response status(@Context HttpServletRequest request) {
     Rights rights = RequestContext.of(request).caller().rights();
     List<String> problems = monitor.get().problems();
+    JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
+    // Sites are read from the database, and the status must not wait for one that is down.
+    if (problems.isEmpty()) {
+      progress.addAll(SiteErasures.of(sites.get(), rights));
+    }
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())
@@ -45,7 +54,7 @@ public class StatusResource {
             .add("joined", node.joined())
             .add("damaged", monitor.get().damaged())
             .addAll(ArchiveJson.status(archive.get().view(), rights))
-            .add("erasures", RetentionJson.progress(erasures.get().status()))
+            .add("erasures", progress)
             .add("problems", Json.strings(problems))
             .add("warnings", Json.strings(ArchiveJson.visible(monitor.get().warnings(), rights))));
   }

@@ -59,6 +59,8 @@ public final class Routes {
           // A test stores nothing that could replicate.
           path("sinks/*/test", READER),
           path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),
+          path("sites/*/keys", AUDITOR).cells().uncached(),
+          path("sites/*/policy", AUDITOR).cells().uncached(),
           path("sites/**", READER).accepts(NODES).cells().uncached().indexed(),
           path("site-templates/**", READER).accepts(NODES).cells().uncached().indexed(),
           path("link/enrol", ADMIN).forSites(),

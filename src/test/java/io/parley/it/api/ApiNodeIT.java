@@ -43,7 +43,10 @@ class ApiNodeIT extends ApiTest {
         "{'streams':['none'],'paused':true,'sql':{'dataSource':'%s','table':'none'}}"
             .formatted(SinkTargets.DATA_SOURCE);
     api.call("PUT", sink, bytes(paused.replace('\'', '"')), "Content-Type", JSON).is(201);
+    String site = "/sites/" + RUN + "-metrics";
+    api.call("PUT", site, bytes("{\"up\":{\"streams\":[\"none\"]}}"), "Content-Type", JSON).is(201);
     String metrics = api.get("/metrics").is(200).text();
+    api.call("DELETE", site, null).is(204);
     api.call("DELETE", sink + "?force=true", null).is(204);
     api.call("DELETE", group, null).is(204);
     for (String file : List.of("alerts.yml", "dashboard.json")) {
@@ -54,6 +57,8 @@ class ApiNodeIT extends ApiTest {
               .map(MatchResult::group)
               .collect(Collectors.toCollection(TreeSet::new));
       assertTrue(named.size() > 8, file + ": " + named);
+      // Only a site has these. SiteMetricsTest checks them.
+      named.removeIf(name -> name.startsWith("parley_link_"));
       named.removeIf(name -> metrics.contains("\n" + name));
       assertEquals(Set.of(), named, file);
     }

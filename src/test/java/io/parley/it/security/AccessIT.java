@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +38,8 @@ import org.junit.jupiter.api.Test;
 class AccessIT extends ApiTest {
   private static final String PASSWORD = "a good password";
 
-  /** An API call with its path parameters filled in. */
-  private record Call(String method, String path, Role least) {
+  /** An API call with its path parameters filled in. It has no role if only sites may make it. */
+  private record Call(String method, String path, Optional<Role> least) {
     boolean isPlainRead() {
       return method.equals("GET") && !List.of("/log/events", "/watch").contains(path);
     }
@@ -57,7 +58,7 @@ class AccessIT extends ApiTest {
                       .replace("{index}", "000")
                       .replaceAll("\\{(sequence|chunk|level)}", "0")
                       .replaceAll("\\{[a-z]+}", "nobody");
-              return new Call(parts[0], path, Role.of(parts[2]).orElseThrow());
+              return new Call(parts[0], path, Role.of(parts[2]));
             })
         .toList();
   }
@@ -107,12 +108,12 @@ class AccessIT extends ApiTest {
     int checked = 0;
     for (Call call : calls()) {
       for (Map.Entry<String, Role> caller : known.entrySet()) {
-        boolean may = caller.getValue().includes(call.least());
+        boolean may = call.least().filter(caller.getValue()::includes).isPresent();
         // An authorized caller gets a validation error, so nothing changes and no stream opens.
         String path = call.path() + (call.isPlainRead() ? "" : "?unheard-of=1");
         int status = as(caller.getKey(), call.method(), path).status();
         List<Integer> right = call.isPlainRead() ? List.of(200, 404) : List.of(400);
-        if (!(may ? right : List.of(403)).contains(status)) {
+        if (!(may ? right : List.of(call.least().isPresent() ? 403 : 401)).contains(status)) {
           wrong.add(caller.getValue() + " " + call + ": " + status);
         }
         checked++;

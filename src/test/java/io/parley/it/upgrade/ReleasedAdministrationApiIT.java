@@ -5,15 +5,21 @@ import static io.parley.it.support.Eventually.eventually;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient;
 import io.parley.it.api.ApiTest;
+import io.parley.it.api.SiteRequests;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Tokens;
 import io.parley.released.Released;
+import io.parley.site.Wire;
+import io.parley.site.proto.DownRequest;
+import io.parley.site.proto.Report;
+import jakarta.json.JsonObject;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** As {@link ReleasedApiIT}, for rights, exports, backups and draining. */
+/** As {@link ReleasedApiIT}, for rights, sites, exports, backups and draining. */
 @NullMarked
 @Tag(Tier.DEFAULT)
 class ReleasedAdministrationApiIT extends ApiTest {
@@ -24,6 +30,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
   void everyResponseHasWhatTheReleaseHad() throws Exception {
     ResponseShapes shapes = new ResponseShapes(server, RUN + ".released-administration");
     rights(shapes);
+    sites(shapes);
     exports(shapes);
     backups(shapes);
     drain(shapes);
@@ -45,6 +52,47 @@ class ReleasedAdministrationApiIT extends ApiTest {
     shapes.get("/status#anonymous", Admin.HEADER, "");
     shapes.get("/status#elsewhere", "Parley-Target", "other");
     shapes.get("/status#here", "Parley-Target", "n1");
+  }
+
+  private static void sites(ResponseShapes shapes) {
+    shapes.let("site", RUN + "-released");
+    try {
+      shapes.json("PUT", "/site-templates/{site}", "{'up':{'streams':['@']}}").is(201);
+      JsonObject created =
+          shapes.json("PUT", "/sites/{site}", "{'template':'{site}'}").is(201).json();
+      SiteRequests site = new SiteRequests(created.getString("token"));
+      shapes
+          .send("POST", "/link/enrol", Wire.MEDIA_TYPE, site.enrol(), Admin.HEADER, site.token())
+          .is(200);
+      String[] login = {Admin.HEADER, site.credential()};
+      shapes
+          .send(
+              "POST",
+              "/link/up",
+              Wire.MEDIA_TYPE,
+              SiteRequests.up(Report.getDefaultInstance()),
+              login)
+          .is(200);
+      byte[] poll = Wire.encode(DownRequest.newBuilder().setVersion(Wire.VERSION).build());
+      shapes.send("POST", "/link/down", Wire.MEDIA_TYPE, poll, login).is(200);
+      for (String path :
+          List.of(
+              "/site-templates/{site}",
+              "/sites/{site}",
+              "/sites/{site}/keys",
+              "/sites/{site}/policy")) {
+        shapes.get(path).is(200);
+      }
+      shapes.getOwn("/site-templates", "{site}");
+      shapes.getOwn("/sites", "{site}");
+      shapes.call("POST", "/sites/{site}/resync", null, null).is(409);
+      shapes.call("POST", "/sites/{site}/revoke", null, null).is(200);
+      shapes.call("POST", "/sites/{site}/token", null, null).is(200);
+      shapes.get("/link").is(404);
+    } finally {
+      shapes.call("DELETE", "/sites/{site}", null, null);
+      shapes.call("DELETE", "/site-templates/{site}", null, null);
+    }
   }
 
   private static void exports(ResponseShapes shapes) {

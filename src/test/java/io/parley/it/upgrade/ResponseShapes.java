@@ -49,7 +49,7 @@ final class ResponseShapes {
 
   /** Labels whose values callers choose. */
   private static final Set<String> CHOSEN =
-      Set.of("group", "name", "partition", "sink", "stream", "view");
+      Set.of("group", "name", "partition", "sink", "site", "stream", "view");
 
   private final ApiClient node;
   private final Map<String, String> placeholders = new HashMap<>();

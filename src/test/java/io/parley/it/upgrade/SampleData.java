@@ -13,6 +13,7 @@ import io.parley.replica.ArchiveCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.Provenance;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -86,6 +87,9 @@ final class SampleData {
     if (release.speaks(Definition.SINCE)) {
       viewsAndPatterns();
     }
+    if (release.speaks(Provenance.SINCE)) {
+      sites();
+    }
     streams.ifPresent(SampleStreams::writeWhatStaysLocal);
     checkpoints();
     streams.ifPresent(SampleStreams::writeGroups);
@@ -131,6 +135,17 @@ final class SampleData {
     send(n1, "PATCH", "/streams/books.forever", "{'inherit':false}").expect(200);
     send(n1, "PATCH", "/streams/dropped.*", "{'retention':{'entries':1}}").expect(200);
     n1.call("DELETE", "/streams/dropped.*", null, null).expect(200);
+  }
+
+  private void sites() {
+    String rules = "{'up':{'streams':['sales.{site}']},'down':{'registers':['price/']}}";
+    send(n1, "PUT", "/site-templates/shop", rules).expect(201);
+    send(n1, "PUT", "/sites/berlin", "{'template':'shop'}").expect(201);
+    for (String site : List.of("revoked", "closed")) {
+      send(n1, "PUT", "/sites/" + site, rules).expect(201);
+    }
+    n1.call("POST", "/sites/revoked/revoke", null, null).expect(200);
+    n1.call("DELETE", "/sites/closed", null, null).expect(204);
   }
 
   private void checkpoints() {
@@ -221,6 +236,9 @@ final class SampleData {
     if (release.speaks(Definition.SINCE)) {
       record("/views/sales", "definition", "defined");
       List.of("/views/dropped", "/streams/books.*", "/streams/dropped.*").forEach(this::record);
+    }
+    if (release.speaks(Provenance.SINCE)) {
+      List.of("/sites", "/site-templates").forEach(this::record);
     }
     if (release.speaks(HeadMessage.SINCE)) {
       record("/tlog/keys");

@@ -1,0 +1,71 @@
+package io.parley.api.site;
+
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.node.link.LinkStatus;
+import io.parley.replica.internal.Definition;
+import io.parley.site.proto.Failure;
+import io.parley.site.proto.Gap;
+import io.parley.site.proto.Rules;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+
+/** The JSON that both ends of a link have in common. Times are in microseconds. */
+final class LinkParts {
+  private LinkParts() {}
+
+  /** It is not validated, so that one from a later release can be shown. */
+  static JsonObject definition(Definition stored) {
+    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored.json()))) {
+      return reader.readObject();
+    }
+  }
+
+  static JsonObjectBuilder rules(Rules rules) {
+    return Json.object()
+        .add("up", Json.object().add("streams", Json.strings(rules.getUpList())))
+        .add(
+            "down",
+            Json.object()
+                .add("streams", Json.strings(rules.getDownList()))
+                .add("registers", Json.strings(rules.getRegistersList())))
+        .add("quota", Json.object().add("bytesPerDay", rules.getBytesPerDay()));
+  }
+
+  static JsonObjectBuilder failure(Failure failure) {
+    return Json.object()
+        .add("type", failure.getType())
+        .add("message", failure.getMessage())
+        .addAll(time("since", failure.getSince()));
+  }
+
+  static JsonObjectBuilder lag(LinkStatus.Lag lag, long now) {
+    return Json.object().add("entries", lag.entries()).add("seconds", seconds(lag, now));
+  }
+
+  /** The age of the oldest waiting entry, to the millisecond. */
+  static double seconds(LinkStatus.Lag lag, long now) {
+    return lag.oldest() <= 0 || lag.oldest() > now
+        ? 0
+        : Math.round((now - lag.oldest()) / 1e3) / 1e3;
+  }
+
+  static long skewSeconds(long skew) {
+    return Math.round(skew / 1e6);
+  }
+
+  /** An object with this member, or an empty one if the time is 0. */
+  static JsonObjectBuilder time(String member, long time) {
+    return time <= 0 ? Json.object() : Json.object().add(member, Times.rfc3339(time));
+  }
+
+  /** An object with this member, or an empty one if there is no gap. */
+  static JsonObjectBuilder gap(String member, Gap gap) {
+    return gap.getLatest() <= 0
+        ? Json.object()
+        : Json.object()
+            .add(member, time("time", gap.getTime()).addAll(time("latest", gap.getLatest())));
+  }
+}

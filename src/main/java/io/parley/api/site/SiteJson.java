@@ -1,0 +1,93 @@
+package io.parley.api.site;
+
+import io.parley.api.definition.DefinitionType;
+import io.parley.api.text.Json;
+import io.parley.node.link.LinkStatus;
+import io.parley.node.site.SiteStatus;
+import io.parley.replica.internal.Definition;
+import io.parley.site.LinkException;
+import io.parley.site.proto.Progress;
+import io.parley.site.proto.Report;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+
+/** The JSON of a site at headquarters. */
+record SiteJson(SiteStatus site, long now) implements DefinitionType.Visible {
+  /** What the site last reported, by the clock of headquarters. */
+  static LinkStatus.Lag lag(Report report) {
+    return report.getWaiting() <= 0
+        ? new LinkStatus.Lag(0, 0)
+        : new LinkStatus.Lag(report.getWaiting(), report.getOldest() - report.getSkew());
+  }
+
+  @Override
+  public Definition stored() {
+    return site.site().stored();
+  }
+
+  @Override
+  public JsonObject definition() {
+    return LinkParts.definition(stored());
+  }
+
+  @Override
+  public JsonObjectBuilder status() {
+    JsonObjectBuilder json = Json.object();
+    String problem = site.site().problem();
+    if (problem == null) {
+      json.add("rules", LinkParts.rules(site.site().rules()));
+    } else {
+      json.add("problem", problem);
+    }
+    return json.add("state", Json.label(site.state()))
+        .addAll(LinkParts.time("enrolled", site.enrolled()))
+        .addAll(contact())
+        .addAll(LinkParts.time("complete", site.complete()))
+        .add("received", received())
+        .add("erasures", erasures())
+        .addAll(error())
+        .addAll(LinkParts.gap("gap", site.received().getGap()))
+        .addAll(LinkParts.gap("downGap", site.report().getGap()));
+  }
+
+  private JsonObjectBuilder contact() {
+    String node = site.node();
+    return node == null
+        ? Json.object()
+        : LinkParts.time("lastContact", site.lastContact())
+            .add("node", node)
+            .add("lag", LinkParts.lag(lag(site.report()), now))
+            .add("skewSeconds", LinkParts.skewSeconds(site.report().getSkew()));
+  }
+
+  private JsonObjectBuilder received() {
+    Progress received = site.received();
+    return Json.object()
+        .add("entries", received.getEntries())
+        .add("conflicts", received.getConflicts())
+        .add("unverified", received.getUnverified())
+        .add("bytesToday", site.bytesToday());
+  }
+
+  private JsonObjectBuilder erasures() {
+    return Json.object()
+        .add("unconfirmed", site.unconfirmedErasures())
+        .addAll(LinkParts.time("since", site.unconfirmedSince()))
+        .add("spared", site.received().getSpared() + site.report().getSpared());
+  }
+
+  private JsonObjectBuilder error() {
+    Report report = site.report();
+    if (site.state() != SiteStatus.State.FORKED) {
+      return report.hasFailure()
+          ? Json.object().add("error", LinkParts.failure(report.getFailure()))
+          : Json.object();
+    }
+    String message =
+        "The site's log differs from what it has sent, as after a restore from a backup. Nothing arrives until you resync it with POST /sites/%s/resync"
+            .formatted(stored().name());
+    return Json.object()
+        .add("error", Json.object().add("type", LinkException.FORKED).add("message", message))
+        .add("forked", Json.strings(site.received().getForkedList()));
+  }
+}
