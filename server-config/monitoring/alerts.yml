@@ -249,6 +249,53 @@ groups:
         annotations:
           summary: "Entries expired or were lost before sink {{ $labels.sink }} delivered them."
 
+      - alert: ParleySiteFailing
+        expr: max by (site) (parley_site_failing) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Site {{ $labels.site }} is failing or forked. GET /sites/{{ $labels.site }} says why."
+
+      - alert: ParleySiteSilent
+        expr: time() - max by (site) (parley_site_last_contact_timestamp_seconds > 0) > 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "Site {{ $labels.site }} has been silent for over a day."
+
+      - alert: ParleySiteGap
+        expr: time() - max by (site) (parley_site_gap_timestamp_seconds > 0) < 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "Entries from or for site {{ $labels.site }} expired or were lost before they were sent."
+
+      - alert: ParleySiteErasure
+        expr: max by (site) (parley_site_unconfirmed_erasures) > 0
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "Site {{ $labels.site }} has had unconfirmed erasures for a day."
+
+      # The nodes of a site report these three. An offline link is not failing, but it lags.
+      - alert: ParleyLinkFailing
+        expr: parley_link_failing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The link to headquarters is failing or forked. GET /link at {{ $labels.instance }} says why."
+
+      - alert: ParleyLinkLag
+        expr: parley_link_lag_seconds > 3600
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Entries at {{ $labels.instance }} have waited {{ $value | humanizeDuration }} for headquarters."
+
+      - alert: ParleyLinkGap
+        expr: time() - (parley_link_gap_timestamp_seconds > 0) < 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "Entries expired or were lost before they crossed the link of {{ $labels.instance }}."
+
       - alert: ParleyBackupFailed
         expr: parley_backup_failure > 0
         labels: {severity: ticket}

@@ -293,6 +293,107 @@ tests:
             exp_annotations: {summary: "Entries expired or were lost before sink hook delivered them."}
       - {eval_time: 24h10m, alertname: ParleySinkOverrun, exp_alerts: []}
 
+  - name: a site fails for long, and another briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_site_failing{instance="n1",site="berlin"}', values: 1x10 0}
+      - {series: 'parley_site_failing{instance="n2",site="berlin"}', values: 1x10 0}
+      - {series: 'parley_site_failing{instance="n1",site="paris"}', values: 0x7 1x2 0}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ParleySiteFailing, exp_alerts: []}
+      - eval_time: 10m
+        alertname: ParleySiteFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, site: berlin}
+            exp_annotations: {summary: "Site berlin is failing or forked. GET /sites/berlin says why."}
+      - {eval_time: 11m, alertname: ParleySiteFailing, exp_alerts: []}
+
+  - name: a site is silent, another is heard at one node, and a third was never heard
+    interval: 5m
+    input_series:
+      - {series: 'parley_site_last_contact_timestamp_seconds{instance="n1",site="berlin"}', values: 300x294 88500}
+      - {series: 'parley_site_last_contact_timestamp_seconds{instance="n1",site="paris"}', values: 300x295}
+      - {series: 'parley_site_last_contact_timestamp_seconds{instance="n2",site="paris"}', values: 0+300x295}
+      - {series: 'parley_site_last_contact_timestamp_seconds{instance="n1",site="rome"}', values: 0x295}
+    alert_rule_test:
+      - {eval_time: 24h, alertname: ParleySiteSilent, exp_alerts: []}
+      - eval_time: 24h10m
+        alertname: ParleySiteSilent
+        exp_alerts:
+          - exp_labels: {severity: ticket, site: berlin}
+            exp_annotations: {summary: "Site berlin has been silent for over a day."}
+      - {eval_time: 24h35m, alertname: ParleySiteSilent, exp_alerts: []}
+
+  - name: a site's gap counts for a day
+    interval: 5m
+    input_series:
+      - {series: 'parley_site_gap_timestamp_seconds{instance="n1",site="berlin"}', values: 0 0 600x300}
+      - {series: 'parley_site_gap_timestamp_seconds{instance="n1",site="paris"}', values: 0x302}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ParleySiteGap, exp_alerts: []}
+      - eval_time: 24h5m
+        alertname: ParleySiteGap
+        exp_alerts:
+          - exp_labels: {severity: ticket, site: berlin}
+            exp_annotations: {summary: "Entries from or for site berlin expired or were lost before they were sent."}
+      - {eval_time: 24h10m, alertname: ParleySiteGap, exp_alerts: []}
+
+  - name: a site confirms an erasure after a day, and another in time
+    interval: 5m
+    input_series:
+      - {series: 'parley_site_unconfirmed_erasures{instance="n1",site="berlin"}', values: 2x290 0}
+      - {series: 'parley_site_unconfirmed_erasures{instance="n1",site="paris"}', values: 2x200 0 1x90}
+    alert_rule_test:
+      - {eval_time: 23h, alertname: ParleySiteErasure, exp_alerts: []}
+      - eval_time: 24h5m
+        alertname: ParleySiteErasure
+        exp_alerts:
+          - exp_labels: {severity: ticket, site: berlin}
+            exp_annotations: {summary: "Site berlin has had unconfirmed erasures for a day."}
+      - {eval_time: 24h15m, alertname: ParleySiteErasure, exp_alerts: []}
+
+  - name: a link fails, for long or briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_link_failing{instance="berlin"}', values: 1x10 0}
+      - {series: 'parley_link_failing{instance="paris"}', values: 0x7 1x2 0}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ParleyLinkFailing, exp_alerts: []}
+      - eval_time: 10m
+        alertname: ParleyLinkFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: berlin}
+            exp_annotations: {summary: "The link to headquarters is failing or forked. GET /link at berlin says why."}
+      - {eval_time: 11m, alertname: ParleyLinkFailing, exp_alerts: []}
+
+  - name: a link lags until it has caught up
+    interval: 1m
+    input_series:
+      - {series: 'parley_link_lag_seconds{instance="berlin"}', values: 0+60x70 0}
+      - {series: 'parley_link_lag_seconds{instance="paris"}', values: 2x71}
+    alert_rule_test:
+      - {eval_time: 65m, alertname: ParleyLinkLag, exp_alerts: []}
+      - eval_time: 66m
+        alertname: ParleyLinkLag
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: berlin}
+            exp_annotations: {summary: "Entries at berlin have waited 1h 6m 0s for headquarters."}
+      - {eval_time: 71m, alertname: ParleyLinkLag, exp_alerts: []}
+
+  - name: a link's gap counts for a day
+    interval: 5m
+    input_series:
+      - {series: 'parley_link_gap_timestamp_seconds{instance="berlin"}', values: 0 0 600x300}
+      - {series: 'parley_link_gap_timestamp_seconds{instance="paris"}', values: 0x302}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ParleyLinkGap, exp_alerts: []}
+      - eval_time: 24h5m
+        alertname: ParleyLinkGap
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: berlin}
+            exp_annotations: {summary: "Entries expired or were lost before they crossed the link of berlin."}
+      - {eval_time: 24h10m, alertname: ParleyLinkGap, exp_alerts: []}
+
   - name: backups fail and become overdue, until one succeeds
     interval: 1m
     input_series:
