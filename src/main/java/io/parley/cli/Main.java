@@ -10,6 +10,8 @@ import io.parley.cli.group.GroupsCommand;
 import io.parley.cli.log.AppendCommand;
 import io.parley.cli.log.TailCommand;
 import io.parley.cli.sink.SinksCommand;
+import io.parley.cli.site.LinkCommand;
+import io.parley.cli.site.SitesCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -60,6 +62,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StatementCommand.class,
       GroupsCommand.class,
       SinksCommand.class,
+      SitesCommand.class,
+      LinkCommand.class,
       EraseCommand.class,
       ExportCommand.class,
       ImportCommand.class,

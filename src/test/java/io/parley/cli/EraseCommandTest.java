@@ -94,6 +94,35 @@ class EraseCommandTest extends CommandFixture {
     parley("erase --check --wait").expect(0, "Finished everywhere");
   }
 
+  private static HttpHandler unconfirmedBy(String names) {
+    return json(
+        200,
+        "{'ready':true,'erasures':{'finished':true,'sites':{'confirmed':3,'unconfirmed':[%s]}}}"
+            .formatted(names));
+  }
+
+  @Test
+  void sitesThatHaveNotConfirmedAreNamedButNotAwaited() {
+    HttpHandler two = unconfirmedBy("'berlin','bonn'");
+    String named = "Not yet confirmed by 2 of 5 sites: berlin, bonn";
+    cluster.next("/status", two, two, two, two, unconfirmedBy(""));
+    cluster.next("/cluster", json(200, "{}"));
+    assertEquals(
+        List.of("Finished in this cluster", named),
+        parley("erase --check").expect(0).out().lines().toList());
+    parley("erase --key ann --reason r --wait").expect(0, "Finished in this cluster", named);
+    parley("status").expect(0, named);
+    assertEquals("Finished everywhere", parley("erase --check").expect(0).out().strip());
+  }
+
+  @Test
+  void onlyTheJsonNamesAThousandSites() {
+    HttpHandler many = unconfirmedBy(numbers(1, 1000).strip().replace("\n", ","));
+    cluster.next("/status", many, many);
+    parley("erase --check").expect(0, "1,000 of 1,003 sites: 1, 2,", " 20 and others");
+    parley("erase --check --json").expect(0, "999,1000]");
+  }
+
   @Test
   void theStatusShowsThem() {
     cluster.next("/status", heldSince("1999"));

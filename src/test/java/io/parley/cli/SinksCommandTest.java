@@ -2,14 +2,12 @@ package io.parley.cli;
 
 import static io.parley.client.testing.LoopbackCluster.json;
 import static io.parley.client.testing.LoopbackCluster.problem;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
-import io.parley.cli.remote.Fields;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the commands against scripted responses for the sink {@code crm}. */
 @NullMarked
-class SinksCommandTest extends CommandFixture {
+class SinksCommandTest extends ScriptedFixture {
   private static final String SINK = "/sinks/crm";
   private static final String DEFINITION =
       "{'streams':['orders.*'],'webhook':{'url':'https://crm.example/in?t=TOKEN','secret':'hook'}}";
@@ -36,9 +34,6 @@ class SinksCommandTest extends CommandFixture {
       ",'error':{'message':'status 503','node':'n2','time':'2027-01-02T00:00:09Z','current':false}";
   private static final HttpHandler UNKNOWN = problem(404, "unknown-name", "no sink crm");
 
-  /** What the {@link #recorded} handlers got, as method, path and body with single quotes. */
-  private final List<String> requests = new CopyOnWriteArrayList<>();
-
   /** Of two members with one name, the later counts. So {@code more} can replace any. */
   private static String sink(String more) {
     return """
@@ -49,28 +44,6 @@ class SinksCommandTest extends CommandFixture {
 
   private static HttpHandler is(String more) {
     return json(200, sink(more));
-  }
-
-  private static Fields fields(String json) {
-    return Fields.parse(json.replace('\'', '"')).orElseThrow();
-  }
-
-  private HttpHandler recorded(HttpHandler handler) {
-    return exchange -> {
-      String path = exchange.getRequestURI().toString().replaceFirst(".*/api/v1", "");
-      String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      requests.add(
-          String.join(" ", exchange.getRequestMethod(), path, body.replace('"', '\'')).strip());
-      handler.handle(exchange);
-    };
-  }
-
-  private Fields lastBody() {
-    return fields(requests.get(requests.size() - 1).split(" ", 3)[2]);
-  }
-
-  private static List<String> rows(Run run) {
-    return run.expect(0).out().lines().map(row -> row.replaceAll(" {2,}", "|")).toList();
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Option;
     })
 public final class EraseCommand extends NodeCommand {
   private static final Duration POLL = Duration.ofMillis(250);
+  private static final int MAX_NAMED_SITES = 20;
 
   @Option(names = "--key", paramLabel = "KEY", description = "Erase all entries with this key.")
   @Nullable String key;
@@ -62,7 +64,7 @@ public final class EraseCommand extends NodeCommand {
     requireOptions();
     if (check) {
       Fields progress = await(Instant.MAX);
-      print(progress, () -> show(progress));
+      print(progress, () -> show(progress, progress.flag("finished")));
       return progress.flag("finished") ? Exit.OK : Exit.NOT_READY;
     }
     if (limit != null) {
@@ -82,7 +84,7 @@ public final class EraseCommand extends NodeCommand {
     boolean finished = isFinished(progress, time);
     result.json().addProperty("finished", finished);
     result.json().add("erasures", progress.json());
-    print(result, () -> show(finished ? Fields.of("finished", true) : progress));
+    print(result, () -> show(progress, finished));
     return finished ? Exit.OK : Exit.NOT_READY;
   }
 
@@ -185,9 +187,32 @@ public final class EraseCommand extends NodeCommand {
         || (progress.has("since") && Instant.parse(progress.text("since")).isAfter(time));
   }
 
-  private void show(Fields progress) {
-    terminal().print(progress.flag("finished") ? "Finished everywhere" : summary(progress));
-    holds(progress).forEach(hold -> terminal().print("  held by " + hold));
+  private void show(Fields progress, boolean finished) {
+    Optional<String> sites = unconfirmedSites(progress);
+    if (finished) {
+      terminal().print(sites.isEmpty() ? "Finished everywhere" : "Finished in this cluster");
+    } else {
+      terminal().print(summary(progress));
+      holds(progress).forEach(hold -> terminal().print("  held by " + hold));
+    }
+    sites.ifPresent(terminal()::print);
+  }
+
+  /** Names the sites that have yet to confirm an erasure, if there are any. */
+  static Optional<String> unconfirmedSites(Fields progress) {
+    Fields sites = progress.object("sites");
+    List<String> names = sites.texts("unconfirmed");
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    int named = Math.min(names.size(), MAX_NAMED_SITES);
+    return Optional.of(
+        "Not yet confirmed by %s of %s sites: %s%s"
+            .formatted(
+                Units.number(names.size()),
+                Units.number(names.size() + sites.number("confirmed")),
+                String.join(", ", names.subList(0, named)),
+                named < names.size() ? " and others (see parley sites)" : ""));
   }
 
   static String summary(Fields progress) {

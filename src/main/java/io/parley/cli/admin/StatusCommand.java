@@ -3,6 +3,7 @@ package io.parley.cli.admin;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.site.LinkCommand;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
@@ -25,8 +26,23 @@ public final class StatusCommand extends NodeCommand {
         throw e;
       }
     }
+    // The link is read from the database, which may be why the node is not ready.
+    if (status.flag("ready") && status.has("cluster")) {
+      addLink(status);
+    }
     print(status, () -> show(status, status.object("cluster")));
     return status.flag("ready") ? Exit.OK : Exit.NOT_READY;
+  }
+
+  private void addLink(Fields status) {
+    try {
+      status.json().add("link", api().send(api().request("/link")).body().json());
+    } catch (ApiException e) {
+      // Only a site has one, and a user with restricted rights may not read it.
+      if (e.status != 404 && e.status != 403 && e.status != 503) {
+        throw e;
+      }
+    }
   }
 
   private void show(Fields status, Fields cluster) {
@@ -57,6 +73,10 @@ public final class StatusCommand extends NodeCommand {
       Fields erasures = status.object("erasures");
       facts.row("erasures", EraseCommand.summary(erasures));
       EraseCommand.holds(erasures).forEach(hold -> facts.row("held by", hold));
+      EraseCommand.unconfirmedSites(erasures).ifPresent(sites -> facts.row("erasures", sites));
+    }
+    if (status.has("link")) {
+      facts.row("link", LinkCommand.summary(status.object("link")));
     }
     status.texts("problems").forEach(problem -> facts.row("problem", problem));
     Stream.of(status, cluster)

@@ -75,6 +75,11 @@ public final class Api {
     return options.user == null ? "" : options.user;
   }
 
+  /** The node's URL without the API's path. */
+  public String applicationUrl() {
+    return node.toString().replaceFirst("/api/v1$", "");
+  }
+
   /** Encodes a segment of a path, or a value in a query. */
   public static String encode(String text) {
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
@@ -99,6 +104,11 @@ public final class Api {
     return request(path)
         .header("Content-Type", mediaType)
         .method(method, BodyPublishers.ofString(body));
+  }
+
+  /** Begins a POST without a body. */
+  public HttpRequest.Builder post(String path) {
+    return request(path).POST(BodyPublishers.noBody());
   }
 
   /** Reads, with retries. */

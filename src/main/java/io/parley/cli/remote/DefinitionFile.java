@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the definition of a view or a sink from a file or standard input. */
+/** Reads the definition of a view, a sink or a site from a file or standard input. */
 public final class DefinitionFile {
   public static final Path STANDARD_INPUT = Path.of("-");
 

@@ -52,8 +52,10 @@ public abstract class NodeCommand implements Callable<Integer> {
   public final Integer call() {
     CommandSpec own = Objects.requireNonNull(spec);
     // They would be ignored, and the change could go to the wrong node.
-    if (!own.parent().commandLine().getParseResult().matchedArgs().isEmpty()) {
-      throw CommandException.usage("put the options after \"%s\"".formatted(own.qualifiedName()));
+    for (CommandSpec above = own.parent(); above != null; above = above.parent()) {
+      if (!above.commandLine().getParseResult().matchedArgs().isEmpty()) {
+        throw CommandException.usage("put the options after \"%s\"".formatted(own.qualifiedName()));
+      }
     }
     return run().code;
   }

@@ -4,7 +4,6 @@ import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import picocli.CommandLine.Parameters;
 
@@ -21,8 +20,7 @@ abstract class OneSink extends NodeCommand {
    * Requests an action that is safe to repeat, and that may take the node as long as {@code work}.
    */
   final Fields post(String action, Duration work) {
-    HttpRequest.Builder request =
-        api().request(path() + "/" + action).POST(BodyPublishers.noBody());
+    HttpRequest.Builder request = api().post(path() + "/" + action);
     return api().retrying(() -> api().send(request, work)).body();
   }
 }

@@ -1,0 +1,75 @@
+package io.parley.cli.site;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Stores a site's definition, and hands out the token of a new one. */
+@Command(
+    name = "define",
+    description = {
+      "Creates a site from options or from JSON, or replaces its whole definition.",
+      "Only a new site gets a token. " + TokenCommand.HELP + " Examples:",
+      "  parley sites define berlin --up 'sales.{site}' --registers price/",
+      "  parley sites define bonn --template shop -o bonn.token",
+      "  parley sites define berlin berlin.json%n"
+    })
+final class DefineSite extends TokenCommand {
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "The definition in JSON, in place of the options (default: standard input).")
+  @Nullable Path file;
+
+  @Mixin RuleOptions rules = new RuleOptions();
+
+  @Option(
+      names = "--template",
+      paramLabel = "TEMPLATE",
+      description = "Follow the rules of this template, in place of rules of its own.")
+  @Nullable String template;
+
+  @Override
+  protected Exit run() {
+    String path = path();
+    HttpRequest.Builder request = api().request("PUT", path, "application/json", definition());
+    Supplier<Fields> put = () -> api().retrying(() -> api().send(request)).body();
+    Optional<Fields> before = api().find(path);
+    if (before.isEmpty()) {
+      issue(put, "Created the site " + name);
+      return Exit.OK;
+    }
+    Fields site = put.get();
+    if (site.has("token")) {
+      // Someone deleted the site after it was read.
+      issue(() -> site, "Created the site " + name);
+      return Exit.OK;
+    }
+    print(site, Definitions.outcome("site " + name, before, site));
+    if (output.path != null) {
+      terminal()
+          .error("warning: no token was saved, because the site existed; see parley sites token");
+    }
+    return Exit.OK;
+  }
+
+  private String definition() {
+    if (template == null) {
+      return rules.definition(file, terminal());
+    }
+    if (file != null || rules.anyGiven()) {
+      throw CommandException.usage("give either --template or rules, not both");
+    }
+    return Fields.of("template", template).toString();
+  }
+}

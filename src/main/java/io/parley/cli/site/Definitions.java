@@ -1,0 +1,35 @@
+package io.parley.cli.site;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Json;
+import io.parley.cli.support.Terminal;
+import java.util.Optional;
+
+/** Shows the stored definition of a site or a template. */
+final class Definitions {
+  private Definitions() {}
+
+  static Fields of(Fields stored) {
+    if (!stored.has("definition")) {
+      throw new CommandException(
+          Exit.REFUSED, "this node cannot read the definition: " + stored.text("problem"));
+    }
+    return stored.object("definition");
+  }
+
+  static void print(Fields definition, Terminal terminal) {
+    Json.write(definition.json()).lines().forEach(terminal::json);
+  }
+
+  /** Says what a definition changed. {@code what} is a text such as "site berlin". */
+  static String outcome(String what, Optional<Fields> before, Fields after) {
+    if (before.isEmpty()) {
+      return "Created the " + what;
+    }
+    return before.get().object("definition").equals(after.object("definition"))
+        ? "The %s is unchanged".formatted(what)
+        : "Replaced the definition of the " + what;
+  }
+}

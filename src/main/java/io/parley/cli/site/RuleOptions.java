@@ -1,0 +1,90 @@
+package io.parley.cli.site;
+
+import com.google.gson.JsonObject;
+import io.parley.cli.remote.DefinitionFile;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Units;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The rules of a site or a template as options. The node checks the values. */
+final class RuleOptions {
+  @Option(
+      names = "--up",
+      paramLabel = "STREAM",
+      split = ",",
+      description =
+          "The site sends these streams, given as names or patterns. In all rules, {site} stands for its name.")
+  List<String> up = new ArrayList<>();
+
+  @Option(
+      names = "--down",
+      paramLabel = "STREAM",
+      split = ",",
+      description = "The site receives these streams.")
+  List<String> down = new ArrayList<>();
+
+  @Option(
+      names = "--registers",
+      paramLabel = "PREFIX",
+      split = ",",
+      description = "The site receives the registers whose names have these prefixes.")
+  List<String> registers = new ArrayList<>();
+
+  @Option(
+      names = "--quota",
+      paramLabel = "SIZE",
+      description = "How much the site may send in a day (default: 1GiB).")
+  @Nullable String quota;
+
+  /** Returns JSON from the options, the file or standard input. */
+  String definition(@Nullable Path file, Terminal terminal) {
+    if (!anyGiven()) {
+      return DefinitionFile.read(
+          Objects.requireNonNullElse(file, DefinitionFile.STANDARD_INPUT), terminal);
+    }
+    if (file != null) {
+      throw CommandException.usage("give the definition either as a file or as options");
+    }
+    if (!selectsData()) {
+      throw CommandException.usage(
+          "give --up, --down or --registers too, because the whole definition is replaced");
+    }
+    JsonObject json =
+        Fields.of(
+                "up",
+                Fields.of("streams", up),
+                "down",
+                Fields.of("streams", down, "registers", registers))
+            .json();
+    if (quota != null) {
+      json.add("quota", Fields.of("bytesPerDay", bytes(quota)).json());
+    }
+    return json.toString();
+  }
+
+  boolean anyGiven() {
+    return selectsData() || quota != null;
+  }
+
+  private boolean selectsData() {
+    return !up.isEmpty() || !down.isEmpty() || !registers.isEmpty();
+  }
+
+  private static BigInteger bytes(String size) {
+    return Units.parseBytes(size)
+        .filter(bytes -> bytes.signum() > 0)
+        .orElseThrow(
+            () ->
+                CommandException.usage(
+                    "--quota: got \"%s\", want a size above 0, such as 500MB or 2GiB"
+                        .formatted(size)));
+  }
+}

@@ -1,0 +1,43 @@
+package io.parley.cli.site;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** Prints all sites, or those in some states. */
+abstract class SiteList extends NodeCommand {
+  private static final String STATES =
+      "invited, connected, failing, forked, paused, offline, revoked";
+
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      split = ",",
+      description = "List only the sites in these states: " + STATES + ".")
+  List<String> states = new ArrayList<>();
+
+  @Override
+  protected final Exit run() {
+    for (String state : states) {
+      // A misspelt state would match nothing, which looks like good news.
+      if (!List.of(STATES.split(", ", -1)).contains(state)) {
+        throw CommandException.usage(
+            "--state: got \"%s\", want one of %s".formatted(state, STATES));
+      }
+    }
+    Fields sites = api().get("/sites");
+    if (!states.isEmpty()) {
+      sites
+          .json()
+          .getAsJsonArray("items")
+          .asList()
+          .removeIf(site -> !states.contains(new Fields(site.getAsJsonObject()).text("state")));
+    }
+    print(sites, () -> SiteTables.list(sites).print(terminal()));
+    return Exit.OK;
+  }
+}

@@ -1,0 +1,113 @@
+package io.parley.cli.site;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Exit;
+import java.net.http.HttpRequest;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Lists the sites of headquarters, and shows or operates one. */
+@Command(
+    name = "sites",
+    description = "Lists and manages the sites that connect to this cluster, their headquarters.",
+    subcommands = {
+      SitesCommand.ListAll.class,
+      SitesCommand.Show.class,
+      DefineSite.class,
+      ReplaceToken.class,
+      SitesCommand.Revoke.class,
+      SitesCommand.Resync.class,
+      SitesCommand.Delete.class,
+      SitesCommand.Keys.class,
+      SitesCommand.Policy.class,
+      TemplatesCommand.class
+    })
+public final class SitesCommand extends SiteList {
+  @Command(name = "list", description = "Lists sites (the default).")
+  static final class ListAll extends SiteList {}
+
+  @Command(name = "show", description = "Shows a site's state, lag, errors and rules.")
+  static final class Show extends OneSite {
+    @Option(
+        names = "--definition",
+        description = "Print only the definition, as sites define reads it.")
+    boolean onlyDefinition;
+
+    @Override
+    protected Exit run() {
+      Fields site = api().get(path());
+      if (onlyDefinition) {
+        Fields definition = Definitions.of(site);
+        print(definition, () -> Definitions.print(definition, terminal()));
+      } else {
+        print(site, () -> SiteTables.site(site).print(terminal()));
+      }
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "revoke",
+      description = "Ends a site's access at once. Only a new token lets it connect again.")
+  static final class Revoke extends OneSite {
+    @Override
+    protected Exit run() {
+      HttpRequest.Builder request = api().post(path() + "/revoke");
+      print(api().retrying(() -> api().send(request)).body(), "Revoked the site " + name);
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "resync",
+      description =
+          "Lets a forked site send again, as after a restore from a dump. Entries that have arrived are left out.")
+  static final class Resync extends OneSite {
+    @Override
+    protected Exit run() {
+      // Without the key, a retry is refused once the site is no longer forked.
+      HttpRequest.Builder request =
+          api().post(path() + "/resync").header("Idempotency-Key", UUID.randomUUID().toString());
+      print(
+          api().retrying(() -> api().send(request)).body(),
+          "The site %s will send its entries again".formatted(name));
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "delete",
+      aliases = "remove",
+      description = "Revokes a site and deletes its definition. Its entries and keys stay.")
+  static final class Delete extends OneSite {
+    @Override
+    protected Exit run() {
+      api().delete(path());
+      print(Fields.of("name", name), "Deleted the site " + name);
+      return Exit.OK;
+    }
+  }
+
+  @Command(name = "keys", description = "Lists the keys that have signed a site's entries.")
+  static final class Keys extends OneSite {
+    @Override
+    protected Exit run() {
+      Fields keys = api().get(path() + "/keys");
+      print(keys, () -> SiteTables.keys(keys).print(terminal()));
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "policy",
+      description = "Prints a policy that trusts only a site's keys, for verify --policy.")
+  static final class Policy extends OneSite {
+    @Override
+    protected Exit run() {
+      String policy = api().retrying(() -> api().text(api().request(path() + "/policy")));
+      print(Fields.of("policy", policy), () -> policy.lines().forEach(terminal()::text));
+      return Exit.OK;
+    }
+  }
+}

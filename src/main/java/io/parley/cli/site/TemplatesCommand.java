@@ -1,0 +1,88 @@
+package io.parley.cli.site;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.Exit;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Lists the templates of sites, and shows or changes one. */
+@Command(
+    name = "templates",
+    description = "Lists and manages templates, which give many sites the same rules.",
+    subcommands = {
+      TemplatesCommand.ListAll.class,
+      TemplatesCommand.Show.class,
+      TemplatesCommand.Define.class,
+      TemplatesCommand.Delete.class
+    })
+final class TemplatesCommand extends TemplateList {
+  @Command(name = "list", description = "Lists templates (the default).")
+  static final class ListAll extends TemplateList {}
+
+  abstract static class OneTemplate extends NodeCommand {
+    @Parameters(index = "0", paramLabel = "TEMPLATE", description = "The template's name.")
+    String name = "";
+
+    final String path() {
+      return "/site-templates/" + Api.segment("TEMPLATE", name);
+    }
+  }
+
+  @Command(name = "show", description = "Prints a template's definition, as define reads it.")
+  static final class Show extends OneTemplate {
+    @Override
+    protected Exit run() {
+      Fields definition = Definitions.of(api().get(path()));
+      print(definition, () -> Definitions.print(definition, terminal()));
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "define",
+      description = {
+        "Creates a template from options or from JSON, or replaces the rules of all its sites. Example:",
+        "  parley sites templates define shop --up 'sales.{site}' --down catalog%n"
+      })
+  static final class Define extends OneTemplate {
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "FILE",
+        description = "The definition in JSON, in place of the options (default: standard input).")
+    @Nullable Path file;
+
+    @Mixin RuleOptions rules = new RuleOptions();
+
+    @Override
+    protected Exit run() {
+      String path = path();
+      HttpRequest.Builder request =
+          api().request("PUT", path, "application/json", rules.definition(file, terminal()));
+      Optional<Fields> before = api().find(path);
+      Fields template = api().retrying(() -> api().send(request)).body();
+      print(template, Definitions.outcome("template " + name, before, template));
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "delete",
+      aliases = "remove",
+      description = "Deletes a template that no site uses.")
+  static final class Delete extends OneTemplate {
+    @Override
+    protected Exit run() {
+      api().delete(path());
+      print(Fields.of("name", name), "Deleted the template " + name);
+      return Exit.OK;
+    }
+  }
+}
