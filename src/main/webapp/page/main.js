@@ -12,6 +12,7 @@ import {groups} from './views/groups.js';
 import {log} from './views/log.js';
 import {registers} from './views/registers.js';
 import {sinks} from './views/sinks/list.js';
+import {sites} from './views/sites/tab.js';
 import {split} from './views/split.js';
 import {storage} from './views/storage.js';
 import {streams} from './views/streams.js';
@@ -34,6 +35,7 @@ const VIEWS = [
   {id: 'views', title: 'Views', open: viewsTab, outline: 'M3 17h14M5.5 14V9M10 14V3M14.5 14V6.5'},
   {id: 'groups', title: 'Groups', open: groups, outline: 'M2 10h12M14 4H8v12h6M14 2.5h3v3h-3zM14 8.5h3v3h-3zM14 14.5h3v3h-3z'},
   {id: 'sinks', title: 'Sinks', open: sinks, outline: 'M9 4H3v12h6M7 10h10M13.5 6.5 17 10l-3.5 3.5'},
+  {id: 'sites', title: 'Sites', open: sites, outline: 'M2.5 8 4 3h12l1.5 5zM4 8v9h12V8M8 17v-5h4v5'},
   {id: 'log', title: 'Log', open: log, outline: 'M3 5h1M7 5h10M3 10h1M7 10h10M3 15h1M7 15h10'},
   {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
   {id: 'registers', title: 'Registers', open: registers, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},
@@ -80,7 +82,8 @@ async function start() {
   try {
     const {caller, node, playground} = await identify();
     const ranked = Object.keys(ROLES);
-    user = {name: caller.name, node, playground, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
+    const hasReadLimits = caller.rights && !(caller.rights.readStreams.includes('**') && caller.rights.readNames.includes('*'));
+    user = {name: caller.name, node, playground, hasReadLimits, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
     document.title = `Parley · ${node}`;
     navigate();
   } catch (failure) {

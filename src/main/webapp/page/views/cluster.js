@@ -6,11 +6,13 @@ import {badge, empty, footer, heading, hint, loading, notice, originName, panel,
 import {eventTable} from './events.js';
 import {alerts, isLagging, isReporting, isUnreachable, lag, status} from './health.js';
 import {metrics} from './metrics.js';
+import {linkPanel, readLink} from './sites/link.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {View} from '../view.js' */
 /** @import {ClusterEvent} from './events.js' */
 /** @import {Member} from './health.js' */
+/** @import {Link} from './sites/link.js' */
 
 /**
  * @typedef {object} Cluster
@@ -32,6 +34,8 @@ export function cluster(view) {
   let now;
   /** @type {ClusterEvent[] | undefined} */
   let events;
+  /** @type {Link | undefined} */
+  let link;
 
   function draw() {
     const problems = now ? alerts(now) : [];
@@ -40,6 +44,7 @@ export function cluster(view) {
       problems.length > 0 &&
         notice('bad', el('strong', {}, 'Alerts'), el('ul', {}, problems.map(text => el('li', {}, text)))),
       now && stats(now),
+      link && linkPanel(link),
       panel({title: 'Nodes'}, now ? nodeTable(now.nodes) : loading()),
       own(charts),
       el(
@@ -55,6 +60,10 @@ export function cluster(view) {
   view.every(500, async () => {
     now = await get('cluster', {signal: view.signal, timeout: 3000});
     draw();
+  });
+  view.every(2000, async () => {
+    // The link needs the database. If that is down, the alerts say so and must not be greyed out.
+    link = await readLink(view).catch(() => undefined);
   });
   view.every(5000, async () => {
     events = (await get('events?limit=5', {signal: view.signal})).items;

@@ -34,6 +34,15 @@ const KINDS = {
   },
 };
 
+/** A site's link holds entries through a group, which nobody should rewind or delete. */
+const LINK = {
+  holder: () => el('a', {href: '#sites'}, 'The link to headquarters'),
+  advice: 'Headquarters does not have the entries yet, or has had them for less than parley.link.margin. Check that the link is connected.',
+};
+
+/** @param {Hold} hold */
+const kindOf = ({kind, name}) => (name === 'link.hq' && KINDS[kind].holder === group ? LINK : KINDS[kind]);
+
 /** @param {{kind: string}} hold */
 export const keepsPayloads = hold => !KINDS[hold.kind].onlyHeaders;
 
@@ -46,10 +55,10 @@ export const holdPanel = holds =>
       stacked: true,
       columns: [
         ['Stream', one => one.stream],
-        ['Held by', one => KINDS[one.kind].holder(one.name)],
+        ['Held by', one => kindOf(one).holder(one.name)],
         ['Keeps', one => (keepsPayloads(one) ? 'Payloads' : 'Only headers')],
         ['Oldest entry', one => timestamp(one.since)],
-        ['What to do', one => KINDS[one.kind].advice, 'fill wide'],
+        ['What to do', one => kindOf(one).advice, 'fill wide'],
       ],
     }),
   );

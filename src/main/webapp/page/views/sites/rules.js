@@ -1,0 +1,62 @@
+/** The form fields of a site's or a template's rules. */
+
+import {get} from '../../client.js';
+import {el} from '../../dom.js';
+import {field, hint, input} from '../../ui.js';
+import {isRefusal} from './status.js';
+
+/** @import {Rules} from './status.js' */
+
+const MIB = 2 ** 20;
+const VERBATIM = {autocapitalize: 'off', spellcheck: 'false'};
+
+/** @type {(form: FormData, name: string) => string} */
+export const textOf = (form, name) => String(form.get(name) ?? '').trim();
+
+export const nameField = () => field('Name', input('name', VERBATIM), 'Letters, digits, _ and -');
+
+/** @type {(name: string, placeholder: string, streams?: string[]) => HTMLElement} */
+const patterns = (name, placeholder, streams = []) => input(name, {...VERBATIM, required: false, placeholder, value: streams.join(' ')});
+
+/** @param {Rules} [rules] */
+export const ruleFields = ({up, down, quota} = {}) => [
+  field('Streams up', patterns('up', 'sales.{site}', up?.streams), 'What the site sends: names or patterns, separated by spaces'),
+  field('Streams down', patterns('down', 'catalog orders.{site}', down?.streams), 'What the site receives'),
+  field('Registers down', el('textarea', {name: 'registers', rows: 2, placeholder: 'price/', ...VERBATIM}, down?.registers?.join('\n')), 'Prefixes of names, one on each line'),
+  field('Quota in MiB a day', input('quota', {type: 'number', min: 0, step: 'any', required: false, value: quota && quota.bytesPerDay / MIB}), 'How much the site may send. If empty, 1,024'),
+  hint('{site} stands for the site’s name.'),
+];
+
+/** @type {(form: FormData, before?: Rules) => Rules} */
+export function rulesOf(form, before) {
+  /** @param {string} name */
+  const words = name => textOf(form, name).split(/\s+/).filter(Boolean);
+  // A stored prefix may end in a space, and would cover more names without it.
+  const registers = String(form.get('registers')).split(/\r?\n/).map(line => (before?.down?.registers?.includes(line) ? line : line.trim()));
+  const quota = textOf(form, 'quota');
+  return {
+    up: {streams: words('up')},
+    down: {streams: words('down'), registers: registers.filter(Boolean)},
+    ...(quota && {quota: {bytesPerDay: Math.round(Number(quota) * MIB)}}),
+  };
+}
+
+/**
+ * Fails if the name is taken, because the request that creates rules also replaces them.
+ * @type {(kind: string, name: string, where: string) => Promise<void>}
+ */
+export async function requireNew(kind, name, where) {
+  // The browser would drop these from the path, and ask for the list.
+  if (/^\.{0,2}$/.test(name)) {
+    throw new Error(`Name: got "${name}", want letters, digits, _ and -.`);
+  }
+  try {
+    await get(where);
+  } catch (failure) {
+    if (isRefusal(failure, 404)) {
+      return;
+    }
+    throw failure;
+  }
+  throw new Error(`A ${kind} named ${name} exists already. Choose another name.`);
+}

@@ -1,0 +1,52 @@
+import {el} from '../../dom.js';
+import {button, hint, notice, toolbar} from '../../ui.js';
+
+/** @import {View} from '../../view.js' */
+/** @import {Site} from './status.js' */
+
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+
+/**
+ * Shows a token that was just issued, and how a shop uses it.
+ * @type {(view: View, site: Site) => void}
+ */
+export function showToken(view, {name, token}) {
+  if (!token) {
+    throw new Error(`The site ${name} exists, but someone else has just created it or replaced its token. Open it to check its rules.`);
+  }
+  const url = new URL('.', document.baseURI);
+  if (!LOOPBACK.test(url.hostname)) {
+    // A site refuses plain HTTP to another machine.
+    url.protocol = 'https:';
+  }
+  const settings = [`parley.link.url=${url.href.replace(/\/$/, '')}`, 'parley.link.token-file=/etc/parley/link.token'];
+  const shown = el('code', {class: 'vkey', 'data-key': '/token'}, token);
+  const outcome = el('span', {class: 'hint', role: 'status'});
+
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(token);
+      outcome.textContent = 'Copied.';
+    } catch {
+      // Without HTTPS, a page has no clipboard.
+      getSelection()?.selectAllChildren(shown);
+      outcome.textContent = 'The token is selected. Copy it with the keyboard.';
+    }
+  };
+
+  const title = `Token for ${name}`;
+  const dialog = view.modal(
+    title,
+    el(
+      'div',
+      {class: 'form site'},
+      el('h2', {}, title),
+      notice('warning', 'Copy the token now, because it is not shown again. It enrols one shop, once.'),
+      shown,
+      el('p', {}, 'At the shop, save it in a file that only the server’s user can read (mode 0600), and give each node these settings:'),
+      el('pre', {}, settings.join('\n')),
+      hint('Change the URL if the shop reaches this cluster at another address. It needs HTTPS, except on the same machine.'),
+      toolbar(outcome, button('Copy token', copy, {class: 'primary'}), button('Done', () => dialog.close())),
+    ),
+  );
+}
