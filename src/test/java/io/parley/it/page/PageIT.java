@@ -39,6 +39,7 @@ class PageIT extends ClusterTest {
           Map.entry("views", "0-of-the-page"),
           Map.entry("groups", "0-of-the-page"),
           Map.entry("sinks", "As seen from n1"),
+          Map.entry("sites", "One set of rules for many sites"),
           Map.entry("log", "for the page"),
           Map.entry("counters", "activity"),
           Map.entry("registers", "0-of-the-page"),
