@@ -1,5 +1,10 @@
 package io.parley.run;
 
+import io.parley.run.shop.Api;
+import io.parley.run.shop.Demonstration;
+import io.parley.run.shop.Shop;
+import io.parley.run.shop.Tills;
+import io.parley.text.TextFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -27,7 +32,11 @@ public final class Cluster {
   /** A shutdown takes about a second; more on a busy machine. */
   private static final Duration STOP_DEADLINE = Duration.ofSeconds(20);
 
+  /** Covers several backoffs of a link, and the first call to a node on a busy machine. */
+  private static final Duration LINK_DEADLINE = Duration.ofMinutes(2);
+
   private final RunSettings settings;
+  private final Layout layout;
   private final Path curlHome;
   private final Path cli;
   private final boolean ownAdmin;
@@ -41,84 +50,39 @@ public final class Cluster {
     this.settings = settings;
     this.curlHome = directory.toAbsolutePath();
     this.cli = war.toAbsolutePath().resolveSibling("parley-cli.jar");
-    String members =
-        IntStream.range(0, settings.nodes())
-            .mapToObj(index -> "127.0.0.1:" + settings.ports(index).get(2).number())
-            .collect(Collectors.joining(","));
-    Map<String, String> shared = new HashMap<>(settings.passedOn());
-    shared.put("parley.hazelcast.members", members);
-    if (shared.keySet().stream().noneMatch(name -> name.startsWith("parley.cluster."))) {
-      shared.put(
-          "parley.cluster.secret-file", Secrets.file(directory.resolve("secret")).toString());
-    }
-    if (settings.database() == Database.H2 && !shared.containsKey("parley.backup.folder")) {
-      shared.put(
-          "parley.backup.folder", Files.createDirectories(curlHome.resolve("backups")).toString());
-    }
-    if (!shared.containsKey("parley.archive.url")) {
-      shared.put(
-          "parley.archive.url", Files.createDirectories(curlHome.resolve("archive")).toString());
-    }
-    Path databasePassword = directory.resolve("database-password");
-    // H2 fixes the password when it creates a database, so an existing one keeps its own.
-    if (!shared.containsKey("parley.db.password")
-        && (Files.exists(databasePassword) || Files.notExists(directory.resolve("n1")))) {
-      shared.put("parley.db.password", Files.readString(Secrets.file(databasePassword)).strip());
-    }
-    if (settings.demo()) {
-      shared.putIfAbsent(
-          "parley.http.playground",
-          IntStream.range(0, settings.nodes())
-              .mapToObj(index -> "http://127.0.0.1:" + settings.ports(index).get(0).number())
-              .collect(Collectors.joining(",")));
-    }
-    this.ownAdmin =
-        !shared.containsKey("parley.users-file")
-            && !shared.containsKey("parley.admin-password-file");
-    if (ownAdmin) {
-      Path password = Secrets.file(directory.resolve("admin-password"));
-      shared.put("parley.admin-password-file", password.toString());
-      Secrets.curl(directory.resolve(".curlrc"), "admin", password);
-    }
-    this.databases = startDatabases(settings, directory);
+    this.layout = new Layout(settings, directory);
+    this.ownAdmin = layout.hasOwnAdmin();
+    List<NodeSpec> specs = layout.create();
+    this.databases = startDatabases(settings, directory, specs);
     this.sinks = new LocalSinks(settings, directory, System.getenv());
-    shared.putAll(sinks.settings());
-    this.nodes =
-        IntStream.range(0, settings.nodes())
-            .mapToObj(
-                index -> {
-                  String id = "n" + (index + 1);
-                  Map<String, String> own = new HashMap<>(shared);
-                  own.put(
-                      "parley.tlog.key-file",
-                      directory.toAbsolutePath().resolve(id + ".key").toString());
-                  if (!databases.isEmpty()) {
-                    own.putAll(databases.get(index).settings());
-                  }
-                  own.putIfAbsent(
-                      "parley.http.advertised",
-                      "http://127.0.0.1:" + settings.ports(index).get(0).number());
-                  return new NodeSpec(id, directory.resolve(id), settings.ports(index), own, false);
-                })
-            .map(spec -> new NodeProcess(spec, product, war))
-            .toList();
+    this.nodes = new ArrayList<>();
+    for (int index = 0; index < specs.size(); index++) {
+      NodeSpec spec = specs.get(index);
+      Map<String, String> own = new HashMap<>(spec.given());
+      own.putAll(sinks.settings());
+      if (!databases.isEmpty()) {
+        own.putAll(databases.get(index).settings());
+      }
+      NodeSpec whole = new NodeSpec(spec.id(), spec.directory(), spec.ports(), own, false);
+      nodes.add(new NodeProcess(settings.name(index), whole, product, war));
+    }
   }
 
   /** Starts a PostgreSQL server for each node; none for H2. */
-  private static List<LocalPostgres> startDatabases(RunSettings settings, Path directory)
-      throws RunFailure {
+  private static List<LocalPostgres> startDatabases(
+      RunSettings settings, Path directory, List<NodeSpec> nodes) throws RunFailure {
     List<LocalPostgres> started = new ArrayList<>();
     if (settings.database() == Database.POSTGRESQL) {
       try {
         PostgresBinaries binaries =
             PostgresBinaries.in(directory.toAbsolutePath().normalize().resolve("postgresql"));
         Path password = Secrets.file(directory.resolve("postgresql-password"));
-        for (int node = 1; node <= settings.nodes(); node++) {
+        for (int node = 0; node < nodes.size(); node++) {
           LocalPostgres server =
-              LocalPostgres.start(binaries, directory.resolve("n" + node), password);
+              LocalPostgres.start(binaries, nodes.get(node).directory(), password);
           started.add(server);
           System.out.println(
-              "Database of n" + node + ": " + server.settings().get("parley.db.url"));
+              "Database of " + settings.name(node) + ": " + server.settings().get("parley.db.url"));
         }
       } catch (IOException | UnsupportedOperationException e) {
         started.forEach(LocalPostgres::stop);
@@ -185,6 +149,9 @@ public final class Cluster {
       explain();
       if (settings.demo()) {
         demonstrate();
+      }
+      if (settings.sites() > 0) {
+        openShops();
       }
       supervise();
     } finally {
@@ -260,7 +227,7 @@ public final class Cluster {
     StringBuilder text = new StringBuilder("\n");
     for (NodeProcess node : nodes) {
       text.append(
-          "  %-4s %s   (process %d, log %s)%n"
+          "  %-6s %s   (process %d, log %s)%n"
               .formatted(node.id(), node.url(), node.process().pid(), node.log()));
     }
     if (ownAdmin) {
@@ -298,14 +265,41 @@ public final class Cluster {
     if (!ownAdmin) {
       throw new RunFailure(RunSettings.DEMO + ": works with the run command's own admin alone");
     }
-    Thread shop =
-        new Thread(
-            new Demonstration(
-                nodes.stream().map(NodeProcess::url).toList(),
-                Files.readString(curlHome.resolve("admin-password")).strip()),
-            "parley-demonstration");
-    shop.setDaemon(true);
-    shop.start();
+    List<String> urls = nodes.stream().limit(settings.nodes()).map(NodeProcess::url).toList();
+    inBackground(new Demonstration(urls, TextFile.read(layout.adminPassword())));
+  }
+
+  private static void inBackground(Runnable demonstration) {
+    Thread thread = new Thread(demonstration, "parley-demonstration");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void openShops() throws InterruptedException, RunFailure {
+    try {
+      String password = TextFile.read(layout.adminPassword());
+      Api headquarters = new Api(nodes.get(0).url(), password, LINK_DEADLINE);
+      List<Shop> shops = new ArrayList<>();
+      for (NodeProcess node : nodes.subList(settings.nodes(), nodes.size())) {
+        Api api = new Api(node.url(), password, LINK_DEADLINE);
+        Shop shop = new Shop(node.id(), api, layout.tokenFile(node.id()));
+        shop.invite(headquarters);
+        shops.add(shop);
+        System.out.printf("Shop:  %s (%s)%n", node.page(), shop.name());
+      }
+      for (Shop shop : shops) {
+        System.out.println(shop.name() + " is " + shop.awaitLink(headquarters, LINK_DEADLINE));
+      }
+      if (settings.demo()) {
+        Tills.prepare(headquarters);
+        inBackground(new Tills(shops));
+      }
+    } catch (IOException e) {
+      pause();
+      if (!isStopping()) {
+        throw new RunFailure("%s (%s)".formatted(e.getMessage(), RunSettings.SITES));
+      }
+    }
   }
 
   /**

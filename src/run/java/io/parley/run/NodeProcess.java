@@ -40,6 +40,7 @@ final class NodeProcess {
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
   private static final int TAIL_BYTES = 6_000;
 
+  private final String id;
   private final NodeSpec spec;
   private final ServerProduct product;
   private final Path war;
@@ -47,14 +48,16 @@ final class NodeProcess {
   private long logStart;
 
   /** A node that was not started yet. */
-  NodeProcess(NodeSpec spec, ServerProduct product, Path war) {
+  NodeProcess(String id, NodeSpec spec, ServerProduct product, Path war) {
+    this.id = id;
     this.spec = spec;
     this.product = product;
     this.war = war;
   }
 
+  /** Its name in messages. Every shop's node is n1, so it goes by the shop's name. */
   String id() {
-    return spec.id();
+    return id;
   }
 
   /** The API. */

@@ -19,6 +19,7 @@ import java.util.TreeSet;
  * @param server the product that the nodes run on, one of {@link ServerProduct#NAMES}
  * @param database what each node stores its data in
  * @param nodes how many servers, 1 to {@value #MAX_NODES}
+ * @param sites how many shops of one node are linked to those servers
  * @param httpPort the HTTP port of the first node
  * @param managementPort the management port of the first node
  * @param portStep from one node's HTTP and management ports to the next one's
@@ -32,6 +33,7 @@ record RunSettings(
     String server,
     Database database,
     int nodes,
+    int sites,
     int httpPort,
     int managementPort,
     int portStep,
@@ -44,6 +46,7 @@ record RunSettings(
   static final String SERVER = "parley.run.server";
   static final String DATABASE = "parley.run.database";
   static final String NODES = "parley.run.nodes";
+  static final String SITES = "parley.run.sites";
   static final String HTTP_PORT = "parley.run.http.port";
   static final String MANAGEMENT_PORT = "parley.run.management.port";
   static final String PORT_STEP = "parley.run.port.step";
@@ -52,11 +55,18 @@ record RunSettings(
   static final String DEMO = "parley.run.demo";
   static final String DWH = "parley.run.dwh";
 
+  static final String LINK_URL = "parley.link.url";
+  static final String TOKEN_FILE = "parley.link.token-file";
+  static final String USERS_FILE = "parley.users-file";
+
   static final String NO_DWH = "none";
   static final String LOCAL_DWH = "postgresql";
 
   /** A node takes up to 1 GiB: more of them on one machine show nothing new. */
   static final int MAX_NODES = 9;
+
+  private static final List<String> SHOPS =
+      List.of("berlin", "paris", "rome", "madrid", "vienna", "oslo", "lisbon", "prague");
 
   private static final int MAX_PORT = 65_535;
   private static final Duration MIN_DEADLINE = Duration.ofSeconds(10);
@@ -67,6 +77,7 @@ record RunSettings(
           SERVER,
           DATABASE,
           NODES,
+          SITES,
           HTTP_PORT,
           MANAGEMENT_PORT,
           PORT_STEP,
@@ -108,6 +119,17 @@ record RunSettings(
               .formatted(DWH, shown, NO_DWH, LOCAL_DWH));
     }
     inRange(NODES, nodes, 1, MAX_NODES);
+    inRange(SITES, sites, 0, SHOPS.size());
+    for (String name : List.of(LINK_URL, TOKEN_FILE)) {
+      if (sites > 0 && passedOn.containsKey(name)) {
+        throw new IllegalArgumentException(
+            name + ": the run command sets it for each shop, want it left out");
+      }
+    }
+    if (sites > 0 && passedOn.containsKey(USERS_FILE)) {
+      throw new IllegalArgumentException(
+          USERS_FILE + ": the run command creates the sites as admin, want it left out");
+    }
     inRange(HTTP_PORT, httpPort, 1, MAX_PORT);
     inRange(MANAGEMENT_PORT, managementPort, 1, MAX_PORT);
     inRange(PORT_STEP, portStep, 1, MAX_PORT);
@@ -147,10 +169,12 @@ record RunSettings(
         passedOn.put(name, properties.getProperty(name));
       }
     }
+    int sites = number(properties, SITES, 0);
     return new RunSettings(
         properties.getProperty(SERVER, "wildfly").strip(),
         database(properties),
-        number(properties, NODES, 3),
+        number(properties, NODES, sites > 0 ? 1 : 3),
+        sites,
         number(properties, HTTP_PORT, 8080),
         number(properties, MANAGEMENT_PORT, 9990),
         number(properties, PORT_STEP, 100),
@@ -165,13 +189,22 @@ record RunSettings(
     return !dwh.equals(NO_DWH);
   }
 
+  List<String> shops() {
+    return SHOPS.subList(0, sites);
+  }
+
+  /** The name of node {@code index}, counted from 0. The shops follow the main cluster's nodes. */
+  String name(int index) {
+    return index < nodes ? "n" + (index + 1) : SHOPS.get(index - nodes);
+  }
+
   /**
    * The ports of node {@code index}, counted from 0: HTTP, management, Hazelcast.
    *
    * @throws IllegalArgumentException if one of them is beyond 65535
    */
   List<Port> ports(int index) {
-    String node = "n" + (index + 1);
+    String node = name(index);
     long offset = (long) index * portStep;
     return List.of(
         port(httpPort + offset, "HTTP of " + node, HTTP_PORT),
@@ -188,7 +221,7 @@ record RunSettings(
   void checkPorts() {
     Map<Integer, Port> wanted = new HashMap<>();
     List<String> faults = new ArrayList<>();
-    for (int index = 0; index < nodes; index++) {
+    for (int index = 0; index < nodes + sites; index++) {
       for (Port port : ports(index)) {
         Port other = wanted.putIfAbsent(port.number(), port);
         if (other != null) {

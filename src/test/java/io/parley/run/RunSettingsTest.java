@@ -62,6 +62,41 @@ class RunSettingsTest {
   }
 
   @Test
+  void shopsFollowOneNodeOfHeadquartersUnlessMoreAreNamed() {
+    RunSettings one = RunSettings.from(properties("parley.run.sites", "2"));
+    assertEquals(1, one.nodes());
+    assertEquals(List.of("berlin", "paris"), one.shops());
+    assertEquals(List.of(8280, 10190, 5703), numbers(one, 2));
+    RunSettings two =
+        RunSettings.from(properties("parley.run.sites", "1", "parley.run.nodes", "2"));
+    assertEquals(List.of("n2", "berlin"), List.of(two.name(1), two.name(2)));
+  }
+
+  @Test
+  void whatShopsCannotWorkWithIsRefused() {
+    String sites = "parley.run.sites";
+    assertRefused("parley.run.sites: got -1, want 0 to 8", sites, "-1");
+    assertRefused("parley.run.sites: got 9, want 0 to 8", sites, "9");
+    assertRefused(
+        "parley.link.url: the run command sets it for each shop, want it left out",
+        sites,
+        "1",
+        "parley.link.url",
+        "http://127.0.0.1/parley");
+    assertRefused(
+        "parley.users-file: the run command creates the sites as admin, want it left out",
+        sites,
+        "1",
+        "parley.users-file",
+        "users");
+    RunSettings settings =
+        RunSettings.from(properties(sites, "2", "parley.run.http.port", "65400"));
+    assertEquals(
+        "parley.run.http.port: gives HTTP of paris port 65600, want 1 to 65535",
+        assertThrows(IllegalArgumentException.class, settings::checkPorts).getMessage());
+  }
+
+  @Test
   void theDeadlineTakesAUnit() {
     assertEquals(
         Duration.ofMinutes(5),

@@ -1,14 +1,7 @@
-package io.parley.run;
+package io.parley.run.shop;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 
@@ -17,28 +10,19 @@ import java.util.Random;
  * visits, the largest order so far, and an offer that changes. A node that does not answer is
  * skipped.
  */
-final class Demonstration implements Runnable {
+public final class Demonstration implements Runnable {
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final int OFFER_EVERY = 40;
-  private static final List<String> GOODS =
+  static final List<String> GOODS =
       List.of("apples", "bread", "cheese", "coffee", "honey", "olives", "rice", "tea");
 
-  private final List<String> urls;
-  private final String authorization;
+  private final List<Api> nodes;
   private final Random random = new Random();
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
 
-  /**
-   * @param urls of the nodes' APIs
-   * @param password of the user admin
-   */
-  Demonstration(List<String> urls, String password) {
-    this.urls = List.copyOf(urls);
-    this.authorization =
-        "Basic "
-            + Base64.getEncoder()
-                .encodeToString(("admin:" + password).getBytes(StandardCharsets.UTF_8));
+  /** Takes the URLs of the nodes' APIs, and the password of the user admin. */
+  public Demonstration(List<String> urls, String password) {
+    this.nodes = urls.stream().map(url -> new Api(url, password, PATIENCE)).toList();
   }
 
   /** Goes on until its thread is interrupted. */
@@ -47,14 +31,14 @@ final class Demonstration implements Runnable {
     try {
       for (int order = 1; ; order++) {
         Thread.sleep(PAUSE.toMillis());
-        write(urls.get(random.nextInt(urls.size())), order);
+        write(nodes.get(random.nextInt(nodes.size())), order);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void write(String url, int order) throws InterruptedException {
+  private void write(Api node, int order) throws InterruptedException {
     String good = GOODS.get(random.nextInt(GOODS.size()));
     int pieces = 1 + random.nextInt(9);
     StringBuilder lines = new StringBuilder();
@@ -68,14 +52,7 @@ final class Demonstration implements Runnable {
       lines.append("{\"op\":\"put\",\"name\":\"offer\",\"text\":\"Today: %s\"}%n".formatted(good));
     }
     try {
-      client.send(
-          HttpRequest.newBuilder(URI.create(url + "/batch"))
-              .timeout(PATIENCE)
-              .header("Authorization", authorization)
-              .header("Content-Type", "application/x-ndjson")
-              .POST(BodyPublishers.ofString(lines.toString()))
-              .build(),
-          BodyHandlers.discarding());
+      node.call("POST", "/batch", "application/x-ndjson", lines.toString());
     } catch (IOException e) {
       // Somebody has stopped that node to see what happens; the others go on.
       return;

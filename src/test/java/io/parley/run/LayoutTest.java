@@ -1,0 +1,90 @@
+package io.parley.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@NullMarked
+class LayoutTest {
+  @TempDir Path folder;
+
+  private List<NodeSpec> create(Map<String, String> given) throws IOException {
+    Properties properties = new Properties();
+    properties.putAll(given);
+    return new Layout(RunSettings.from(properties), folder).create();
+  }
+
+  private static List<String> values(List<NodeSpec> nodes, String setting) {
+    return nodes.stream().map(node -> node.settings().getOrDefault(setting, "")).toList();
+  }
+
+  @Test
+  void withoutSitesAllNodesAreOneCluster() throws IOException {
+    List<NodeSpec> nodes = create(Map.of());
+    assertEquals(List.of("n1", "n2", "n3"), values(nodes, "parley.node-id"));
+    assertEquals(1, values(nodes, "parley.cluster.secret-file").stream().distinct().count());
+    assertEquals(List.of("", "", ""), values(nodes, "parley.link.url"));
+    assertFalse(Files.exists(folder.resolve("sites")));
+  }
+
+  @Test
+  void eachShopIsAClusterOfItsOwnWithTheSameAdministrator() throws IOException {
+    List<NodeSpec> nodes = create(Map.of("parley.run.sites", "2"));
+    assertEquals(List.of("n1", "n1", "n1"), values(nodes, "parley.node-id"));
+    assertEquals(folder.resolve("sites/paris/n1"), nodes.get(2).directory());
+    assertEquals(
+        List.of("127.0.0.1:5701", "127.0.0.1:5702", "127.0.0.1:5703"),
+        values(nodes, "parley.hazelcast.members"));
+    String headquarters = "http://127.0.0.1:8080/parley";
+    assertEquals(List.of("", headquarters, headquarters), values(nodes, "parley.link.url"));
+    for (String name :
+        List.of(
+            "cluster.secret-file",
+            "tlog.key-file",
+            "archive.url",
+            "backup.folder",
+            "db.url",
+            "http.advertised",
+            "link.token-file")) {
+      assertEquals(3, values(nodes, "parley." + name).stream().distinct().count(), name);
+    }
+    assertEquals(1, values(nodes, "parley.admin-password-file").stream().distinct().count());
+  }
+
+  @Test
+  void aSecondStartHasTheSameSettings() throws IOException {
+    List<NodeSpec> first = create(Map.of("parley.run.sites", "2"));
+    for (NodeSpec node : first) {
+      Files.createDirectories(node.data());
+    }
+    assertEquals(first, create(Map.of("parley.run.sites", "2")));
+  }
+
+  @Test
+  void aShopGetsTheUsersSettingsExceptThoseOfOneCluster() throws IOException {
+    List<NodeSpec> nodes =
+        create(
+            Map.of(
+                "parley.run.sites", "1",
+                "parley.run.demo", "true",
+                "parley.link.margin", "1d",
+                "parley.archive.url", "/archive",
+                "parley.cluster.secret-file", "/secret"));
+    assertEquals(List.of("1d", "1d"), values(nodes, "parley.link.margin"));
+    assertEquals(List.of("http://127.0.0.1:8080", ""), values(nodes, "parley.http.playground"));
+    assertEquals(
+        List.of("/secret", folder.resolve("sites/berlin/secret").toString()),
+        values(nodes, "parley.cluster.secret-file"));
+    assertNotEquals("/archive", values(nodes, "parley.archive.url").get(1));
+  }
+}
