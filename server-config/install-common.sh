@@ -230,12 +230,17 @@ common() {
             fail "PARLEY_CLUSTER_SECRET_FILE: others may read $secret: chown root:$group $secret; chmod 640 $secret"
     fi
     for name in PARLEY_CLUSTER_SECRET_FILE PARLEY_CLUSTER_CERTIFICATE PARLEY_CLUSTER_KEY PARLEY_CLUSTER_AUTHORITIES \
-        PARLEY_ADMIN_PASSWORD_FILE PARLEY_USERS_FILE PARLEY_JWT_KEYS; do
+        PARLEY_ADMIN_PASSWORD_FILE PARLEY_USERS_FILE PARLEY_JWT_KEYS PARLEY_LINK_AUTHORITIES; do
         case $(setting "$name") in
             '' | https:* | http:*) ;;
             *) readable "$(setting "$name")" ;;
         esac
     done
+    if [ -n "$(setting PARLEY_LINK_URL)" ]; then
+        required PARLEY_LINK_TOKEN_FILE "a file for the site's token" > /dev/null
+        # The token may come later.
+        [ ! -e "$(setting PARLEY_LINK_TOKEN_FILE)" ] || readable "$(setting PARLEY_LINK_TOKEN_FILE)"
+    fi
     case $(setting DWH_URL) in
         '') ;;
         jdbc:postgresql:*)
