@@ -54,6 +54,8 @@ public final class Benchmarks {
     ALL.put("views", ViewBenchmark::measure);
     ALL.put("statements", StatementBenchmark::measure);
     ALL.put("sinks", SinkBenchmark::measure);
+    ALL.put("sites", SiteBacklog::measure);
+    ALL.put("sites-scale", SiteScale::measure);
   }
 
   private Benchmarks() {}
