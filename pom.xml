@@ -1619,6 +1619,16 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unpack-wildfly</id>
+                <phase>prepare-package</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
@@ -1636,6 +1646,7 @@
                     <argument>-Dparley.bench.sizes=${parley.bench.sizes}</argument>
                     <argument>-Dparley.bench.events=${parley.bench.events}</argument>
                     <argument>-Dparley.bench.databases=${parley.bench.databases}</argument>
+                    <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.parley.bench.Benchmarks</argument>

@@ -41,10 +41,7 @@ public class StatusResource {
     Rights rights = RequestContext.of(request).caller().rights();
     List<String> problems = monitor.get().problems();
     JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
-    // Sites are read from the database, and the status must not wait for one that is down.
-    if (problems.isEmpty()) {
-      progress.addAll(SiteErasures.of(sites.get(), rights));
-    }
+    progress.addAll(SiteErasures.of(sites.get(), rights, problems.isEmpty()));
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())

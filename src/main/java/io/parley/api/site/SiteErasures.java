@@ -15,34 +15,43 @@ public final class SiteErasures {
   private SiteErasures() {}
 
   /**
-   * The member {@code sites} of the erasure status. It is left out if the database fails, because
-   * the status must then report that.
+   * The member {@code sites} of the erasure status.
+   *
+   * @param ready otherwise the database is not asked, and no site is known to have confirmed
    */
-  public static JsonObjectBuilder of(Sites sites, Rights rights) {
-    try {
-      return of(rights.readsEverything() ? sites.all() : List.of());
-    } catch (StoreException e) {
-      LOG.log(System.Logger.Level.DEBUG, "The erasures of sites are left out", e);
+  public static JsonObjectBuilder of(Sites sites, Rights rights, boolean ready) {
+    if (!rights.readsEverything()) {
       return Json.object();
     }
+    try {
+      if (ready) {
+        return of(sites.all());
+      }
+    } catch (StoreException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The erasures of sites cannot be read", e);
+    }
+    return json(0, sites.knownNames());
   }
 
   /** A revoked site counts, because it may still hold the data. */
   static JsonObjectBuilder of(List<SiteStatus> all) {
     List<SiteStatus> enrolled = all.stream().filter(site -> site.enrolled() > 0).toList();
-    if (enrolled.isEmpty()) {
-      return Json.object();
-    }
     List<String> unconfirmed =
         enrolled.stream()
             .filter(site -> site.unconfirmedErasures() > 0)
             .map(site -> site.site().name())
             .toList();
-    return Json.object()
-        .add(
-            "sites",
-            Json.object()
-                .add("confirmed", enrolled.size() - unconfirmed.size())
-                .add("unconfirmed", Json.strings(unconfirmed)));
+    return json(enrolled.size() - unconfirmed.size(), unconfirmed);
+  }
+
+  private static JsonObjectBuilder json(int confirmed, List<String> unconfirmed) {
+    return confirmed == 0 && unconfirmed.isEmpty()
+        ? Json.object()
+        : Json.object()
+            .add(
+                "sites",
+                Json.object()
+                    .add("confirmed", confirmed)
+                    .add("unconfirmed", Json.strings(unconfirmed)));
   }
 }

@@ -7,6 +7,7 @@ import io.parley.site.Wire;
 import io.parley.site.proto.Contact;
 import io.parley.site.proto.ContactList;
 import io.parley.site.proto.Report;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -106,9 +107,17 @@ final class Contacts {
   }
 
   private Optional<Contact> stored(String node, String site) {
-    return stored(node, shard(site))
-        .filter(one -> one.getSite().equals(site))
-        .max(Comparator.comparingLong(Contact::getTime));
+    Contact sought = Contact.newBuilder().setSite(site).build();
+    Contact latest = null;
+    // Each list is sorted by site.
+    for (ContactList list :
+        host.records().get(record(node, shard(site)), ContactList.parser()).all()) {
+      int at =
+          Collections.binarySearch(
+              list.getContactsList(), sought, Comparator.comparing(Contact::getSite));
+      latest = at < 0 ? latest : list.getContacts(at);
+    }
+    return Optional.ofNullable(latest);
   }
 
   /** Its node is null if there was none. */

@@ -300,7 +300,9 @@ public final class Hub {
   /** Call it once a second, from one thread at a time. Without sites it costs no query. */
   public void tick() {
     polls.tick();
-    sites.contacts.share(name -> sites.directory.find(name).isPresent());
+    if (!sites.isEmpty()) {
+      sites.contacts.share(name -> sites.directory.find(name).isPresent());
+    }
   }
 
   /** Ends the requests that wait. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -52,6 +53,11 @@ final class SiteDirectory {
   /** By name. */
   Collection<Site> all() {
     return current().sites().values();
+  }
+
+  /** As of the last other call, without reading the store. */
+  Set<String> knownNames() {
+    return parsed.sites().keySet();
   }
 
   Optional<Site> find(String name) {

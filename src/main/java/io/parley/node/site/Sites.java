@@ -63,6 +63,11 @@ public final class Sites implements SiteReports {
     return directory.all().isEmpty();
   }
 
+  /** As of the last second, without reading the store. */
+  public List<String> knownNames() {
+    return List.copyOf(directory.knownNames());
+  }
+
   /** A token for {@link #putting} or {@link #replacing}. It is stored nowhere. */
   public Secret newToken(String name) {
     return Secret.create(SiteDefinition.requireName(KIND, name), random);
