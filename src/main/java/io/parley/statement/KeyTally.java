@@ -31,7 +31,7 @@ final class KeyTally {
 
   private static final int CHARS_IN_A_GROUP = 256;
 
-  private record Dimensions(String stream, List<List<String>> fields) {
+  private record Dimensions(String stream, @Nullable String site, List<List<String>> fields) {
     int weight() {
       return 1
           + fields.stream().flatMap(List::stream).mapToInt(text -> 24 + text.length()).sum()
@@ -41,6 +41,9 @@ final class KeyTally {
     /** Sorts alike at every node. */
     String sortKey() {
       StringBuilder key = new StringBuilder(stream);
+      if (site != null) {
+        key.append('\2').append(site);
+      }
       for (List<String> field : fields) {
         key.append('\0');
         field.forEach(text -> key.append('\1').append(text).append('\1').append(text.length()));
@@ -80,7 +83,7 @@ final class KeyTally {
   }
 
   void add(ViewRow row) {
-    group(row.stream(), row.reading().fields()).add(row);
+    group(row.stream(), row.site(), row.reading().fields()).add(row);
     if (detail == Detail.FIELDS && groups.size() > MAX_GROUPS) {
       dropFields();
     }
@@ -89,9 +92,9 @@ final class KeyTally {
     distinct.values().removeIf(seen -> seen.size() > ViewLimits.DISTINCT);
   }
 
-  private Sums group(String stream, List<List<String>> fields) {
+  private Sums group(String stream, @Nullable String site, List<List<String>> fields) {
     return groups.computeIfAbsent(
-        new Dimensions(stream, detail == Detail.FIELDS ? fields : List.of()),
+        new Dimensions(stream, site, detail == Detail.FIELDS ? fields : List.of()),
         first -> {
           groupsWeight += first.weight();
           return new Sums(view.values());
@@ -103,7 +106,8 @@ final class KeyTally {
     groups = new HashMap<>();
     groupsWeight = 0;
     detail = Detail.STREAMS;
-    before.forEach((dimensions, sums) -> group(dimensions.stream(), List.of()).add(sums));
+    before.forEach(
+        (dimensions, sums) -> group(dimensions.stream(), dimensions.site(), List.of()).add(sums));
   }
 
   private static Hash hash(String text) {
@@ -145,7 +149,14 @@ final class KeyTally {
   private List<Cell> cells() {
     return groups.entrySet().stream()
         .sorted(Comparator.comparing(group -> group.getKey().sortKey()))
-        .map(one -> new Cell(one.getKey().stream(), key, one.getKey().fields(), one.getValue()))
+        .map(
+            one ->
+                new Cell(
+                    one.getKey().stream(),
+                    one.getKey().site(),
+                    key,
+                    one.getKey().fields(),
+                    one.getValue()))
         .toList();
   }
 

@@ -32,8 +32,9 @@ public record Line(
 
   /** What the groups tell apart. A key with too many groups gets less detail. */
   public enum Detail {
-    /** The stream and all fields. */
+    /** The stream, the site and all fields. */
     FIELDS,
+    /** The stream and the site. */
     STREAMS,
     /** There are no groups. */
     NONE
@@ -68,12 +69,12 @@ public record Line(
         order.add(measure.name(), position.toString());
       }
     }
-    JsonObjectBuilder json =
-        Records.object()
-            .add("stream", group.stream())
-            .add("fields", fields)
-            .add("entries", group.sums().count())
-            .add("values", values);
+    JsonObjectBuilder json = Records.object().add("stream", group.stream());
+    String site = group.site();
+    if (site != null) {
+      json.add("site", site);
+    }
+    json.add("fields", fields).add("entries", group.sums().count()).add("values", values);
     JsonObject positions = order.build();
     return positions.isEmpty() ? json : json.add("order", positions);
   }
@@ -102,6 +103,7 @@ public record Line(
     }
     return new Cell(
         Records.name(json, "stream"),
+        Records.text(json, "site"),
         key,
         detail == Detail.FIELDS
             ? view.fields().stream().map(field -> Records.strings(fields, field.name())).toList()

@@ -2,6 +2,7 @@ package io.parley.view;
 
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.text.EncodingException;
 import io.parley.text.Utf8;
@@ -58,12 +59,21 @@ public final class EntryReader {
     }
   }
 
-  /** An entry that was written again counts at the time of its original. */
-  private static long appended(Entry entry) {
-    long time =
-        entry.attributes().copyOf() == null
-            ? entry.timestamp()
-            : CopyNote.in(entry).map(CopyNote::timestamp).orElse(entry.timestamp());
+  /** The site that an entry came from; null for the cluster's own entries. */
+  public static @Nullable String site(Entry entry) {
+    Provenance from = entry.attributes().from();
+    return from == null ? null : from.site();
+  }
+
+  /** An entry that was written again, or came from a site, counts at the time of its original. */
+  public static long appended(Entry entry) {
+    Provenance from = entry.attributes().from();
+    long time = entry.timestamp();
+    if (from != null) {
+      time = from.time();
+    } else if (entry.attributes().copyOf() != null) {
+      time = CopyNote.in(entry).map(CopyNote::timestamp).orElse(time);
+    }
     return Math.max(EventTime.MIN, Math.min(EventTime.MAX - 1, time));
   }
 

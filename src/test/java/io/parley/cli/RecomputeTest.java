@@ -1,11 +1,13 @@
 package io.parley.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.view.SampleCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,5 +216,19 @@ class RecomputeTest extends AuditFixture {
     at(archive, 0).expect(2, "NUMBER: got 0");
     Run.of("recompute", archive, "usage", "January").expect(2, "PERIOD: got \"January\"");
     Run.of("recompute", archive, "*", "2020-01").expect(2, "VIEW: got \"*\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"berlin, 0, 4 of its 4 entries", "paris, 1, splits the totals wrongly"})
+  void aGroupNamesTheSiteOfItsEntries(String claimed, int exit, String sentence) {
+    Entry copy =
+        sample.append(
+            "usage.eu",
+            SampleStatements.event("2020-01-05", "x", 1),
+            SampleCopy.from("berlin", "acme"));
+    sample.forgery = json -> json.replace("\"site\":\"berlin\"", "\"site\":\"" + claimed + "\"");
+    sample.close(first, second, other, copy);
+    recompute().expect(exit, sentence);
+    assertFalse(new String(sample.lines.get("zeta").payload(), UTF_8).contains("site"));
   }
 }

@@ -74,6 +74,7 @@ class StatementCommandsTest extends CommandFixture {
     assertEquals(
         List.of("acme x 1.25 - x", "acme y 2 - y"),
         rows(parley("statement usage 2020-01 1 --key acme --by model")).subList(2, 4));
+    assertEquals(2, rows(parley("statement usage 2020-01 1 --site berlin --by site")).size());
     parley("statement usage 2020-01 3").expect(6, "has the statements 1, 2");
     parley("statement usage 2020-01 --csv").expect(2, "give its NUMBER");
   }
@@ -170,6 +171,7 @@ class StatementCommandsTest extends CommandFixture {
   @Test
   void explainsWrongOptionsOldNodesAndHolds() {
     parley("statement usage 2020-01 --receipt f").expect(2, "needs --key");
+    parley("statement usage 2020-01 --key a --site b --receipt f").expect(2, "--site");
     parley("statement usage 2020-01 --entries").expect(2, "need --receipt");
     parley("statement usage 2020-01 1 --unbilled").expect(2, "takes no NUMBER");
     parley("statement usage January").expect(2, "want a month");

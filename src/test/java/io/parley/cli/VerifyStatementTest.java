@@ -15,6 +15,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.tlog.Policy;
 import io.parley.tlog.VerificationException;
+import io.parley.view.SampleCopy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -187,5 +188,16 @@ class VerifyStatementTest {
     verify(text.replace("statement@v1", "statement@v2")).expect(2, "format: got");
     verifyBytes(text.getBytes(Charset.forName("windows-1252"))).expect(2, "save the file as UTF-8");
     verifyBytes(text.getBytes(UTF_8), "--extract", "-").expect(2, "need a receipt");
+  }
+
+  @Test
+  void copiesFromASiteAreAddedUp() throws IOException {
+    Entry copy =
+        sample.append(
+            "usage.eu",
+            SampleStatements.event("2020-01-05", "x", 7),
+            SampleCopy.from("berlin", "beta"));
+    sample.close(copy);
+    verify(sample.file("beta", copy)).expect(0, "tokens = 7", "yes: the file has all 1 entry");
   }
 }

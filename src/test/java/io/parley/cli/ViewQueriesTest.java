@@ -100,6 +100,7 @@ class ViewQueriesTest extends ViewFixture {
             Map.entry("--stream=", "--stream: got an empty value"),
             Map.entry("--window=", "--window: got an empty value"),
             Map.entry("--by=", "--by: got an empty value"),
+            Map.entry("--site=", "--site: got an empty value"),
             Map.entry("--from=", "--from: got \"\""),
             Map.entry("--field model=", "--missing model"),
             Map.entry("--field model", "NAME=VALUE"),

@@ -177,4 +177,14 @@ class EntryReaderTest {
     String payload = "{'a':'" + "x".repeat(513) + "'}";
     assertRejected("512 characters", read("'fields':{'a':'/a'}", payload).orElseThrow());
   }
+
+  @Test
+  void withoutATimeACopyCountsWhenItsSiteFirstWroteIt() {
+    Entry copy =
+        new NewEntry("s", "a/b", new byte[0], SampleCopy.from("berlin", null))
+            .at(new Stamp(new Origin("a", 1), 1, APPENDED), 0, new byte[Entry.SALT_BYTES]);
+    Reading reading =
+        new EntryReader(ViewDefinition.parse("{\"streams\":[\"s\"]}")).read(copy).orElseThrow();
+    assertEquals(SampleCopy.WRITTEN, EventTime.instant(reading.time()));
+  }
 }

@@ -12,20 +12,24 @@ import io.parley.view.index.Cell;
 import io.parley.view.index.Sums;
 import io.parley.view.query.QueryParser;
 import io.parley.view.query.Selection;
+import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the line of a key into the items that a request asks for.
  *
- * @param by as in {@link io.parley.view.query.TotalsQuery#by}, without the key
+ * @param by as in {@link TotalsQuery#by}, without the key
+ * @param sites selects by site only
  */
-record Breakdown(ViewDefinition view, List<Integer> by) {
+record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
   private static final Comparator<@Nullable String> TEXTS =
       Comparator.nullsFirst(Comparator.naturalOrder());
 
@@ -53,14 +57,18 @@ record Breakdown(ViewDefinition view, List<Integer> by) {
   /** The items of so many lines. */
   record Part(List<Item> items, int lines) {}
 
-  /**
-   * @param by the values of that parameter
-   */
-  static Breakdown of(ViewDefinition view, List<String> by) {
+  /** Reads the parameters {@code by}, {@code site} and {@code missing}. */
+  static Breakdown of(ViewDefinition view, Map<String, List<String>> parameters) {
+    for (String name : parameters.getOrDefault("missing", List.of())) {
+      if (!name.isEmpty() && !name.equals("site")) {
+        throw RequestException.invalid("missing: got %s, want site".formatted(Quoted.of(name)));
+      }
+    }
+    Map<String, List<String>> known = new HashMap<>(parameters);
+    known.keySet().retainAll(List.of("by", "site", "missing"));
+    TotalsQuery query = new QueryParser(view, known).totals(EntryFilter.ALL);
     return new Breakdown(
-        view,
-        new QueryParser(view, Map.of("by", by))
-            .totals(EntryFilter.ALL).by().stream().filter(one -> one != Selection.KEY).toList());
+        view, query.by().stream().filter(one -> one != Selection.KEY).toList(), query.selection());
   }
 
   /** Ends with the line that brings the items to the size of a page's payloads. */
@@ -77,17 +85,20 @@ record Breakdown(ViewDefinition view, List<Integer> by) {
   }
 
   private List<Item> items(Line line) {
-    if (by.isEmpty()) {
+    if (by.isEmpty() && !sites.needsSite()) {
       return List.of(new Item(line.key(), List.of(), line.entries(), line.values()));
     }
     if (line.detail() == Line.Detail.NONE) {
-      throw tooDetailed(line, "its line has only the totals; want by=key");
+      throw tooDetailed(line, "its line has only the totals; want by=key, and no site");
     }
     if (line.detail() == Line.Detail.STREAMS && by.stream().anyMatch(one -> one >= 0)) {
-      throw tooDetailed(line, "its line has no fields; want by=key or by=key,stream");
+      throw tooDetailed(line, "its line has no fields; want by=key, or by=key,stream,site");
     }
     Map<List<@Nullable String>, Sums> groups = new TreeMap<>(Breakdown::compare);
     for (Cell cell : line.groups()) {
+      if (!sites.matchesSite(cell.site())) {
+        continue;
+      }
       for (List<@Nullable String> group : groupsOf(cell)) {
         groups.computeIfAbsent(group, first -> new Sums(view.values())).add(cell.sums());
       }
@@ -108,7 +119,11 @@ record Breakdown(ViewDefinition view, List<Integer> by) {
     groups.add(new ArrayList<>());
     for (int dimension : by) {
       List<String> texts =
-          dimension == Selection.STREAM ? List.of(cell.stream()) : cell.fields().get(dimension);
+          switch (dimension) {
+            case Selection.STREAM -> List.of(cell.stream());
+            case Selection.SITE -> Stream.ofNullable(cell.site()).toList();
+            default -> cell.fields().get(dimension);
+          };
       List<List<@Nullable String>> longer = new ArrayList<>();
       for (List<@Nullable String> group : groups) {
         for (int i = 0; i < Math.max(1, texts.size()); i++) {

@@ -314,7 +314,7 @@ public final class StatementQuery {
   }
 
   Breakdown breakdown(ViewDefinition definition) {
-    return Breakdown.of(definition, parameters.getOrDefault("by", List.of()));
+    return Breakdown.of(definition, parameters);
   }
 
   int limit(int byDefault) {

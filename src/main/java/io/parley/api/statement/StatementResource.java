@@ -78,8 +78,8 @@ public class StatementResource {
   @Path("{period}/unbilled")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"limit", "after", "separator"},
-      lists = "by")
+      value = {"site", "limit", "after", "separator"},
+      lists = {"by", "missing"})
   public @Nullable Response unbilled(
       @PathParam("view") String view,
       @PathParam("period") String period,
@@ -152,8 +152,8 @@ public class StatementResource {
   @Path("{period}/statements/{number}")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"key", "limit", "after", "separator"},
-      lists = "by")
+      value = {"key", "site", "limit", "after", "separator"},
+      lists = {"by", "missing"})
   public @Nullable Response statement(
       @PathParam("view") String view,
       @PathParam("period") String period,

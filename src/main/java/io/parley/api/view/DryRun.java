@@ -40,14 +40,12 @@ public final class DryRun {
   private static byte[] item(ViewDefinition view, EntryReader reader, Entry entry) {
     Reading reading = entry.hasBody() ? reader.read(entry).orElse(null) : null;
     if (reading == null) {
-      return EntryJson.of(entry, false, Json.object().add("outcome", "skipped"));
+      return ViewJson.item(entry, Json.object().add("outcome", "skipped"));
     }
     String rejection = reading.rejection();
     return rejection != null
         ? ViewJson.withReason(entry, "rejected", rejection)
-        : EntryJson.of(
-            entry,
-            false,
-            Json.object().add("outcome", "counted").addAll(ViewJson.reading(view, reading)));
+        : ViewJson.item(
+            entry, Json.object().add("outcome", "counted").addAll(ViewJson.reading(view, reading)));
   }
 }

@@ -89,7 +89,7 @@ public final class ViewCsv {
 
   CsvRequest.Table entries() {
     int limit = entriesLimit();
-    List<String> columns = new ArrayList<>(List.of("time", "key", "stream"));
+    List<String> columns = new ArrayList<>(List.of("time", "key", "stream", "site"));
     view.fields().forEach(field -> columns.add(field.name()));
     view.values().stream()
         .filter(value -> value.kind() != Measure.Kind.COUNT)
@@ -105,6 +105,7 @@ public final class ViewCsv {
     csv.literal(EventTime.format(reading.time(), view.zone()));
     csv.text(reading.key());
     csv.text(found.entry().stream());
+    csv.text(found.row().site());
     for (List<String> field : reading.fields()) {
       csv.text(cell(field));
     }
@@ -125,7 +126,7 @@ public final class ViewCsv {
   CsvRequest.Table rejected() {
     int limit = entriesLimit();
     List<String> columns =
-        new ArrayList<>(List.of("timestamp", "key", "stream", "outcome", "reason"));
+        new ArrayList<>(List.of("timestamp", "key", "stream", "site", "outcome", "reason"));
     columns.addAll(REFERENCE);
     columns.addAll(CsvWriter.PAYLOAD);
     return table(
@@ -135,6 +136,7 @@ public final class ViewCsv {
           csv.literal(Times.rfc3339(found.entry().timestamp()));
           csv.text(found.entry().attributes().key());
           csv.text(found.entry().stream());
+          csv.text(found.row().site());
           csv.literal(Json.label(found.row().status()));
           csv.text(ViewJson.reason(found.row()));
           referenceAndPayload(csv, found.entry());

@@ -4,6 +4,7 @@ import io.parley.api.log.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.node.view.View;
 import io.parley.replica.Entry;
+import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
 import io.parley.view.Measure;
 import io.parley.view.Reading;
@@ -56,12 +57,19 @@ public final class ViewJson {
     return switch (dimension) {
       case Selection.KEY -> "key";
       case Selection.STREAM -> "stream";
+      case Selection.SITE -> "site";
       default -> view.fields().get(dimension).name();
     };
   }
 
   static byte[] entry(ViewDefinition view, ViewQuery.Found found) {
-    return EntryJson.of(found.entry(), false, reading(view, found.row().reading()));
+    return item(found.entry(), reading(view, found.row().reading()));
+  }
+
+  /** An entry in any list of a view, which begins with the fields of {@code json}. */
+  static byte[] item(Entry entry, JsonObjectBuilder json) {
+    String site = EntryReader.site(entry);
+    return EntryJson.of(entry, false, site == null ? json : json.add("site", site));
   }
 
   /** The fields that a view adds to an entry that it counts. */
@@ -92,7 +100,7 @@ public final class ViewJson {
   }
 
   static byte[] withReason(Entry entry, String outcome, String reason) {
-    return EntryJson.of(entry, false, Json.object().add("outcome", outcome).add("reason", reason));
+    return item(entry, Json.object().add("outcome", outcome).add("reason", reason));
   }
 
   /** Why a listed row is not counted. */

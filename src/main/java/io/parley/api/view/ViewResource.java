@@ -119,7 +119,7 @@ public class ViewResource {
   @Path("{view}/totals")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"from", "to", "key", "window", "limit", "after", "partial", "separator"},
+      value = {"from", "to", "key", "site", "window", "limit", "after", "partial", "separator"},
       lists = {"stream", "missing", "by", "values"},
       prefixes = QueryParser.FIELD)
   public @Nullable Response totals(
@@ -131,7 +131,7 @@ public class ViewResource {
   @Path("{view}/entries")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"from", "to", "key", "order", "limit", "after", "partial", "separator"},
+      value = {"from", "to", "key", "site", "order", "limit", "after", "partial", "separator"},
       lists = {"stream", "missing"},
       prefixes = QueryParser.FIELD)
   public @Nullable Response entries(

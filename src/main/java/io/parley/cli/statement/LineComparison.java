@@ -136,7 +136,7 @@ final class LineComparison {
         && same
         && (signed.detail() != found.detail() || !groups(signed).equals(groups(found)))) {
       findings.differs(
-          name(signed) + " differs: its line splits the totals wrongly by stream and fields");
+          name(signed) + " differs: its line splits the totals wrongly by stream, site and fields");
     }
   }
 

@@ -177,7 +177,7 @@ public final class Recomputation {
       findings.note("this source has no seal for it, so another statement may still supersede it");
     }
     if (!summary.missing().isEmpty()) {
-      findings.note("it was closed without the nodes " + String.join(", ", summary.missing()));
+      findings.note("it was closed without waiting for " + String.join(", ", summary.missing()));
     }
     if (summary.partial()) {
       findings.note("it says that entries may have expired before it was made");

@@ -19,7 +19,7 @@ public final class CloseCommand extends OnePeriod {
   @Option(
       names = "--force",
       description =
-          "Close it although it has not ended or nodes are missing. The rest goes into a supplement.")
+          "Close it although it has not ended or nodes or sites are missing. The rest goes into a supplement.")
   boolean force;
 
   @Override

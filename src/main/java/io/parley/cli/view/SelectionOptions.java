@@ -25,6 +25,9 @@ final class SelectionOptions {
   @Option(names = "--key", paramLabel = "KEY", description = "Only entries with this key.")
   @Nullable String key;
 
+  @Option(names = "--site", paramLabel = "NAME", description = "Only entries from this site.")
+  @Nullable String site;
+
   @Option(
       names = "--field",
       paramLabel = "NAME=VALUE",
@@ -35,7 +38,7 @@ final class SelectionOptions {
       names = "--missing",
       paramLabel = "NAME",
       split = ",",
-      description = "Only entries that lack these: key, or names of fields.")
+      description = "Only entries that lack these: key, site, or names of fields.")
   List<String> missing = new ArrayList<>();
 
   /** An age counts from now, so all pages must use the result of one call. */
@@ -44,6 +47,7 @@ final class SelectionOptions {
     query.add("from", time("--from", from, now));
     query.add("to", time("--to", to, now));
     query.add("key", key);
+    query.add("site", site);
     for (String field : fields) {
       String[] parts = field.split("=", 2);
       if (parts.length < 2 || parts[0].isEmpty()) {

@@ -46,11 +46,14 @@ public final class StatementCommand extends OnePeriod {
   @Option(names = "--key", paramLabel = "KEY", description = "Only the line of this key.")
   @Nullable String key;
 
+  @Option(names = "--site", paramLabel = "NAME", description = "Only the entries from this site.")
+  @Nullable String site;
+
   @Option(
       names = "--by",
       paramLabel = "NAME",
       split = ",",
-      description = "Split each key by these: stream, or names of fields.")
+      description = "Split each key by these: stream, site, or names of fields.")
   List<String> by = new ArrayList<>();
 
   @Option(names = "--unbilled", description = "Print what the next statement would hold.")
@@ -110,8 +113,8 @@ public final class StatementCommand extends OnePeriod {
         "--entries and --witnesses need --receipt");
     refuse(receipt != null && key == null, "--receipt needs --key");
     refuse(
-        receipt != null && (csv || unbilled || !by.isEmpty()),
-        "--receipt takes no --csv, --unbilled or --by");
+        receipt != null && (csv || unbilled || !by.isEmpty() || site != null),
+        "--receipt takes no --csv, --unbilled, --site or --by");
   }
 
   private static void refuse(boolean wrong, String message) {
@@ -128,6 +131,7 @@ public final class StatementCommand extends OnePeriod {
     Query query = new Query();
     query.add("key", unbilled ? null : key);
     query.addNames("by", by.isEmpty() ? List.of() : groups());
+    query.add("site", site);
     query.add("separator", separator);
     return query;
   }

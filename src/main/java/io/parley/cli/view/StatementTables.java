@@ -38,10 +38,14 @@ final class StatementTables {
     return table;
   }
 
-  /** The nodes that have not reported. */
+  /** The nodes and sites that have not reported. */
   static String nodes(Fields about) {
     return about.texts("missing").stream()
-        .map(node -> node.equals("*") ? "nodes that were never met" : node)
+        .map(
+            node ->
+                node.equals("*")
+                    ? "nodes that were never met"
+                    : node.replaceFirst("^site:", "site "))
         .collect(Collectors.joining(", "));
   }
 

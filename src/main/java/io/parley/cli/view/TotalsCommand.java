@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "totals",
     description = {
-      "Prints a view's totals, by time, key, stream and fields.",
+      "Prints a view's totals, by time, key, stream, site and fields.",
       "With --json, it prints one object on each line.%n"
     })
 public final class TotalsCommand extends QueryCommand {
@@ -29,7 +29,7 @@ public final class TotalsCommand extends QueryCommand {
       names = "--by",
       paramLabel = "NAME",
       split = ",",
-      description = "Group by these: key, stream, or names of fields.")
+      description = "Group by these: key, stream, site, or names of fields.")
   List<String> by = new ArrayList<>();
 
   @Option(
@@ -82,7 +82,7 @@ public final class TotalsCommand extends QueryCommand {
   static List<String> cells(Fields total, List<String> groups, List<String> shown) {
     List<String> cells = new ArrayList<>();
     for (String group : groups) {
-      boolean builtIn = group.equals("key") || group.equals("stream");
+      boolean builtIn = List.of("key", "stream", "site").contains(group);
       cells.add((builtIn ? total : total.object("fields")).text(group));
     }
     shown.forEach(value -> cells.add(total.object("values").text(value)));

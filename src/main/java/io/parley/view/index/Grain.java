@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * A level at which a view keeps sums, so that totals need not read its rows. Each has the stream,
- * because rights apply by stream.
+ * because rights apply by stream, and the site.
  */
 enum Grain {
   HOURS(Window.HOUR, false, false),

@@ -67,11 +67,21 @@ final class Groups {
   }
 
   void add(Cell cell) {
-    forEach(cell.stream(), cell.key(), cell.fields(), group -> group.sums.add(cell.sums()));
+    forEach(
+        cell.stream(),
+        cell.site(),
+        cell.key(),
+        cell.fields(),
+        group -> group.sums.add(cell.sums()));
   }
 
   void add(ViewRow row) {
-    forEach(row.stream(), row.reading().key(), row.reading().fields(), group -> add(group, row));
+    forEach(
+        row.stream(),
+        row.site(),
+        row.reading().key(),
+        row.reading().fields(),
+        group -> add(group, row));
     while (distinct > ViewLimits.DISTINCT) {
       if (groups.size() == 1) {
         throw new InvalidInputException(
@@ -95,13 +105,18 @@ final class Groups {
 
   /** An entry is in a group for each element of an array, unless the query names one. */
   private void forEach(
-      String stream, @Nullable String key, List<List<String>> fields, Consumer<Group> action) {
+      String stream,
+      @Nullable String site,
+      @Nullable String key,
+      List<List<String>> fields,
+      Consumer<Group> action) {
     List<List<String>> choices = new ArrayList<>();
     int combinations = 1;
     for (int index : query.by()) {
       String fixed =
           switch (index) {
             case Selection.STREAM -> stream;
+            case Selection.SITE -> site;
             case Selection.KEY -> key;
             default -> query.selection().fields().get(index);
           };

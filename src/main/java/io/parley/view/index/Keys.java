@@ -19,7 +19,7 @@ record Keys(long build) {
    * Views that were built with another format are built again. Raise it when the encoding changes,
    * or what is read from an entry.
    */
-  static final int FORMAT = 2;
+  static final int FORMAT = 3;
 
   private static final int SHORT_HASH = 8;
   static final int LONG_HASH = 16;
@@ -78,6 +78,11 @@ record Keys(long build) {
   /** The postings of a field's value. */
   Key field(int index, String value) {
     return start('F').natural(index).toKey().plus(hash(value));
+  }
+
+  /** The postings of the entries that came from a site. */
+  Key site(String name) {
+    return start('L').toKey().plus(hash(name));
   }
 
   /** The postings of rejected entries and conflicts. */

@@ -145,6 +145,10 @@ final class RowWriter {
     Stream.concat(Stream.ofNullable(row.entryKey()), Stream.ofNullable(row.reading().key()))
         .distinct()
         .forEach(key -> terms.add(keys.keyed(ErasureCell.hashOf(key))));
+    String site = row.site();
+    if (site != null) {
+      terms.add(keys.site(site));
+    }
     List<List<String>> fields = row.reading().fields();
     for (int i = 0; i < fields.size(); i++) {
       for (String value : fields.get(i)) {

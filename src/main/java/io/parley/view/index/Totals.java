@@ -146,12 +146,13 @@ final class Totals {
               period.getKey(),
               cell -> {
                 ViewReader.requireWithinLimit(++work);
-                if (selection.matches(cell.stream(), cell.key(), cell.fields())) {
+                if (selection.matches(cell.stream(), cell.site(), cell.key(), cell.fields())) {
                   groups.add(cell);
                 }
               },
               row -> {
-                if (selection.matches(row.stream(), row.reading().key(), row.reading().fields())) {
+                if (selection.matches(
+                    row.stream(), row.site(), row.reading().key(), row.reading().fields())) {
                   groups.add(row);
                 }
               });
@@ -202,7 +203,7 @@ final class Totals {
     Consumer<Row> add =
         row -> {
           Cell cell = Cell.decode(row.content(), measures);
-          if (!selection.matches(cell.stream(), cell.key(), cell.fields())) {
+          if (!selection.matches(cell.stream(), cell.site(), cell.key(), cell.fields())) {
             return;
           }
           if (needsExtremes && cell.sums().isStale()) {

@@ -91,7 +91,7 @@ public final class ViewReader {
   static boolean counts(Selection selection, ViewRow row) {
     Reading reading = row.reading();
     return row.status() == ViewRow.Status.COUNTED
-        && selection.matches(row.stream(), reading.key(), reading.fields());
+        && selection.matches(row.stream(), row.site(), reading.key(), reading.fields());
   }
 
   List<Key> terms(Selection selection) {
@@ -99,6 +99,10 @@ public final class ViewReader {
     String key = selection.key();
     if (key != null) {
       terms.add(keys.keyed(ErasureCell.hashOf(key)));
+    }
+    String site = selection.site();
+    if (site != null) {
+      terms.add(keys.site(site));
     }
     selection.fields().forEach((index, value) -> terms.add(keys.field(index, value)));
     return terms;

@@ -7,6 +7,7 @@ import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
+import io.parley.view.EntryReader;
 import io.parley.view.Reading;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a view keeps of one entry.
  *
+ * @param site where the entry came from; null for the cluster's own
  * @param digest the entry's, by which an erasure names it
  * @param entryKey the entry's own key, which need not be the view's
  * @param identity a hash of the entry's identity and stream
@@ -23,6 +25,7 @@ public record ViewRow(
     Stamp stamp,
     long sequence,
     String stream,
+    @Nullable String site,
     Hash digest,
     @Nullable String entryKey,
     @Nullable Key identity,
@@ -62,6 +65,7 @@ public record ViewRow(
             entry.stamp(),
             entry.sequence(),
             entry.stream(),
+            EntryReader.site(entry),
             entry.digest(),
             entry.attributes().key(),
             inStream,
@@ -75,7 +79,7 @@ public record ViewRow(
   ViewRow with(Status next, boolean hasCopies) {
     Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
     return new ViewRow(
-        stamp, sequence, stream, digest, entryKey, identity, actual, hasCopies, reading);
+        stamp, sequence, stream, site, digest, entryKey, identity, actual, hasCopies, reading);
   }
 
   public EntryRef ref() {
@@ -111,6 +115,7 @@ public record ViewRow(
             .fixed(stamp.timestamp())
             .natural(sequence)
             .text(stream)
+            .text(site)
             .bytes(digest.bytes())
             .text(entryKey)
             .bytes(identity == null ? null : identity.bytes())
@@ -129,6 +134,7 @@ public record ViewRow(
     Stamp stamp = new Stamp(in.origin(), in.natural(), in.fixed());
     long sequence = in.natural();
     String stream = in.name();
+    String site = in.text();
     Hash digest = Hash.of(in.key().bytes());
     String entryKey = in.text();
     byte[] identity = in.bytes();
@@ -136,6 +142,7 @@ public record ViewRow(
         stamp,
         sequence,
         stream,
+        site,
         digest,
         entryKey,
         identity == null ? null : new Key(identity),

@@ -39,8 +39,8 @@ public final class QueryParser {
   }
 
   /**
-   * Reads {@code stream}, {@code from}, {@code to}, {@code key}, {@code field.NAME} and {@code
-   * missing}.
+   * Reads {@code stream}, {@code from}, {@code to}, {@code key}, {@code site}, {@code field.NAME}
+   * and {@code missing}.
    *
    * @param rights selects the streams that the caller may read
    */
@@ -63,13 +63,15 @@ public final class QueryParser {
       }
     }
     Set<Integer> missing = new HashSet<>();
-    list("missing").forEach(name -> missing.add(dimension("missing", name, List.of("key"))));
+    list("missing")
+        .forEach(name -> missing.add(dimension("missing", name, List.of("key", "site"))));
     Map<String, Boolean> allowed = new ConcurrentHashMap<>();
     return new Selection(
         stream -> allowed.computeIfAbsent(stream, streams::matchesStream),
         from,
         to,
         exact("key"),
+        exact("site"),
         fields,
         missing);
   }
@@ -77,7 +79,9 @@ public final class QueryParser {
   /** Also reads {@code window}, {@code by} and {@code values}. */
   public TotalsQuery totals(EntryFilter rights) {
     List<Integer> by =
-        list("by").stream().map(name -> dimension("by", name, List.of("key", "stream"))).toList();
+        list("by").stream()
+            .map(name -> dimension("by", name, List.of("key", "stream", "site")))
+            .toList();
     List<String> names = view.values().stream().map(Measure::name).toList();
     List<Integer> values = new ArrayList<>();
     for (String name : list("values")) {
@@ -104,7 +108,11 @@ public final class QueryParser {
 
   private int dimension(String parameter, String name, List<String> builtIn) {
     if (builtIn.contains(name)) {
-      return name.equals("key") ? Selection.KEY : Selection.STREAM;
+      return switch (name) {
+        case "key" -> Selection.KEY;
+        case "site" -> Selection.SITE;
+        default -> Selection.STREAM;
+      };
     }
     int index = view.fieldIndex(name);
     if (index < 0) {

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param from the event's time, inclusive, in microseconds since the epoch
  * @param to exclusive
  * @param fields by position in the definition: the value that the field, or an element, must have
- * @param missing the positions of the fields that must have no value; {@link #KEY} for the key
+ * @param missing the positions of the fields that must have no value; also {@link #KEY} and {@link
+ *     #SITE}
  */
 public record Selection(
     Predicate<String> streams,
     long from,
     long to,
     @Nullable String key,
+    @Nullable String site,
     Map<Integer, String> fields,
     Set<Integer> missing) {
 
@@ -30,8 +32,26 @@ public record Selection(
   /** Stands for the stream. */
   public static final int STREAM = -2;
 
+  /** Stands for the site. */
+  public static final int SITE = -3;
+
   public static final Selection ALL =
       new Selection(stream -> true, EventTime.MIN, EventTime.MAX, null, Map.of(), Set.of());
+
+  /** Selects the entries of any site, and the cluster's own. */
+  public Selection(
+      Predicate<String> streams,
+      long from,
+      long to,
+      @Nullable String key,
+      Map<Integer, String> fields,
+      Set<Integer> missing) {
+    this(streams, from, to, key, null, fields, missing);
+  }
+
+  public boolean needsSite() {
+    return site != null || missing.contains(SITE);
+  }
 
   public boolean needsKey() {
     return key != null || missing.contains(KEY);
@@ -41,9 +61,20 @@ public record Selection(
     return !fields.isEmpty() || missing.stream().anyMatch(index -> index >= 0);
   }
 
+  /** Tests only the site, which is null for the cluster's own entries. */
+  public boolean matchesSite(@Nullable String itsSite) {
+    return itsSite == null
+        ? site == null
+        : !missing.contains(SITE) && (site == null || site.equals(itsSite));
+  }
+
   /** Tests all but the time. */
-  public boolean matches(String stream, @Nullable String itsKey, List<List<String>> itsFields) {
-    if (key != null && !key.equals(itsKey)) {
+  public boolean matches(
+      String stream,
+      @Nullable String itsSite,
+      @Nullable String itsKey,
+      List<List<String>> itsFields) {
+    if ((key != null && !key.equals(itsKey)) || !matchesSite(itsSite)) {
       return false;
     }
     for (Map.Entry<Integer, String> field : fields.entrySet()) {
@@ -52,7 +83,7 @@ public record Selection(
       }
     }
     for (int index : missing) {
-      if (index == KEY ? itsKey != null : !itsFields.get(index).isEmpty()) {
+      if (index == KEY ? itsKey != null : index >= 0 && !itsFields.get(index).isEmpty()) {
         return false;
       }
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Asks for totals.
  *
  * @param window null: one total for the whole time
- * @param by positions of fields, {@link Selection#KEY} and {@link Selection#STREAM}
+ * @param by positions of fields, {@link Selection#KEY}, {@link Selection#STREAM} and {@link
+ *     Selection#SITE}
  * @param values the positions of the values to compute
  */
 public record TotalsQuery(

@@ -3,6 +3,7 @@ package io.parley.api.statement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,9 +23,13 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.statement.Records;
+import io.parley.view.SampleCopy;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.MemoryRows;
+import jakarta.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,5 +195,50 @@ class StatementQueryTest {
     var third = post.get();
     work();
     assertFalse(third.getNow(null).orElseThrow().created());
+  }
+
+  private List<String> items(String... parameters) {
+    Map<String, List<String>> all = new HashMap<>();
+    for (int i = 0; i < parameters.length; i += 2) {
+      all.put(parameters[i], List.of(parameters[i + 1]));
+    }
+    byte[] json =
+        new StatementQuery(views, statements, EntryFilter.ALL, "usage", all)
+            .statement(PERIOD, "1")
+            .get();
+    return Records.read(
+        json,
+        page ->
+            page.getJsonArray("items")
+                .getValuesAs(
+                    (JsonObject item) ->
+                        item.getString("key")
+                            + " "
+                            + item.getString("site", "-")
+                            + " "
+                            + item.getInt("entries")));
+  }
+
+  @Test
+  void aStatementIsSplitAndSelectedBySite() {
+    byte[] json = "{\"at\":\"2020-01-05T10:00:00Z\"}".getBytes(UTF_8);
+    for (EntryAttributes copy :
+        List.of(
+            SampleCopy.from("berlin", "acme"),
+            SampleCopy.from("berlin", "acme"),
+            SampleCopy.from("paris", "zeta"))) {
+      local.write(batch -> batch.append(new NewEntry("usage.a", "application/json", json, copy)));
+    }
+    close();
+    assertEquals(List.of("acme - 3", "zeta - 1"), items());
+    assertEquals(List.of("acme - 1", "acme berlin 2", "zeta paris 1"), items("by", "site"));
+    assertEquals(List.of("acme - 2"), items("site", "berlin"));
+    assertEquals(List.of("acme - 1"), items("missing", "site"));
+    assertEquals(List.of(), items("site", "berlin", "key", "zeta"));
+    assertEquals(
+        400, Problems.of(assertThrows(RuntimeException.class, () -> items("site", ""))).status());
+    assertEquals(
+        400,
+        Problems.of(assertThrows(RuntimeException.class, () -> items("missing", "key"))).status());
   }
 }

@@ -33,6 +33,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.view.SampleCopy;
 import io.parley.view.index.MemoryRows;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON in arguments has single quotes. */
 class ViewRoutesTest {
@@ -206,8 +208,8 @@ class ViewRoutesTest {
     assertEquals(parse(entry.payload()), item.get("json"));
     assertEquals(
         """
-        time;key;stream;model;tokens;origin;sequence;payload;payload.base64
-        2027-04-01T00:30:00+02:00;acme;usage.a;"[""x"",""y""]";"1,5";%s;0;"%s";
+        time;key;stream;site;model;tokens;origin;sequence;payload;payload.base64
+        2027-04-01T00:30:00+02:00;acme;usage.a;;"[""x"",""y""]";"1,5";%s;0;"%s";
         """
             .formatted(entry.origin(), new String(entry.payload(), UTF_8).replace("\"", "\"\"")),
         csv(ViewCsv::entries));
@@ -265,7 +267,7 @@ class ViewRoutesTest {
     byte[] page = query().rejected();
     assertEquals(List.of("rejected", "conflict"), column(page, "outcome"));
     assertTrue(column(page, "reason").get(0).contains("/tokens"));
-    assertTrue(csv(ViewCsv::rejected).contains(";;usage.a;conflict;\"An earlier entry"));
+    assertTrue(csv(ViewCsv::rejected).contains(";;usage.a;;conflict;\"An earlier entry"));
   }
 
   @Test
@@ -340,5 +342,50 @@ class ViewRoutesTest {
   void patternsOverlapIfANameMatchesBoth(String one, String other, boolean expected) {
     assertEquals(expected, ViewType.overlap(new StreamPattern(one), new StreamPattern(other)));
     assertEquals(expected, ViewType.overlap(new StreamPattern(other), new StreamPattern(one)));
+  }
+
+  private void sell() {
+    call("usage.a", "acme", "'model':'x','tokens':1");
+    String json = "{'type':'call','at':'2027-03-31T22:30:00Z','model':'x','tokens':%s}";
+    append("usage.a", SampleCopy.from("berlin", "acme"), json.formatted(10));
+    append("usage.b", SampleCopy.from("berlin", "zeta"), json.formatted(20));
+    append("usage.a", SampleCopy.from("paris", "acme"), json.formatted(100));
+    append("usage.a", SampleCopy.from("paris", "acme"), json.formatted("'many'"));
+  }
+
+  /** Each filter reads other sums, and the last one reads single rows. */
+  @ParameterizedTest
+  @ValueSource(strings = {"from=2027-01-01", "field.model=x", "from=2027-03-31T22:29:00Z"})
+  void totalsAreGroupedAndSelectedBySite(String filter) throws IOException {
+    sell();
+    assertEquals(
+        "site;calls;tokens\n;1;1\nberlin;2;30\nparis;1;100\n",
+        csv(ViewCsv::totals, filter, "by=site"));
+    assertEquals(
+        "key;calls;tokens\nacme;1;10\nzeta;1;20\n",
+        csv(ViewCsv::totals, filter, "site=berlin", "by=key"));
+    assertEquals("calls;tokens\n1;1\n", csv(ViewCsv::totals, filter, "missing=site"));
+    assertEquals("calls;tokens\n4;131\n", csv(ViewCsv::totals, filter));
+    assertEquals("calls;tokens\n", csv(ViewCsv::totals, filter, "site=berlin", "missing=site"));
+    List<JsonObject> totals = items(parse(query(filter, "by=site").totals()));
+    assertTrue(totals.get(0).isNull("site"));
+    assertEquals("berlin", totals.get(1).getString("site"));
+  }
+
+  @Test
+  void entriesNameTheirSiteAndAreFoundByIt() throws IOException {
+    sell();
+    assertEquals(List.of("zeta", "acme"), column(query("site=berlin").entries(), "key"));
+    assertEquals(List.of("paris"), column(query("site=paris", "key=acme").entries(), "site"));
+    assertEquals(List.of("paris"), column(query().rejected(), "site"));
+    assertEquals(List.of(), column(query("site=rome").entries(), "site"));
+    assertEquals(
+        List.of(false),
+        items(parse(query("missing=site").entries())).stream()
+            .map(item -> item.containsKey("site"))
+            .toList());
+    assertTrue(csv(ViewCsv::entries, "site=paris").contains(";acme;usage.a;paris;x;100;"));
+    assertTrue(csv(ViewCsv::rejected).contains(";acme;usage.a;paris;rejected;"));
+    assertProblem(400, "site: got \"\"", () -> query("site=").totals());
   }
 }

@@ -95,6 +95,9 @@ class ViewCommandsIT extends ApiTest {
             List.of("2020-01", "ann", "a & b", "2", "0.3"),
             List.of("2020-02", "ann", "c", "1", "12.25")),
         rows(parley(totals).expect(0, "1 rejected entry")));
+    parley("totals", name, "--by", "site", "--missing", "site").expect(0, "SITE");
+    parley("totals", name, "--site", "berlin").expect(0);
+    parley("search", name, "--site", "berlin").expect(0);
     parley("totals", name, "--by", "colour").expect(2, "colour", "shop");
 
     Path saved = folder.resolve("totals.csv");
