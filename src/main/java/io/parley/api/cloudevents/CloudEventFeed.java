@@ -1,5 +1,7 @@
 package io.parley.api.cloudevents;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.TextBody;
 import io.parley.api.problem.ProblemKind;
@@ -11,17 +13,21 @@ import io.parley.api.text.Times;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
+import io.parley.view.EntryReader;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayOutputStream;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /** A page of the feed as a batch of CloudEvents. */
 public final class CloudEventFeed {
   public static final String MEDIA_TYPE = "application/cloudevents-batch+json";
 
   private static final String CONFLICT = "parleyconflict";
+  private static final String SITE = "parleysite";
   private static final String WEBHOOK_ID = "parleywebhookid";
 
   /** Servers limit a response's head to 8 KiB, and {@code Parley-Cursor} needs room too. */
@@ -58,10 +64,26 @@ public final class CloudEventFeed {
   }
 
   static byte[] event(Entry entry, boolean conflict) {
-    byte[] event = stored(entry).orElseGet(() -> wrapped(entry));
+    byte[] event = withSite(stored(entry).orElseGet(() -> wrapped(entry)), entry);
     return conflict && !JsonMembers.byName(TextBody.text(event)).containsKey(CONFLICT)
         ? EventData.withMember(event, CONFLICT, Json.bytes(JsonValue.TRUE))
         : event;
+  }
+
+  /** Replaces the event's own attribute, with which a site could pose as another. */
+  private static byte[] withSite(byte[] event, Entry entry) {
+    String site = EntryReader.site(entry);
+    if (site == null) {
+      return event;
+    }
+    Map<String, String> members = JsonMembers.byName(TextBody.text(event));
+    if (members.remove(SITE) == null) {
+      return EventData.withMember(event, SITE, JsonString.of(site));
+    }
+    // The names of a valid event's members need no escapes.
+    StringJoiner rest = new StringJoiner(",", "{", "}");
+    members.forEach((name, value) -> rest.add("\"" + name + "\":" + value));
+    return EventData.withMember(rest.toString().getBytes(UTF_8), SITE, JsonString.of(site));
   }
 
   /** An event for a webhook, whose receiver needs an id that all copies of the entry share. */

@@ -14,6 +14,8 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
+import io.parley.replica.internal.Provenance;
+import io.parley.site.Original;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +59,17 @@ public final class EntryJson {
     addIfPresent(json, "key", attributes.key());
     addIfPresent(json, "writer", attributes.writer());
     addIfPresent(json, "copyOf", attributes.copyOf());
-    Identity identity = attributes.identity();
+    addIdentity(json, attributes.identity());
+    if (conflict) {
+      json.add("conflict", true);
+    }
+    json.add("mediaType", entry.mediaType()).add("size", entry.header().size());
+    addAbsence(json, entry);
+    Provenance from = attributes.from();
+    return from == null ? json : json.add("from", from(entry, from));
+  }
+
+  private static void addIdentity(JsonObjectBuilder json, @Nullable Identity identity) {
     if (identity != null) {
       addIfPresent(json, "id", identity.id());
       addIfPresent(json, "source", identity.source());
@@ -65,12 +77,30 @@ public final class EntryJson {
         json.add("sourceSequence", identity.sequence());
       }
     }
-    if (conflict) {
-      json.add("conflict", true);
-    }
-    json.add("mediaType", entry.mediaType()).add("size", entry.header().size());
-    addAbsence(json, entry);
+  }
+
+  /** The original of a copy from another cluster. */
+  private static JsonObjectBuilder from(Entry copy, Provenance from) {
+    JsonObjectBuilder json =
+        Json.object()
+            .add("site", from.site())
+            .add("origin", from.origin().toString())
+            .add("sequence", from.sequence())
+            .add("timestamp", Times.rfc3339(from.timestamp()));
+    EntryAttributes original = originalAttributes(copy);
+    addIfPresent(json, "writer", original.writer());
+    addIdentity(json, original.identity());
     return json;
+  }
+
+  private static EntryAttributes originalAttributes(Entry copy) {
+    try {
+      return Original.of(copy).map(one -> one.entry().attributes()).orElse(EntryAttributes.NONE);
+    } catch (IllegalArgumentException e) {
+      // An import can bring a proof of an unknown form, which must not stop every reader of the
+      // feed.
+      return EntryAttributes.NONE;
+    }
   }
 
   /** Says why an entry has no body, if so. */

@@ -13,9 +13,11 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
+import io.parley.replica.internal.Provenance;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The feed as CSV. The last row of each page has the cursor that continues after it. No header can
@@ -32,7 +34,7 @@ record FeedCsv(
               List.of("timestamp", "stream", "key", "writer", "id", "source", "sourceSequence"),
               List.of("origin", "sequence", "copyOf", "conflict", "absent", "mediaType"),
               CsvWriter.PAYLOAD,
-              List.of("next"))
+              List.of("next", "from.site", "from.origin", "from.sequence", "from.timestamp"))
           .flatMap(List::stream)
           .toList();
 
@@ -49,10 +51,18 @@ record FeedCsv(
         left--;
         cells(csv, entry, page.isConflict(entry));
         csv.literal(left == 0 ? FeedCursor.encode(cursor) : null);
+        from(csv, entry.attributes().from());
         csv.endRow();
       }
       csv.flush();
     } while (page.more() && !cursor.covers(end));
+  }
+
+  private static void from(CsvWriter csv, @Nullable Provenance from) throws IOException {
+    csv.text(from == null ? null : from.site());
+    csv.text(from == null ? null : from.origin().toString());
+    csv.number(from == null ? null : Long.toString(from.sequence()));
+    csv.literal(from == null ? null : Times.rfc3339(from.timestamp()));
   }
 
   private static void cells(CsvWriter csv, Entry entry, boolean conflict) throws IOException {

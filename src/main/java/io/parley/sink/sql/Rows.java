@@ -56,6 +56,7 @@ final class Rows {
         Column.Type.TIME,
         row -> EventTime.instant(row.reading().time()).atOffset(ZoneOffset.UTC));
     add(STREAM, Column.Type.NAME, row -> row.entry().stream());
+    add("site", Column.Type.TEXT, row -> EntryReader.site(row.entry()));
     add("key", Column.Type.TEXT, row -> row.reading().key());
     if (view == null) {
       addEntry();
@@ -142,7 +143,7 @@ final class Rows {
     }
     Reading reading =
         new Reading(
-            message.original().timestamp(), entry.attributes().key(), List.of(), List.of(), null);
+            EntryReader.appended(entry), entry.attributes().key(), List.of(), List.of(), null);
     return Optional.of(new Source(message.id(), entry, reading, asText(entry.payload())));
   }
 

@@ -17,6 +17,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Feed;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
+import io.parley.view.SampleCopy;
 import java.io.IOException;
 import java.net.URI;
 import java.time.OffsetDateTime;
@@ -131,5 +132,18 @@ class CloudEventFeedTest {
                 RequestException.class,
                 () -> CloudEventFeed.response(null, "A".repeat(4097), false))
             .kind());
+  }
+
+  @Test
+  void aCopyNamesItsSiteWhateverItsEventClaims() throws IOException {
+    String event = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/a\",\"type\":\"t\"%s}";
+    for (String type : List.of(StructuredEvent.MEDIA_TYPE, "application/json")) {
+      for (String claim : List.of("", ",\"parleysite\":\"paris\"")) {
+        NewEntry copy =
+            new NewEntry(
+                "s", type, event.formatted(claim).getBytes(UTF_8), SampleCopy.from("berlin", null));
+        assertEquals("berlin", read(Set.of(), stored(copy)).get(0).getExtension("parleysite"));
+      }
+    }
   }
 }

@@ -11,6 +11,7 @@ import io.parley.local.LocalNode;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
+import io.parley.view.SampleCopy;
 import java.net.URLDecoder;
 import org.junit.jupiter.api.Test;
 
@@ -34,5 +35,24 @@ class EntryJsonTest {
     assertTrue(json(copy).contains("\"copyOf\":\"" + original + "\""));
     assertEquals(original, URLDecoder.decode(PayloadHeaders.of(copy).get("Parley-Copy-Of"), UTF_8));
     assertFalse(json(append(null)).contains("copyOf"));
+  }
+
+  @Test
+  void aCopyNamesItsSiteEvenIfItsProofIsUnreadable() {
+    Entry copy =
+        node.write(
+            batch ->
+                batch.append(
+                    new NewEntry("s", "a/b", new byte[1], SampleCopy.from("berlin", null))));
+    assertTrue(
+        json(copy)
+            .contains(
+                "\"from\":{\"site\":\"berlin\",\"origin\":\""
+                    + SampleCopy.ORIGIN
+                    + "\",\"sequence\":41,"),
+        json(copy));
+    assertEquals("berlin", PayloadHeaders.of(copy).get("Parley-From-Site"));
+    assertFalse(json(append(null)).contains("from"));
+    assertFalse(PayloadHeaders.of(append(null)).containsKey("Parley-From-Site"));
   }
 }

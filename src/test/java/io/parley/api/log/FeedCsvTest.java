@@ -10,8 +10,10 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.NewEntry;
+import io.parley.view.SampleCopy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -63,5 +65,20 @@ class FeedCsvTest {
     assertEquals(List.of("", "", "/w=="), column(rows, "payload.base64"));
     assertEquals(List.of("", "erased", ""), column(rows, "absent"));
     assertEquals(List.of("ann", "", ""), column(rows, "key"));
+  }
+
+  @Test
+  void theLastColumnsNameTheOriginalOfACopy() throws IOException {
+    node.append("a", 1);
+    node.local.write(
+        batch ->
+            batch.append(new NewEntry("a", "a/b", new byte[1], SampleCopy.from("berlin", null))));
+    List<CSVRecord> rows = read(VersionVector.EMPTY, () -> {});
+    assertEquals(List.of("", "berlin"), column(rows, "from.site"));
+    assertEquals(List.of("", SampleCopy.ORIGIN.toString()), column(rows, "from.origin"));
+    assertEquals(List.of("", "41"), column(rows, "from.sequence"));
+    assertEquals(
+        Instant.parse("2020-01-06T10:00:00Z"), Instant.parse(rows.get(1).get("from.timestamp")));
+    assertEquals(15, rows.get(0).getParser().getHeaderNames().indexOf("next"));
   }
 }

@@ -24,6 +24,7 @@ import io.parley.sink.SinkDefinition;
 import io.parley.sink.Target;
 import io.parley.sink.TargetException;
 import io.parley.sink.sql.SqlTarget;
+import io.parley.view.SampleCopy;
 import io.parley.view.index.RemovalSet;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -129,6 +130,26 @@ class TableSinkTest {
               "use o'neil 1 application/json {\"a\":\"ü\"} null", "use null null a/b null 00ff"),
           database.sql(
               "SELECT `stream`, `key`, `id`, `media_type`, `payload`, `payload_bytes` FROM `a_%``; #?--` ORDER BY `sequence`"));
+    }
+
+    @Test
+    void aRowNamesTheSiteOfACopy() {
+      a.node.define("v", VIEW);
+      a.put(SINK, ROWS);
+      a.put("all", ENTRIES.replace("'t'", "'e'"));
+      byte[] json = use("1", "'x'", "1").payload();
+      NewEntry copy =
+          new NewEntry("use", "application/json", json, SampleCopy.from("berlin", null));
+      a.node.write(new Write<>(batch -> batch.append(copy), 0));
+      run(3);
+      assertEquals(
+          List.of("null", "berlin"), database.sql("SELECT `site` FROM `t` ORDER BY `sequence`"));
+      assertEquals(
+          List.of("null", "berlin"), database.sql("SELECT `site` FROM `e` ORDER BY `sequence`"));
+      assertEquals(
+          List.of("berlin"),
+          database.sql(
+              "SELECT `site` FROM `e` WHERE `time` = TIMESTAMP WITH TIME ZONE '2020-01-05 10:00:00+00:00'"));
     }
 
     @Test
