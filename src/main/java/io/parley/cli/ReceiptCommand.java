@@ -9,6 +9,7 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.OutputOptions;
 import io.parley.cli.support.UserFiles;
+import io.parley.tlog.Leaf;
 import io.parley.tlog.Receipt;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -42,6 +43,12 @@ final class ReceiptCommand extends NodeCommand {
 
   @Option(names = "--no-payload", description = "Leave out the payload, writer, key and id.")
   boolean headerOnly;
+
+  @Option(
+      names = "--original",
+      description =
+          "For an entry that came from a site: the receipt under that site's key. Verify it with the policy at /parley/api/v1/sites/NAME/policy.")
+  boolean original;
 
   @Override
   protected Exit run() {
@@ -84,8 +91,11 @@ final class ReceiptCommand extends NodeCommand {
     if (headerOnly) {
       query.add("payload=false");
     }
+    if (original) {
+      query.add("of=original");
+    }
     try {
-      return api().retrying(() -> download("/log/entries/" + entry + "/receipt" + query));
+      return api().retrying(() -> download(entry, "/log/entries/" + entry + "/receipt" + query));
     } catch (ApiException e) {
       if (e.is("not-signed")) {
         throw new CommandException(Exit.NOT_READY, CommandException.reason(e), e);
@@ -94,11 +104,14 @@ final class ReceiptCommand extends NodeCommand {
     }
   }
 
-  private String download(String path) {
+  private String download(EntryName entry, String path) {
     String text = api().text(api().request(path));
     try {
       // Its holder may not verify it for years.
-      Receipt.parse(text);
+      Leaf leaf = Receipt.parse(text).leaf();
+      if (original && entry.toString().equals(leaf.origin() + "/" + leaf.sequence())) {
+        throw new CommandException(Exit.REFUSED, "--original: this node has no sites; upgrade it");
+      }
       return text;
     } catch (IllegalArgumentException e) {
       throw new CommandException(

@@ -32,6 +32,8 @@ public record Entry(
     boolean conflict,
     Optional<String> copyOf,
     Optional<Absence> absence) {
+  private static final String SITE = "site:";
+
   /** An entry that has its payload. */
   public Entry(
       Appended id,
@@ -115,6 +117,15 @@ public record Entry(
         .headers()
         .firstValue(name)
         .map(value -> URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
+  }
+
+  /**
+   * The site that it came from, or {@code hq} for an entry that a site has from its headquarters.
+   * Empty for the cluster's own entries, and for one without a payload.
+   */
+  public Optional<String> site() {
+    // Nodes give each copy this writer, so a verified receipt proves the site too.
+    return writer.filter(name -> name.startsWith(SITE)).map(name -> name.substring(SITE.length()));
   }
 
   /** False if it was erased, has expired or is lost; see {@link #absence}. */

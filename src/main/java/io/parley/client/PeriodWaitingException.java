@@ -23,7 +23,10 @@ public final class PeriodWaitingException extends RefusedException {
     this.missing = missing.toArray(String[]::new);
   }
 
-  /** The ids of those nodes. {@code *} stands for nodes that the refusing one has never met. */
+  /**
+   * The ids of those nodes. {@code *} stands for nodes that the refusing one has never met, and
+   * {@code site:NAME} for a site.
+   */
   public List<String> missing() {
     return List.of(missing);
   }

@@ -20,27 +20,38 @@ public final class Receipts {
   private final String witnesses;
 
   private final boolean payload;
+  private final boolean original;
 
   Receipts(Nodes nodes) {
-    this(nodes, "", true);
+    this(nodes, "", true, false);
   }
 
-  private Receipts(Nodes nodes, String witnesses, boolean payload) {
+  private Receipts(Nodes nodes, String witnesses, boolean payload, boolean original) {
     this.nodes = nodes;
     this.witnesses = witnesses;
     this.payload = payload;
+    this.original = original;
   }
 
   /**
    * Waits for at least so many cosignatures. By default, a node waits briefly for its live peers.
    */
   public Receipts withWitnesses(int count) {
-    return new Receipts(nodes, Arguments.witnesses(count), payload);
+    return new Receipts(nodes, Arguments.witnesses(count), payload, original);
   }
 
   /** Leaves out payload, writer, key and identity, as a node does for auditors. */
   public Receipts withoutPayload() {
-    return new Receipts(nodes, witnesses, false);
+    return new Receipts(nodes, witnesses, false, original);
+  }
+
+  /**
+   * For entries that came from a {@linkplain Entry#site site}, fetches the receipts of their
+   * originals. Those verify with the site's key, and have no witnesses. For any other entry, or one
+   * without a payload, a fetch throws {@link RefusedException}.
+   */
+  public Receipts ofOriginals() {
+    return new Receipts(nodes, witnesses, payload, true);
   }
 
   /**
@@ -105,15 +116,15 @@ public final class Receipts {
                 payload ? "" : "&payload=false");
     return ProofRead.start(
         nodes,
-        Nodes.withParameter(path, "witnesses", witnesses),
+        Nodes.withParameter(original ? path + "&of=original" : path, "witnesses", witnesses),
         response -> matching(response, origin, sequence, timestamp));
   }
 
-  private static Receipt matching(
+  private Receipt matching(
       HttpResponse<byte[]> response, String origin, long sequence, @Nullable Instant timestamp) {
     String source = "receipt from " + Addresses.node(response.uri());
     Receipt receipt = Receipt.parse(new String(response.body(), UTF_8), source);
-    Appended got = receipt.id();
+    Appended got = original ? copy(response, origin, sequence, source) : receipt.id();
     if (!got.origin().equals(origin) || got.sequence() != sequence) {
       throw new InvalidReceiptException(
           "%s: got entry %s/%s, want %s/%s"
@@ -127,5 +138,20 @@ public final class Receipts {
           null);
     }
     return receipt;
+  }
+
+  /** The entry from which a node has made an original's receipt. */
+  private static Appended copy(
+      HttpResponse<byte[]> response, String origin, long sequence, String source) {
+    String written =
+        response
+            .headers()
+            .firstValue("Parley-Timestamp")
+            .orElseThrow(
+                () ->
+                    new InvalidReceiptException(
+                        source + ": got the entry's own, because the node has no sites; upgrade it",
+                        null));
+    return new Appended(origin, sequence, Instant.parse(written));
   }
 }

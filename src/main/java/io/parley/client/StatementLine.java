@@ -43,6 +43,11 @@ public final class StatementLine {
     return line.findText("stream");
   }
 
+  /** Empty unless the lines are split by site and this one's entries came from one. */
+  public Optional<String> site() {
+    return line.findText("site");
+  }
+
   /** The fields that the lines are split by, except those that this one's entries lack. */
   public Map<String, String> fields() {
     return ViewValues.present(line.object("fields"));
@@ -72,7 +77,14 @@ public final class StatementLine {
 
   private List<Object> content() {
     return List.of(
-        line.text("start"), line.text("end"), key(), stream(), fields(), entries(), values());
+        line.text("start"),
+        line.text("end"),
+        key(),
+        stream(),
+        site(),
+        fields(),
+        entries(),
+        values());
   }
 
   @Override
@@ -90,6 +102,7 @@ public final class StatementLine {
     StringJoiner text = new StringJoiner(", ", "StatementLine[", "]");
     key().ifPresent(key -> text.add("key=" + key));
     stream().ifPresent(stream -> text.add("stream=" + stream));
+    site().ifPresent(site -> text.add("site=" + site));
     return text.add("fields=" + fields())
         .add("entries=" + entries())
         .add("values=" + values())

@@ -59,6 +59,11 @@ public class ViewQuery {
     return selecting(selection.with("key", List.of(notEmpty("key", key))));
   }
 
+  /** Only the entries that came from this site. */
+  public ViewQuery ofSite(String site) {
+    return selecting(selection.with("site", List.of(notEmpty("site", site))));
+  }
+
   /** Only the entries whose field has this value, or is an array that has it. */
   public ViewQuery where(String field, String value) {
     String parameter = "field." + Arguments.name("field", field);
@@ -74,7 +79,10 @@ public class ViewQuery {
     return value;
   }
 
-  /** Only the entries that have no value in this field, or for {@code "key"}, no key. */
+  /**
+   * Only the entries that have no value in this field, or that have no {@code "key"} or {@code
+   * "site"}.
+   */
   public ViewQuery whereMissing(String field) {
     return selecting(selection.missing(Arguments.name("field", field)));
   }
@@ -112,7 +120,8 @@ public class ViewQuery {
   /**
    * One total for each group that has entries, ordered by group.
    *
-   * @param by {@code "key"}, {@code "stream"} or names of fields; without any, there is one group
+   * @param by {@code "key"}, {@code "stream"}, {@code "site"} or names of fields; without any,
+   *     there is one group
    */
   public Stream<ViewTotal> totals(String... by) {
     return totalsPer("", by);

@@ -110,7 +110,7 @@ public final class ViewStatement {
   /**
    * Its lines, ordered by key.
    *
-   * @param by {@code "stream"} or names of fields, to split each key further
+   * @param by {@code "stream"}, {@code "site"} or names of fields, to split each key further
    * @throws PartialResultException if it is {@link #partial}, or on reaching a page from which
    *     lines were erased
    */

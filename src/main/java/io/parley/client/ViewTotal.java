@@ -42,6 +42,11 @@ public final class ViewTotal {
     return text("stream");
   }
 
+  /** Empty unless the totals are by site and this group's entries came from one. */
+  public Optional<String> site() {
+    return text("site");
+  }
+
   /** The fields that the totals are by, except those that this group's entries lack. */
   public Map<String, String> fields() {
     return ViewValues.present(total.object("fields"));
@@ -68,7 +73,7 @@ public final class ViewTotal {
     if (total.has("start")) {
       selection = selection.within(start().orElseThrow(), end().orElseThrow());
     }
-    for (String name : List.of("key", "stream")) {
+    for (String name : List.of("key", "stream", "site")) {
       if (total.has(name)) {
         selection = narrowed(selection, name, name, total.texts(name));
       }
@@ -90,7 +95,7 @@ public final class ViewTotal {
   }
 
   private List<Object> content() {
-    return List.of(start(), end(), key(), stream(), fields(), values());
+    return List.of(start(), end(), key(), stream(), site(), fields(), values());
   }
 
   @Override
@@ -106,7 +111,7 @@ public final class ViewTotal {
   @Override
   public String toString() {
     StringJoiner text = new StringJoiner(", ", "ViewTotal[", "]");
-    for (String name : List.of("start", "key", "stream")) {
+    for (String name : List.of("start", "key", "stream", "site")) {
       text(name).ifPresent(value -> text.add(name + "=" + value));
     }
     return text.add("fields=" + fields()).add("values=" + values()).toString();

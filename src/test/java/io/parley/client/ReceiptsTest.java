@@ -205,4 +205,29 @@ class ReceiptsTest {
     String message = assertThrows(type, call::call, cause).getMessage();
     assertTrue(message.contains(cause), cause + " in " + message);
   }
+
+  @Test
+  void theReceiptOfAnOriginalIsOfAnotherLog() throws IOException {
+    fails(RefusedException.class, "not a copy", () -> receipts.ofOriginals().fetch(first));
+    String original = receipts.fetch(second).toString();
+    Receipts ofCopy =
+        client(node(200, original, "Parley-Timestamp", first.timestamp().toString()))
+            .receipts()
+            .ofOriginals();
+    assertEquals(second, ofCopy.fetch(first).verify(policy).id());
+    Appended replaced =
+        new Appended(first.origin(), first.sequence(), first.timestamp().plusSeconds(1));
+    fails(InvalidReceiptException.class, "forked", () -> ofCopy.fetch(replaced));
+    Receipts ofOldNode = client(node(200, original)).receipts().ofOriginals();
+    fails(InvalidReceiptException.class, "has no sites", () -> ofOldNode.fetch(second));
+  }
+
+  @Test
+  void aCopyNamesItsSite() throws IOException {
+    URI node =
+        node(
+            200, "a", "Parley-Timestamp", "2026-01-01T00:00:00Z", "Parley-Writer", "site%3Aberlin");
+    assertEquals(Optional.of("berlin"), client(node).log().entry(first).orElseThrow().site());
+    assertEquals(Optional.empty(), cluster.client().log().entry(first).orElseThrow().site());
+  }
 }

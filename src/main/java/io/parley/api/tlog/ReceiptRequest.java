@@ -10,6 +10,7 @@ import io.parley.api.log.EntryAccess;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
 import io.parley.gossip.Peer;
 import io.parley.head.Head;
@@ -20,9 +21,11 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.InclusionProof;
 import io.parley.node.head.HeadService;
 import io.parley.replica.Entry;
+import io.parley.site.Original;
 import io.parley.tlog.Receipt;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +40,17 @@ public final class ReceiptRequest {
   /** Below the timeout of every response. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
-  /** The parameters {@code witnesses}, {@code wait} and {@code payload}. */
+  /** The parameters {@code witnesses}, {@code wait}, {@code payload} and {@code of}. */
   public record Query(
-      @Nullable String witnesses, @Nullable String maxWait, @Nullable String payload) {}
+      @Nullable String witnesses,
+      @Nullable String maxWait,
+      @Nullable String payload,
+      @Nullable String of) {
+    /** Asks for the entry's own receipt. */
+    public Query(@Nullable String witnesses, @Nullable String maxWait, @Nullable String payload) {
+      this(witnesses, maxWait, payload, null);
+    }
+  }
 
   private final HeadService heads;
   private final LogEntries entries;
@@ -49,6 +60,7 @@ public final class ReceiptRequest {
   private final OptionalInt witnesses;
   private final Duration timeout;
   private final boolean withBody;
+  private final boolean ofOriginal;
   private final Entry header;
 
   public ReceiptRequest(
@@ -60,7 +72,9 @@ public final class ReceiptRequest {
     this.sequence = EntryAccess.sequence(sequenceText);
     this.witnesses = witnesses(query.witnesses());
     Duration asked = Queries.maxWait(query.maxWait(), DEFAULT_WAIT);
-    this.timeout = asked.compareTo(MAX_WAIT) < 0 ? asked : MAX_WAIT;
+    this.ofOriginal = ofOriginal(query.of(), witnesses.orElse(0));
+    // A copy holds the signature of its original, so there is nothing to wait for.
+    this.timeout = ofOriginal ? Duration.ZERO : asked.compareTo(MAX_WAIT) < 0 ? asked : MAX_WAIT;
     this.withBody = withBody(query.payload(), caller);
     this.header = readable(entries.headers(origin, sequence, sequence + 1).stream().findFirst());
   }
@@ -74,6 +88,21 @@ public final class ReceiptRequest {
           "witnesses: got %s, want a whole number from 0".formatted(Quoted.of(text)));
     }
     return OptionalInt.of(Integer.parseInt(text));
+  }
+
+  private static boolean ofOriginal(@Nullable String of, int witnesses) {
+    if (of == null) {
+      return false;
+    }
+    if (!of.equals("original")) {
+      throw RequestException.invalid("of: got %s, want original".formatted(Quoted.of(of)));
+    }
+    if (witnesses > 0) {
+      throw RequestException.invalid(
+          "witnesses: got %d, want none with of=original, because only its site has signed it"
+              .formatted(witnesses));
+    }
+    return true;
   }
 
   private static boolean withBody(@Nullable String payload, Caller caller) {
@@ -111,7 +140,12 @@ public final class ReceiptRequest {
   }
 
   public int payloadBytes() {
-    return withBody ? header.header().size() : 0;
+    return withBody || ofOriginal ? header.header().size() : 0;
+  }
+
+  /** Those of the response. An original's receipt does not show which copy it was made from. */
+  public Map<String, String> headers() {
+    return ofOriginal ? Map.of("Parley-Timestamp", Times.rfc3339(header.timestamp())) : Map.of();
   }
 
   /** Whether a head covers the entry, with the witnesses that were asked for. */
@@ -150,9 +184,22 @@ public final class ReceiptRequest {
    * do.
    */
   public byte[] read() {
+    if (ofOriginal) {
+      return original().receipt(withBody).toString().getBytes(UTF_8);
+    }
     Head head = signedHead();
     return receipt(withBody ? readable(entries.entry(origin, sequence)) : header, head)
         .getBytes(UTF_8);
+  }
+
+  private Original original() {
+    Entry copy = EntryAccess.withBody(entries.state(), readable(entries.entry(origin, sequence)));
+    return Original.of(copy)
+        .orElseThrow(
+            () ->
+                RequestException.invalid(
+                    "of: got original, but entry %s/%d is not a copy from another cluster"
+                        .formatted(origin, sequence)));
   }
 
   /** As {@link #read}, but empty if the receipt would have no body. */

@@ -29,6 +29,7 @@ public class ReceiptResource {
       @QueryParam("witnesses") @Nullable String witnesses,
       @QueryParam("wait") @Nullable String wait,
       @QueryParam("payload") @Nullable String payload,
+      @QueryParam("of") @Nullable String of,
       @Context HttpServletRequest request) {
     ReceiptRequest receipt =
         new ReceiptRequest(
@@ -36,12 +37,15 @@ public class ReceiptResource {
             RequestContext.of(request).caller(),
             origin,
             sequence,
-            new ReceiptRequest.Query(witnesses, wait, payload));
+            new ReceiptRequest.Query(witnesses, wait, payload, of));
     return responses.respond(
         request,
         List.of(receipt),
         receipt.payloadBytes(),
         receipt::read,
-        response -> response.type(SignedLogs.TEXT));
+        response -> {
+          receipt.headers().forEach(response::header);
+          return response.type(SignedLogs.TEXT);
+        });
   }
 }

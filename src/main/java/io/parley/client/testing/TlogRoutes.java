@@ -64,9 +64,16 @@ final class TlogRoutes {
   private static Reply receipt(SignedLogs logs, Call call) {
     ReceiptRequest.Query query =
         new ReceiptRequest.Query(
-            call.parameter("witnesses"), call.parameter("wait"), call.parameter("payload"));
-    return Reply.of(
-        SignedLogs.TEXT,
-        new ReceiptRequest(logs, Routes.CALLER, call.segment(2), call.segment(3), query).read());
+            call.parameter("witnesses"),
+            call.parameter("wait"),
+            call.parameter("payload"),
+            call.parameter("of"));
+    ReceiptRequest request =
+        new ReceiptRequest(logs, Routes.CALLER, call.segment(2), call.segment(3), query);
+    Reply reply = Reply.of(SignedLogs.TEXT, request.read());
+    for (Map.Entry<String, String> header : request.headers().entrySet()) {
+      reply = reply.with(header.getKey(), header.getValue());
+    }
+    return reply;
   }
 }

@@ -177,7 +177,7 @@ final class SigningNode implements HeadService {
       return from < first || to > state().of(of).log().size()
           ? List.of()
           : store
-              .entries(of, 0, Long.MAX_VALUE, 300, Long.MAX_VALUE)
+              .entries(of, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE)
               .subList((int) (from - first), (int) (to - first));
     }
   }
