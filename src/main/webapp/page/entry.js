@@ -13,7 +13,8 @@ import {verifyButton} from './verify.js';
 /** @import {Column} from './table.js' */
 /** @import {View} from './view.js' */
 /** @typedef {{stream: string, key?: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown, copyOf?: string}} Attributes */
-/** @typedef {Attributes & {origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string, base64?: string}} Entry */
+/** @typedef {{site: string, origin: string, sequence: number, timestamp: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown}} Original */
+/** @typedef {Attributes & {from?: Original, origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string, base64?: string}} Entry */
 /** @typedef {{time: string, reason?: string}} Absence */
 /** @typedef {{erased?: Absence, expired?: Absence, lost?: Absence}} Absences */
 /** @typedef {Entry & Absences & {path: string, line?: string}} Row */
@@ -54,6 +55,7 @@ export const COLUMNS = {
   origin: ['Origin', row => originName(row.origin), 'optional'],
   sequence: ['Sequence', row => number(row.sequence), 'number optional'],
   stream: ['Stream', row => abbreviated(row.stream), 'optional'],
+  site: ['Site', row => abbreviated(row.from?.site), 'optional'],
   key: ['Key', row => abbreviated(row.key)],
   writer: ['Writer', row => abbreviated(row.writer), 'muted optional'],
   payload: ['Payload', row => absenceOf(row) ?? eventSummary(row) ?? (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
@@ -92,13 +94,27 @@ export function details(view, row, onErased) {
     shown && el('pre', {tabindex: 0}, row.json === undefined ? shown : highlighted(shown)),
     shown !== whole && hint('Truncated. Download the entry to see all of it.'),
     facts(attributes),
+    row.from && originalFacts(row.from),
     facts({Origin: el('code', {}, row.origin), Sequence: number(row.sequence), Timestamp: row.timestamp, Type: row.mediaType, Size: size(row.size)}),
     toolbar(
       verifyButton(view, row),
+      row.from && download(view, 'Download the site’s receipt', `log/entries/${row.path}/receipt?of=original`, `${row.from.site}-${row.from.origin}-${row.from.sequence}.tlog-proof`),
       !absence && [download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`), eraseEntryButton(view, row, onErased)],
     ),
   );
 }
+
+/** @param {Original} from */
+const originalFacts = from =>
+  facts({
+    'From site': from.site,
+    'Entry there': el('code', {}, `${from.origin}/${from.sequence}`),
+    'Written there': from.timestamp,
+    'Writer there': from.writer,
+    'ID there': from.id,
+    'Source there': from.source,
+    'Source sequence there': JSON.stringify(from.sourceSequence),
+  });
 
 /**
  * The button that opens the append dialog, for users who may write.

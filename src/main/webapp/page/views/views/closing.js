@@ -4,7 +4,7 @@ import {Refusal, call, path} from '../../client.js';
 import {el} from '../../dom.js';
 import {count} from '../../text.js';
 import {button} from '../../ui.js';
-import {nodeList, titleOf} from './marks.js';
+import {isSite, missingList, titleOf} from './marks.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Statement} from './marks.js' */
@@ -44,11 +44,12 @@ function consequences(failure) {
   if (!isOpen && type !== 'urn:parley:problem:period-waiting') {
     throw failure;
   }
+  const provisional = missing.every(isSite) ? '' : ' The statement stays provisional until those nodes are back or removed, and a rival may supersede it.';
   return [
     detail,
     isOpen
       ? 'If you force it, the statement has only the entries so far. Those of the rest of the period go into a supplement.'
-      : `If you force it, entries that this node has not received from ${nodeList(missing)} go into a supplement. The statement stays provisional until those nodes are back or removed, and a rival may supersede it.`,
+      : `If you force it, entries that this node has not received from ${missingList(missing)} go into a supplement.${provisional}`,
     'The statement is marked as forced for good.',
   ].map(text => el('p', {}, text));
 }

@@ -36,12 +36,23 @@ export const titleOf = ({number}) => `${number > 1 ? 'Supplement' : 'Statement'}
 /** @type {(statement: Statement, more?: Record<string, string>) => string} */
 export const statementAddress = ({view, period, number}, more) => addressOf({view, show: 'statement', period, number: String(number), ...more});
 
-/** @param {string[]} nodes */
-export const nodeList = nodes => nodes.map(name => (name === '*' ? 'nodes that have never connected' : name)).join(', ');
+const SITE = 'site:';
+const MAX_SITES = 10;
+
+/** @param {string} name one of those that a period waits for */
+export const isSite = name => name.startsWith(SITE);
+
+/** @param {string[]} missing nodes and sites */
+export function missingList(missing) {
+  const nodes = missing.filter(name => !isSite(name)).map(name => (name === '*' ? 'nodes that have never connected' : name));
+  const sites = missing.filter(isSite).map(name => `site ${name.slice(SITE.length)}`);
+  const more = sites.length > MAX_SITES ? ` and ${count(sites.length - MAX_SITES, 'more site')}` : '';
+  return [...nodes, ...sites.slice(0, MAX_SITES)].join(', ') + more;
+}
 
 /** @type {(statement: Statement, erased?: number) => Mark[]} */
 export function marksOf({status, forced, missing, partial}, erased = 0) {
-  const without = missing.length > 0 ? `It was closed without waiting for ${nodeList(missing)}.` : 'It was closed without waiting for the period’s end or for other nodes.';
+  const without = missing.length > 0 ? `It was closed without waiting for ${missingList(missing)}.` : 'It was closed without waiting for the period’s end or for other nodes.';
   /** @type {(Mark | false)[]} */
   const marks = [
     status === 'provisional' && {label: 'Provisional', tone: 'warning', text: 'Not all nodes have confirmed it. If another node has closed this period too, its statement may supersede this one.'},

@@ -7,7 +7,7 @@ import {badge, hint, panel} from '../../ui.js';
 import {closeButton} from './closing.js';
 import {csvTools} from './csv.js';
 import {lineColumns} from './lines.js';
-import {badges, marksOf, nodeList, statementAddress, titleOf} from './marks.js';
+import {badges, marksOf, missingList, statementAddress, titleOf} from './marks.js';
 import {addressOf, listOf} from './query.js';
 import {Results} from './results.js';
 import {readable, wallTime} from './times.js';
@@ -60,7 +60,7 @@ export function periods({tab, query, definition, isReady, draw}) {
 /** @param {Period} period */
 const stateOf = ({state, overdue, missing}) => [
   el('div', {class: 'marks'}, badge(TONES[state] ?? 'neutral', capitalised(state)), overdue && badge('bad', 'Overdue')),
-  missing.length > 0 && hint(`Waits for ${nodeList(missing)}`),
+  missing.length > 0 && hint(`Waits for ${missingList(missing)}`),
 ];
 
 /** @param {Statement} statement */

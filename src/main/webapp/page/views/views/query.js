@@ -3,7 +3,7 @@
 import {path} from '../../client.js';
 import {isBefore, parseTime} from './times.js';
 
-/** @typedef {{start?: string, end?: string, key?: string | null, stream?: string, fields: Record<string, string | null>, values: Record<string, string | null>}} Total */
+/** @typedef {{start?: string, end?: string, key?: string | null, stream?: string, site?: string | null, fields: Record<string, string | null>, values: Record<string, string | null>}} Total */
 
 /** The window that stands for none. */
 export const ALL_TIME = 'all';
@@ -47,7 +47,7 @@ export const windowOf = query => query.get('window') || 'month';
 export const listOf = (query, name) => [...new Set(query.getAll(name).flatMap(text => text.split(',').map(one => one.trim())))].filter(Boolean);
 
 /** @param {string} name */
-export const isSelection = name => ['stream', 'key', 'from', 'to', 'missing'].includes(name) || name.startsWith('field.');
+export const isSelection = name => ['stream', 'site', 'key', 'from', 'to', 'missing'].includes(name) || name.startsWith('field.');
 
 /**
  * The parameters of the request for the section shown.
@@ -78,8 +78,14 @@ export function timeProblem(query) {
   return wrong && `${wrong[0]}: got "${wrong[1]}", want a time such as 2027-01-31 or 2027-01-31T09:30`;
 }
 
+/**
+ * @param {string} name
+ * @returns {name is 'key' | 'stream' | 'site'}
+ */
+const isBuiltIn = name => name === 'key' || name === 'stream' || name === 'site';
+
 /** @type {(total: Total, name: string) => string | null} */
-export const groupValue = (total, name) => (name === 'key' || name === 'stream' ? total[name] : total.fields[name]) ?? null;
+export const groupValue = (total, name) => (isBuiltIn(name) ? total[name] : total.fields[name]) ?? null;
 
 /**
  * The search for the entries behind a total.
@@ -99,7 +105,7 @@ export function entriesBehind(query, total) {
     if (value === null) {
       search.append('missing', name);
     } else {
-      search.set(name === 'key' || name === 'stream' ? name : `field.${name}`, value);
+      search.set(isBuiltIn(name) ? name : `field.${name}`, value);
     }
   }
   return search;

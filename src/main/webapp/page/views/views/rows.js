@@ -67,7 +67,7 @@ export function rows({tab, query, definition, isReady, draw}) {
   const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
   const isSearch = sectionOf(query) === 'entries';
   /** @type {Column<ViewRow>[]} */
-  const columns = isSearch ? [...readingColumns(definition), COLUMNS.stream, UNDATED] : REJECTED;
+  const usual = isSearch ? [...readingColumns(definition), COLUMNS.stream, UNDATED] : REJECTED;
   const open = new Set();
 
   /** @param {ViewRow} row */
@@ -97,6 +97,7 @@ export function rows({tab, query, definition, isReady, draw}) {
       open.clear();
       results.until = undefined;
     }
+    const columns = found.some(row => row.from) ? [...usual.slice(0, -1), COLUMNS.site, ...usual.slice(-1)] : usual;
     const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
     const description = isSearch ? `Newest first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
     const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns});

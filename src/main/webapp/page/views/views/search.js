@@ -17,7 +17,7 @@ export function searchForm({zone = 'UTC', fields = {}}, query, search) {
   const names = Object.keys(fields);
   const shown = ['stream'];
   if (section !== 'rejected') {
-    shown.push('key', 'from', 'to', 'missing', ...names.map(name => `field.${name}`));
+    shown.push('key', 'site', 'from', 'to', 'missing', ...names.map(name => `field.${name}`));
   }
   if (section === 'totals') {
     shown.push('window', 'by');
@@ -56,7 +56,7 @@ export function searchForm({zone = 'UTC', fields = {}}, query, search) {
   const exact = (label, name) => field(label, input(name, {...TEXT, value: query.get(name)}), 'Exact match');
   const missing = listOf(query, 'missing').map(name => checkbox(name, {name: 'missing', value: name, checked: true, 'data-key': name, onchange}));
   const by = listOf(query, 'by');
-  const groups = [...new Set(['key', 'stream', ...names, ...by])].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name), onchange}));
+  const groups = [...new Set(['key', 'stream', 'site', ...names, ...by])].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name), onchange}));
   return el(
     'form',
     {class: 'panel form selection', role: 'search', 'data-key': '/search', onsubmit},
@@ -64,7 +64,7 @@ export function searchForm({zone = 'UTC', fields = {}}, query, search) {
       'div',
       {class: 'fields'},
       field('Streams', input('stream', {...TEXT, value: query.getAll('stream').join(' ')}), 'Names or patterns'),
-      section !== 'rejected' && [exact('Key', 'key'), time('From', 'from', 'inclusive'), time('To', 'to', 'exclusive'), names.map(name => exact(name, `field.${name}`))],
+      section !== 'rejected' && [exact('Key', 'key'), exact('Site', 'site'), time('From', 'from', 'inclusive'), time('To', 'to', 'exclusive'), names.map(name => exact(name, `field.${name}`))],
     ),
     el(
       'div',

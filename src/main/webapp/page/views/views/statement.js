@@ -113,7 +113,7 @@ export function statementPage(tab, query) {
       const chosen = [['key', String(form.get('key'))], ['by', form.getAll('by').join(',')]];
       location.hash = statementAddress(statement, Object.fromEntries(chosen.filter(([, value]) => value)));
     }
-    const boxes = ['stream', ...Object.keys(statement.definition.fields ?? {})].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name)}));
+    const boxes = ['stream', 'site', ...Object.keys(statement.definition.fields ?? {})].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name)}));
     return el(
       'form',
       {class: 'panel form selection screen-only', 'data-key': '/selection', onsubmit},
