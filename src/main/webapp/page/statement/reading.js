@@ -63,10 +63,13 @@ export function readerOf(definition) {
 }
 
 /**
- * An entry that was written again counts at the time of its original.
+ * An entry that was written again, or came from a site, counts at the time of its original.
  * @param {ProvedEntry} entry
  */
-function appended({copyOf = '', micros}) {
+function appended({copyOf = '', siteMicros, micros}) {
+  if (siteMicros !== undefined) {
+    return siteMicros;
+  }
   const [, original] = /^\S+\/\d+ at (\d{4}-\S+Z)$/.exec(copyOf) ?? [];
   return original ? parseEventTime('time of the original', original) : micros;
 }

@@ -4,7 +4,7 @@ import {Mismatch} from '../proof.js';
 import {Reader} from './bytes.js';
 
 /** @typedef {{origin: string, version: bigint, sequence: bigint, micros: bigint, timestamp: string, mediaType: string, size: number, digest: Uint8Array, stream: string}} Leaf */
-/** @typedef {{writer?: string, key?: string, id?: string, source?: string, sourceSequence?: bigint, copyOf?: string}} Attributes */
+/** @typedef {{writer?: string, key?: string, id?: string, source?: string, sourceSequence?: bigint, copyOf?: string, siteMicros?: bigint}} Attributes `siteMicros` is when a copy’s site first wrote it */
 
 const SALT_BYTES = 16;
 const TAG = 1n;
@@ -28,11 +28,11 @@ export function decodeAttributes(prefix) {
   if (prefix.length <= SALT_BYTES) {
     return {};
   }
-  const [tag, writer, key, id, source, sourceSequence = 0n, , copyOf] = fields('attributes', prefix.subarray(SALT_BYTES));
-  if (tag !== TAG || !are('string', ...[writer, key, id, source, copyOf].map(text => text ?? '')) || !are('bigint', sourceSequence)) {
+  const [tag, writer, key, id, source, sourceSequence = 0n, , copyOf, site, , , , timestamp = 0n, shift = 0n] = fields('attributes', prefix.subarray(SALT_BYTES));
+  if (tag !== TAG || !are('string', ...[writer, key, id, source, copyOf].map(text => text ?? '')) || !are('bigint', sourceSequence, timestamp, shift)) {
     throw new Error('The attributes are not those of a log entry.');
   }
-  return {writer, key, id, source, sourceSequence: sourceSequence || undefined, copyOf};
+  return {writer, key, id, source, sourceSequence: sourceSequence || undefined, copyOf, ...(site !== undefined && {siteMicros: BigInt.asIntN(64, timestamp + shift)})};
 }
 
 /** @type {(type: string, ...values: unknown[]) => boolean} */
