@@ -2,7 +2,7 @@ package io.parley.node.statement;
 
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.state.Reports;
+import io.parley.node.writer.Reports;
 import io.parley.node.statement.Statements.Closed;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.SiteReports;

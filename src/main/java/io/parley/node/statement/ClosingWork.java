@@ -4,7 +4,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnknownNameException;
-import io.parley.node.state.Reports;
+import io.parley.node.writer.Reports;
 import io.parley.node.view.ViewBehindException;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;

@@ -4,7 +4,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.head.LogTiles;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.state.Reports;
+import io.parley.node.writer.Reports;
 import io.parley.node.state.WholeLog;
 import io.parley.node.view.SiteReports;
 import io.parley.node.view.View;

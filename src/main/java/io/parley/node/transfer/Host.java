@@ -10,7 +10,7 @@ import io.parley.node.group.GroupService;
 import io.parley.node.retention.RetentionService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
-import io.parley.node.state.Reports;
+import io.parley.node.writer.Reports;
 import io.parley.node.state.WholeLog;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;

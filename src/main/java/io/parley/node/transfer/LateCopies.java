@@ -1,7 +1,7 @@
 package io.parley.node.transfer;
 
 import io.parley.crdt.Origin;
-import io.parley.node.state.Reports;
+import io.parley.node.writer.Reports;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;

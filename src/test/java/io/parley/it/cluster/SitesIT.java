@@ -236,9 +236,11 @@ class SitesIT {
     Map<String, Map<String, String>> bySite = new HashMap<>();
     for (JsonObject group : statement.getJsonArray("items").getValuesAs(JsonObject.class)) {
       JsonObject values = group.getJsonObject("values");
-      bySite.put(
-          group.getString("site"),
-          values.keySet().stream().collect(toMap(name -> name, values::getString)));
+      // There is an item for each key and site.
+      Map<String, String> sums = bySite.computeIfAbsent(group.getString("site"), site -> new HashMap<>());
+      for (String name : values.keySet()) {
+        sums.merge(name, values.getString(name), (one, other) -> Long.toString(Long.parseLong(one) + Long.parseLong(other)));
+      }
     }
     assertEquals(Map.of("berlin", berlin.till().sums(), "paris", paris.till().sums()), bySite);
   }
