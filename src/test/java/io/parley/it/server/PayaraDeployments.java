@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 
@@ -53,7 +54,8 @@ final class PayaraDeployments implements Deployments {
   @Override
   public boolean isStarted() {
     try {
-      return isSuccess(call("GET", "applications/list-applications", null));
+      // A request that arrives during the start may never get a response. Callers poll.
+      return isSuccess(call("GET", "applications/list-applications", null, Duration.ofSeconds(20)));
     } catch (UncheckedIOException | JsonException e) {
       return false;
     }
@@ -130,9 +132,13 @@ final class PayaraDeployments implements Deployments {
   }
 
   private JsonObject call(String method, String path, String form) {
+    return call(method, path, form, Eventually.DEADLINE);
+  }
+
+  private JsonObject call(String method, String path, String form, Duration timeout) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(base + path))
-            .timeout(Eventually.DEADLINE)
+            .timeout(timeout)
             .header("Accept", "application/json")
             .header("X-Requested-By", "parley")
             .method(
