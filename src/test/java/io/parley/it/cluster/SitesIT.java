@@ -1,7 +1,6 @@
 package io.parley.it.cluster;
 
 import static io.parley.it.support.Eventually.eventually;
-import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -237,9 +236,13 @@ class SitesIT {
     for (JsonObject group : statement.getJsonArray("items").getValuesAs(JsonObject.class)) {
       JsonObject values = group.getJsonObject("values");
       // There is an item for each key and site.
-      Map<String, String> sums = bySite.computeIfAbsent(group.getString("site"), site -> new HashMap<>());
+      Map<String, String> sums =
+          bySite.computeIfAbsent(group.getString("site"), site -> new HashMap<>());
       for (String name : values.keySet()) {
-        sums.merge(name, values.getString(name), (one, other) -> Long.toString(Long.parseLong(one) + Long.parseLong(other)));
+        sums.merge(
+            name,
+            values.getString(name),
+            (one, other) -> Long.toString(Long.parseLong(one) + Long.parseLong(other)));
       }
     }
     assertEquals(Map.of("berlin", berlin.till().sums(), "paris", paris.till().sums()), bySite);
