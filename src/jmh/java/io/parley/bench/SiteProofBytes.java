@@ -57,8 +57,8 @@ final class SiteProofBytes {
     }
     return row(
         "Bytes of a stored body, the copy beside its original: " + what,
-        copies,
-        originals,
+        (double) copies,
+        (double) originals,
         page.getItemsCount());
   }
 

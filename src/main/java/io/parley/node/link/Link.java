@@ -269,7 +269,7 @@ public final class Link {
     if (parts.erased().getAsBoolean()) {
       report.setErased(received.getErased());
     }
-    // A request that arrives shows that headquarters can be reached.
+    // A single failure is not worth reporting, and a request that arrives has been authenticated.
     Stream.of(up, down)
         .flatMap(one -> one.failure().filter(failure -> one.tries() > 1).stream())
         .filter(one -> !one.getType().equals(LinkException.UNAUTHENTICATED))

@@ -5,7 +5,6 @@ import com.google.protobuf.Parser;
 import io.parley.crdt.Origin;
 import io.parley.head.KeyNames;
 import io.parley.node.config.LinkSettings;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.transfer.ErasureReceiver;
 import io.parley.node.transfer.Host;
 import io.parley.node.transfer.Received;
@@ -36,7 +35,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -120,17 +118,14 @@ public final class Hub {
     if (!queued.tryAcquire(weight)) {
       throw new LinkException(LinkException.BUSY, "Headquarters is busy with other sites");
     }
-    CompletableFuture<CompletableFuture<? extends MessageLite>> begun;
-    try {
-      int max = (int) Math.min(Wire.MAX_BYTES, 8L * maxBodyBytes());
-      begun =
-          CompletableFuture.supplyAsync(() -> work.apply(Wire.decode(parser, body, max)), workers);
-    } catch (RejectedExecutionException e) {
-      begun = CompletableFuture.failedFuture(new ReplicationException("This node is stopping", e));
-    }
-    return begun
-        .whenComplete((response, failure) -> queued.release(weight))
-        .thenCompose(response -> response.thenApply(Wire::encode));
+    int max = (int) Math.min(Wire.MAX_BYTES, 8L * maxBodyBytes());
+    return CompletableFuture.completedFuture(body)
+        .thenComposeAsync(
+            bytes -> {
+              queued.release(weight);
+              return work.apply(Wire.decode(parser, bytes, max)).thenApply(Wire::encode);
+            },
+            workers);
   }
 
   /** Uses up a token. Repeating the request is harmless. */

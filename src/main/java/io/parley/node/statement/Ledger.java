@@ -146,7 +146,7 @@ final class Ledger {
     Map<Origin, Long> billed = new HashMap<>(read.asMap());
     Chain sealed = chain.sealed();
     List<SiteReports.Sent> sent = sites();
-    long work = all.size() + sent.size();
+    long work = (long) all.size() + sent.size();
     for (Map.Entry<Long, List<Span>> one : spans.entrySet()) {
       List<Statement> closed = chain.byPeriod().getOrDefault(one.getKey(), List.of());
       Period period = closed.isEmpty() ? definition.periodAt(one.getKey()) : closed.get(0).period();

@@ -93,7 +93,7 @@ public final class RegisterIndex {
       generation = now;
     }
     wanted.stream().filter(prefix -> !has(prefix)).forEach(this::load);
-    for (String name : changed) {
+    for (String name : List.copyOf(changed)) {
       changed.remove(name);
       try {
         read(name);
