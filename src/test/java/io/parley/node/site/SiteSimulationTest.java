@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Trials;
@@ -304,21 +305,22 @@ class SiteSimulationTest {
       }
     }
 
-    /** A dump from before the enrolment lacks the credential. */
-    private void replaceToken() {
-      LinkedCluster shop = shops.get(0);
+    /**
+     * A dump from before the enrolment lacks the credential, and two nodes can enrol in a split.
+     */
+    private void replaceToken(LinkedCluster shop) {
       String error =
           Optional.ofNullable(shop.first().link().failure()).map(Failure::getMessage).orElse("");
-      if (restoresShop && (error.contains("has been used") || error.contains("is revoked"))) {
+      if (error.contains("has been used") || error.contains("is revoked")) {
         shop.token = hq.first().sites().newToken(shop.name);
         hq.first().node.write(hq.first().sites().replacing(shop.token));
         hq.network.settle();
-        shop.first().restart();
+        shop.members.forEach(Member::restart);
       }
     }
 
     private void resync() {
-      replaceToken();
+      shops.forEach(this::replaceToken);
       for (SiteStatus site : any(hq.members).sites().all()) {
         if (site.state() == SiteStatus.State.FORKED) {
           assertTrue(restoresShop, "forked without a restore");
@@ -405,6 +407,8 @@ class SiteSimulationTest {
     }
 
     private void check() {
+      shops.forEach(
+          shop -> shop.members.forEach(one -> assertNull(one.link().failure(), shop.name)));
       List<String> expected = due.stream().filter(one -> !erased.contains(keys.get(one))).toList();
       for (Member at : hq.members) {
         List<Entry> copies =
