@@ -140,7 +140,7 @@ final class Contacts {
   /** Writes what is due, without waiting. A write that fails is made up for by the next. */
   void share(Predicate<String> exists) {
     long now = host.now();
-    for (Map.Entry<Integer, Long> one : Map.copyOf(due).entrySet()) {
+    for (Map.Entry<Integer, Long> one : new TreeMap<>(due).entrySet()) {
       int shard = one.getKey();
       if (now < one.getValue() && now >= one.getValue() - SHARE) {
         continue;

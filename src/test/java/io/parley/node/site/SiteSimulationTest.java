@@ -300,7 +300,12 @@ class SiteSimulationTest {
         // What the shop had not sent is lost with its disk.
         late.clear();
         Set<String> kept = new HashSet<>(one.payloads("**"));
-        hq.members.forEach(at -> kept.addAll(at.payloads("**")));
+        // A node that has crashed after a commit may not show it yet.
+        hq.members.stream()
+            .flatMap(at -> at.dump().stream())
+            .flatMap(changes -> changes.entries().stream())
+            .filter(Entry::hasBody)
+            .forEach(entry -> kept.add(LinkedCluster.text(entry)));
         due.removeIf(payload -> payload.contains("berlin") && !kept.contains(payload));
       }
     }
