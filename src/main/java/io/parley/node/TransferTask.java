@@ -139,7 +139,9 @@ final class TransferTask {
           .filter(all -> all.size() == 1)
           .flatMap(all -> Secret.parse(all.get(0)))
           .orElseThrow(
-              () -> file.refused("has no token, want the one line that headquarters has issued"));
+              () ->
+                  file.refused(
+                      "has no complete token, want the one line that headquarters has issued"));
     } catch (IllegalArgumentException e) {
       throw new LinkException(LinkStatus.LOCAL, String.valueOf(e.getMessage()), e);
     }

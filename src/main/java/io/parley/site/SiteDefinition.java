@@ -127,7 +127,12 @@ public record SiteDefinition(
       try {
         patterns.add(new StreamPattern(text.replace(PLACEHOLDER, site)).text());
       } catch (InvalidInputException e) {
-        throw new InvalidInputException(field + ": " + e.getMessage().replace("stream: ", ""), e);
+        String hint =
+            text.replace(PLACEHOLDER, "").contains("{")
+                ? ". The only placeholder is " + PLACEHOLDER
+                : "";
+        throw new InvalidInputException(
+            field + ": " + e.getMessage().replace("stream: ", "") + hint, e);
       }
     }
     return patterns;

@@ -16,7 +16,6 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ParleyException;
-import io.parley.node.site.Hub;
 import io.parley.persistence.admin.StoredEvent;
 import io.parley.site.Secret;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,7 +46,7 @@ public class AccessControl {
   @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
   @Inject private Service<Access> access;
-  @Inject private Service<Hub> hub;
+  @Inject private SiteLogin sites;
   @Inject private Service<AuditTrail> audit;
 
   /** The nodes whose pages may call this one. */
@@ -113,7 +112,7 @@ public class AccessControl {
     boolean ofSite = context.route().is(Route.Trait.SITE);
     Login login =
         ofSite
-            ? SiteLogin.check(hub.get(), authorization, context.path().endsWith("/enrol"))
+            ? sites.check(context, authorization)
             : access.get().authenticator().login(authorization, from);
     if (login instanceof Login.Accepted accepted) {
       context.setCaller(accepted.caller());

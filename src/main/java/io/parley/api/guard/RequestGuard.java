@@ -52,6 +52,7 @@ public class RequestGuard extends HttpFilter {
 
   @Inject private transient AccessControl access;
 
+  @Inject private transient SiteLogin sites;
   @Inject private transient BodyBuffers bodies;
 
   @Inject private transient Service<Settings> settings;
@@ -83,10 +84,12 @@ public class RequestGuard extends HttpFilter {
             bodies::crowd,
             readers::crowd);
     connections.start();
+    sites.start();
   }
 
   @Override
   public void destroy() {
+    sites.stop();
     connections.stop();
   }
 

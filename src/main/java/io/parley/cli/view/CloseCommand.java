@@ -55,8 +55,13 @@ public final class CloseCommand extends OnePeriod {
       if (e.is("period-waiting")) {
         throw new CommandException(
             Exit.NOT_READY,
-            "%s waits for %s to report. Start or remove them, or add --force and get their entries in a supplement"
-                .formatted(period, StatementTables.nodes(e.problem)),
+            "%s waits for %s to report. %s, or add --force and get their entries in a supplement"
+                .formatted(
+                    period,
+                    StatementTables.nodes(e.problem),
+                    e.problem.texts("missing").stream().anyMatch(one -> one.startsWith("site:"))
+                        ? "See why with parley sites"
+                        : "Start or remove them"),
             e);
       }
       if (e.is("period-open")) {

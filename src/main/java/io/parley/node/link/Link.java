@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class Link {
+  private static final System.Logger LOG = System.getLogger(Link.class.getName());
   private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
 
   /** How often the sender tells the other nodes of its progress, and that it is connected. */
@@ -98,6 +99,7 @@ public final class Link {
   private CompletableFuture<?> write = CompletableFuture.completedFuture(null);
   private long shared;
   private long resting;
+  private String logged = "";
 
   public Link(Host host, ErasureSender erasures, RegisterIndex index, Parts parts) {
     this.host = host;
@@ -163,7 +165,19 @@ public final class Link {
     }
     up.tick();
     down.tick();
-    warning = paused ? null : failure(state()).map(one -> "link: " + one.getMessage()).orElse(null);
+    Optional<Failure> failure = paused ? Optional.empty() : failure(state());
+    warning = failure.map(one -> "link: " + one.getMessage()).orElse(null);
+    String type = failure.map(Failure::getType).orElse("");
+    if (sending && !paused && !type.equals(logged)) {
+      logged = type;
+      failure.ifPresentOrElse(
+          one ->
+              LOG.log(
+                  System.Logger.Level.WARNING,
+                  "The link to headquarters fails: " + one.getMessage()),
+          () ->
+              LOG.log(System.Logger.Level.INFO, "The link to headquarters has no error any more"));
+    }
   }
 
   private boolean isMyTurn() {

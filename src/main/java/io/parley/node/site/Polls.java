@@ -156,7 +156,12 @@ final class Polls {
 
   void stop() {
     for (Poll poll : waiting) {
-      poll.result.completeExceptionally(new ReplicationException("This node is stopping"));
+      Found last = poll.last;
+      if (last != null) {
+        poll.result.complete(last.response());
+      } else {
+        poll.result.completeExceptionally(new ReplicationException("This node is stopping"));
+      }
     }
   }
 }

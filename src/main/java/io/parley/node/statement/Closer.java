@@ -2,12 +2,12 @@ package io.parley.node.statement;
 
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.writer.Reports;
 import io.parley.node.statement.Statements.Closed;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.SiteReports;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
+import io.parley.node.writer.Reports;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.statement.Chain;
@@ -154,11 +154,11 @@ final class Closer {
       return lacking;
     }
     throw new ClosingRefusedException(
-        "Period %s waits for %s to report. %s them, or force it and get their entries in a supplement"
+        "Period %s waits for %s to report. %s, or force it and get their entries in a supplement"
             .formatted(
                 period.name(),
                 Missing.text(lacking),
-                sites.isEmpty() ? "Start or remove" : "Connect or revoke"),
+                sites.isEmpty() ? "Start or remove them" : "See why in /sites"),
         lacking);
   }
 
