@@ -152,8 +152,9 @@ groups:
           summary: "{{ $labels.instance }} has used 80 % of parley.max-bytes, parley.max-names or parley.max-log-streams. Beyond it new writes get 507."
 
       # Every node reports every group. A node that is cut off has old cursors, so the least lag counts.
+      # A site's group stays behind by parley.link.margin.
       - alert: ParleyGroupLag
-        expr: min by (group) (parley_group_lag_seconds) > 300
+        expr: min by (group) (parley_group_lag_seconds{group!="link.hq"}) > 300
         for: 5m
         labels: {severity: ticket}
         annotations:

@@ -109,6 +109,7 @@ tests:
       - {series: 'parley_group_lag_seconds{instance="n1",group="rewound"}', values: 0x8 86400x3 0x8}
       - {series: 'parley_group_lag_seconds{instance="n1",group="mail"}', values: 2x20}
       - {series: 'parley_group_lag_seconds{instance="n2",group="mail"}', values: 0+60x20}
+      - {series: 'parley_group_lag_seconds{instance="n1",group="link.hq"}', values: 86400x20}
     alert_rule_test:
       - {eval_time: 10m, alertname: ParleyGroupLag, exp_alerts: []}
       - eval_time: 11m

@@ -34,7 +34,7 @@ record FeedCsv(
               List.of("timestamp", "stream", "key", "writer", "id", "source", "sourceSequence"),
               List.of("origin", "sequence", "copyOf", "conflict", "absent", "mediaType"),
               CsvWriter.PAYLOAD,
-              List.of("next", "from.site", "from.origin", "from.sequence", "from.timestamp"))
+              List.of("from.site", "from.origin", "from.sequence", "from.timestamp", "next"))
           .flatMap(List::stream)
           .toList();
 
@@ -50,8 +50,8 @@ record FeedCsv(
       for (Entry entry : page.entries()) {
         left--;
         cells(csv, entry, page.isConflict(entry));
-        csv.literal(left == 0 ? FeedCursor.encode(cursor) : null);
         from(csv, entry.attributes().from());
+        csv.literal(left == 0 ? FeedCursor.encode(cursor) : null);
         csv.endRow();
       }
       csv.flush();

@@ -8,7 +8,9 @@ import io.parley.site.proto.Page;
 import io.parley.site.proto.SignedHead;
 import io.parley.site.proto.SiteKey;
 import io.parley.site.proto.SiteKeys;
+import io.parley.tlog.VerifierKey;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,13 +56,19 @@ record PinnedKeys(SharedRecords records) {
       if (pinned.stream().anyMatch(one -> one.getVkey().equals(key.getVkey()))) {
         continue;
       }
-      // A custodian's key has another name for each log.
       List<SiteKey> others =
           pinned.stream()
-              .filter(one -> one.getSigner().equals(key.getSigner()) && !head.getCustodian())
+              .filter(one -> one.getSigner().equals(key.getSigner()))
               .filter(one -> one.getSince() >= since)
               .toList();
-      if (!others.isEmpty()) {
+      // A custodian's key has another name for each log.
+      if (!others.isEmpty()
+          && others.stream()
+              .noneMatch(
+                  one ->
+                      Arrays.equals(
+                          VerifierKey.parse(one.getVkey()).publicKey(),
+                          head.getKey().toByteArray()))) {
         throw new LinkException(
             LinkException.FORBIDDEN,
             "Node %s of site %s signs with the key %s, but %s is pinned. If the change is yours, issue a new token at headquarters"
