@@ -79,6 +79,6 @@ class FeedCsvTest {
     assertEquals(List.of("", "41"), column(rows, "from.sequence"));
     assertEquals(
         Instant.parse("2020-01-06T10:00:00Z"), Instant.parse(rows.get(1).get("from.timestamp")));
-    assertEquals(15, rows.get(0).getParser().getHeaderNames().indexOf("next"));
+    assertEquals(rows.get(0).size() - 1, rows.get(0).getParser().getHeaderNames().indexOf("next"));
   }
 }
