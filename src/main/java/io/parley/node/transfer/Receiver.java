@@ -48,8 +48,12 @@ public final class Receiver {
   public record Source(
       String name, List<String> patterns, long skew, long bytesPerDay, boolean isSite) {}
 
-  /** A page's copies, without those that an earlier page had. */
-  private record Copies(List<NewEntry> entries, List<Entry> originals, int unverified) {}
+  /**
+   * A page's copies, without those that an earlier page had.
+   *
+   * @param gap the greatest timestamp of an unverified one, which may be lost; or 0
+   */
+  private record Copies(List<NewEntry> entries, List<Entry> originals, int unverified, long gap) {}
 
   private final Host host;
 
@@ -161,6 +165,7 @@ public final class Receiver {
     List<NewEntry> entries = new ArrayList<>();
     List<Entry> kept = new ArrayList<>();
     int unverified = 0;
+    long gap = 0;
     for (int i = 0; i < all.size(); i++) {
       NewEntry copy = all.get(i);
       Entry original = originals.get(i).entry();
@@ -170,13 +175,14 @@ public final class Receiver {
         }
         if (original.attributes().copyOf() == null && localTime(copy) < forgotten) {
           unverified++;
+          gap = Math.max(gap, original.timestamp());
           continue;
         }
       }
       entries.add(copy);
       kept.add(original);
     }
-    return new Copies(entries, kept, unverified);
+    return new Copies(entries, kept, unverified, gap);
   }
 
   private static long localTime(NewEntry copy) {
@@ -227,11 +233,12 @@ public final class Receiver {
     for (Entry original : copies.originals()) {
       used += original.header().size() + original.salt().length;
     }
-    if (page.getGap() > 0) {
+    long gap = Math.max(page.getGap(), copies.gap());
+    if (gap > 0) {
       next.setGap(
           Gap.newBuilder()
               .setTime(batch.now())
-              .setLatest(Math.max(next.getGap().getLatest(), page.getGap())));
+              .setLatest(Math.max(next.getGap().getLatest(), gap)));
     }
     return next.clearLanes()
         .addAllLanes(page.getLanesList())

@@ -18,6 +18,7 @@ import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
 import io.parley.site.LinkException;
+import io.parley.site.proto.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +102,30 @@ class SiteEntriesTest {
     assertEquals(7, stored());
     assertEquals(LinkStatus.State.CONNECTED, shop.link().state());
     assertThrows(MergeConflictException.class, () -> hq.node.write(hq.sites().resyncing("berlin")));
+  }
+
+  @Test
+  void entriesThatHeadquartersCanNoLongerLookUpAreNotDoubledAndShowAsAGap() {
+    Member shop = company.open("berlin");
+    company.run(8);
+    IntStream.range(0, 300).forEach(i -> sell(shop, "0"));
+    List<Changes> dump = shop.dump();
+    sell(shop, "1");
+    company.run(8);
+    limit(hq, "sales.berlin", new RetentionLimits(0, 10, 0), RetentionLimits.NONE);
+    company.run(5);
+    company.advance(Duration.ofDays(30));
+    company.run(10);
+    assertFalse(company.status("berlin").received().hasGap());
+
+    shop.restore(dump);
+    sell(shop, "2");
+    company.run(8);
+    hq.node.write(hq.sites().resyncing("berlin"));
+    company.run(8);
+    Progress received = company.status("berlin").received();
+    assertEquals(List.of(302L, 256L), List.of(received.getEntries(), received.getUnverified()));
+    assertTrue(received.hasGap());
   }
 
   @Test
