@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,24 +38,31 @@ public final class Cluster {
 
   private final RunSettings settings;
   private final Layout layout;
-  private final Path curlHome;
-  private final Path cli;
+  private final String loadShell;
   private final boolean ownAdmin;
   private final List<NodeProcess> nodes;
   private final List<LocalPostgres> databases;
   private final LocalSinks sinks;
   private boolean stopping;
 
-  private Cluster(RunSettings settings, ServerProduct product, Path war, Path directory)
+  private Cluster(
+      RunSettings settings, ServerProduct product, Path war, Path directory, Path drivers)
       throws IOException, RunFailure {
     this.settings = settings;
-    this.curlHome = directory.toAbsolutePath();
-    this.cli = war.toAbsolutePath().resolveSibling("parley-cli.jar");
     this.layout = new Layout(settings, directory);
     this.ownAdmin = layout.hasOwnAdmin();
     List<NodeSpec> specs = layout.create();
     this.databases = startDatabases(settings, directory, specs);
     this.sinks = new LocalSinks(settings, directory, System.getenv());
+    Path home = directory.toAbsolutePath();
+    Shell shell =
+        new Shell(
+            settings,
+            home,
+            war.toAbsolutePath().resolveSibling(""),
+            ownAdmin ? Optional.of(layout.adminPassword()) : Optional.empty());
+    sinks.url().ifPresent(url -> shell.addSql(url, LocalSinks.password(home), drivers));
+    this.loadShell = shell.write();
     this.nodes = new ArrayList<>();
     for (int index = 0; index < specs.size(); index++) {
       NodeSpec spec = specs.get(index);
@@ -113,7 +121,9 @@ public final class Cluster {
       }
       ServerProduct product = product(settings, Path.of(arguments[0]), Path.of(arguments[1]));
       product.configure(Path.of(arguments[1]));
-      new Cluster(settings, product, Path.of(arguments[2]), directory).run();
+      Path drivers =
+          Installation.of(Path.of(arguments[0]).toAbsolutePath()).libraries("postgresql");
+      new Cluster(settings, product, Path.of(arguments[2]), directory, drivers).run();
     }
   }
 
@@ -150,7 +160,7 @@ public final class Cluster {
       if (settings.demo()) {
         demonstrate();
       }
-      if (settings.sites() > 0) {
+      if (settings.sites() > 0 && settings.link()) {
         openShops();
       }
       supervise();
@@ -234,31 +244,17 @@ public final class Cluster {
       text.append("\nSee:   ")
           .append(nodes.get(0).page())
           .append("\n       Log in as admin, with the password in ")
-          .append(curlHome.resolve("admin-password"))
-          .append("; curl finds it by CURL_HOME.\n\nTry:   export CURL_HOME='")
-          .append(curlHome)
-          .append("'\n       curl -i");
-    } else {
-      text.append("\nTry:   curl -i -u USER");
+          .append(layout.adminPassword())
+          .append('\n');
     }
-    text.append(" -H 'Content-Type: application/json' -d '{\"hello\":\"world\"}' ")
-        .append(nodes.get(0).url())
-        .append("/log/entries\n\n       export PARLEY_URL=http://127.0.0.1:")
-        .append(settings.httpPort())
-        .append(
-            ownAdmin
-                ? " PARLEY_USER=admin PARLEY_PASSWORD_FILE="
-                    + quoted(curlHome.resolve("admin-password"))
-                : " PARLEY_USER=USER PARLEY_PASSWORD_FILE=FILE")
-        .append("\n       parley() { java -jar ")
-        .append(quoted(cli))
-        .append(" \"$@\"; }\n       parley --help\n       parley status\n\nStop:  Ctrl-C\n");
+    text.append("\nLearn: src/docs/tutorials has an audit trail, usage metering and branch sales\n")
+        .append("\nTry:   ")
+        .append(loadShell)
+        .append(ownAdmin ? "" : "\n       export PARLEY_USER=USER PARLEY_PASSWORD_FILE=FILE")
+        .append("\n       parley --help\n       parley status\n       api -i")
+        .append(ownAdmin ? "" : " -u USER")
+        .append(" -d '{\"hello\":\"world\"}' $A/log/entries\n\nStop:  Ctrl-C\n");
     System.out.println(text);
-  }
-
-  /** For a POSIX shell. */
-  private static String quoted(Path path) {
-    return "'" + path.toString().replace("'", "'\\''") + "'";
   }
 
   private void demonstrate() throws IOException, RunFailure {

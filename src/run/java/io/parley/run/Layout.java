@@ -68,14 +68,14 @@ final class Layout {
       main.putIfAbsent(
           "parley.http.playground",
           IntStream.range(0, settings.nodes())
-              .mapToObj(this::address)
+              .mapToObj(settings::address)
               .collect(Collectors.joining(",")));
     }
     List<NodeSpec> nodes = new ArrayList<>(cluster(directory, 0, settings.nodes(), main));
     for (String shop : settings.shops()) {
       Map<String, String> own = new HashMap<>(given);
       own.keySet().removeIf(name -> OF_ONE_CLUSTER.stream().anyMatch(name::startsWith));
-      own.put(RunSettings.LINK_URL, address(0) + "/parley");
+      own.put(RunSettings.LINK_URL, settings.address(0) + "/parley");
       own.put(RunSettings.TOKEN_FILE, tokenFile(shop).toString());
       nodes.addAll(cluster(Files.createDirectories(folder(shop)), nodes.size(), 1, own));
     }
@@ -111,13 +111,9 @@ final class Layout {
       String id = "n" + (i + 1);
       Map<String, String> own = new HashMap<>(shared);
       own.put("parley.tlog.key-file", home.resolve(id + ".key").toString());
-      own.putIfAbsent("parley.http.advertised", address(first + i));
+      own.putIfAbsent("parley.http.advertised", settings.address(first + i));
       nodes.add(new NodeSpec(id, home.resolve(id), settings.ports(first + i), own, false));
     }
     return nodes;
-  }
-
-  private String address(int index) {
-    return "http://127.0.0.1:" + settings.ports(index).get(0).number();
   }
 }

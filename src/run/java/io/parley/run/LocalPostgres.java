@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** One node's PostgreSQL server, on a free port of 127.0.0.1. It does not outlive this JVM. */
 final class LocalPostgres {
-  private static final String USER = "parley";
+  static final String USER = "parley";
 
   /** The timeouts are those of server-config/postgresql/parley.sql. */
   private static final String CONFIGURATION =

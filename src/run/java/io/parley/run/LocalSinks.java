@@ -48,7 +48,7 @@ final class LocalSinks {
     }
   }
 
-  private static Path password(Path home) {
+  static Path password(Path home) {
     return home.resolve("postgresql-password");
   }
 
@@ -67,6 +67,11 @@ final class LocalSinks {
   /** The system properties that every node gets. */
   Map<String, String> settings() {
     return Map.copyOf(settings);
+  }
+
+  /** The URL of the database, if it started one. */
+  Optional<String> url() {
+    return database.map(server -> server.settings().get("parley.db.url"));
   }
 
   /** Stops the database, if it started one, and keeps its data. */

@@ -20,6 +20,7 @@ import java.util.TreeSet;
  * @param database what each node stores its data in
  * @param nodes how many servers, 1 to {@value #MAX_NODES}
  * @param sites how many shops of one node are linked to those servers
+ * @param link whether the command links the shops itself
  * @param httpPort the HTTP port of the first node
  * @param managementPort the management port of the first node
  * @param portStep from one node's HTTP and management ports to the next one's
@@ -34,6 +35,7 @@ record RunSettings(
     Database database,
     int nodes,
     int sites,
+    boolean link,
     int httpPort,
     int managementPort,
     int portStep,
@@ -47,6 +49,7 @@ record RunSettings(
   static final String DATABASE = "parley.run.database";
   static final String NODES = "parley.run.nodes";
   static final String SITES = "parley.run.sites";
+  static final String LINK = "parley.run.link";
   static final String HTTP_PORT = "parley.run.http.port";
   static final String MANAGEMENT_PORT = "parley.run.management.port";
   static final String PORT_STEP = "parley.run.port.step";
@@ -78,6 +81,7 @@ record RunSettings(
           DATABASE,
           NODES,
           SITES,
+          LINK,
           HTTP_PORT,
           MANAGEMENT_PORT,
           PORT_STEP,
@@ -175,12 +179,13 @@ record RunSettings(
         database(properties),
         number(properties, NODES, sites > 0 ? 1 : 3),
         sites,
+        flag(properties, LINK, true),
         number(properties, HTTP_PORT, 8080),
         number(properties, MANAGEMENT_PORT, 9990),
         number(properties, PORT_STEP, 100),
         number(properties, HAZELCAST_PORT, 5701),
         duration(properties, DEADLINE, Duration.ofMinutes(10)),
-        flag(properties, DEMO),
+        flag(properties, DEMO, false),
         properties.getProperty(DWH, NO_DWH).strip(),
         passedOn);
   }
@@ -196,6 +201,11 @@ record RunSettings(
   /** The name of node {@code index}, counted from 0. The shops follow the main cluster's nodes. */
   String name(int index) {
     return index < nodes ? "n" + (index + 1) : SHOPS.get(index - nodes);
+  }
+
+  /** The root URL of node {@code index}. */
+  String address(int index) {
+    return "http://127.0.0.1:" + ports(index).get(0).number();
   }
 
   /**
@@ -284,8 +294,9 @@ record RunSettings(
     }
   }
 
-  private static boolean flag(Properties properties, String name) {
-    return switch (properties.getProperty(name, "false").strip().toLowerCase(Locale.ROOT)) {
+  private static boolean flag(Properties properties, String name, boolean byDefault) {
+    String text = properties.getProperty(name, Boolean.toString(byDefault));
+    return switch (text.strip().toLowerCase(Locale.ROOT)) {
       case "true", "" -> true;
       case "false" -> false;
       default ->

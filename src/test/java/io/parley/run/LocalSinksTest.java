@@ -81,6 +81,12 @@ class LocalSinksTest {
     try (Connection connection = connect(sinks)) {
       assertEquals("PostgreSQL", connection.getMetaData().getDatabaseProductName());
       assertEquals("jdbc/dwh", sinks.settings().get("parley.sinks.data-sources"));
+      assertEquals(
+          "item    n\ncoffee  NULL\n",
+          Sql.run(
+              sinks.url().orElseThrow(),
+              LocalSinks.password(folder),
+              "select 'coffee' as item, null as n"));
     } finally {
       sinks.stop();
     }

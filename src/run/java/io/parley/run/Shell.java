@@ -1,0 +1,70 @@
+package io.parley.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Writes the file {@code env}, which sets a POSIX shell up for a local cluster. */
+final class Shell {
+  private final StringBuilder text = new StringBuilder();
+  private final Path home;
+  private final Path build;
+
+  /**
+   * @param home the cluster's folder
+   * @param build the folder of the WAR, the jars and the classes
+   * @param password the file with admin's password, unless the user has supplied the users
+   */
+  Shell(RunSettings settings, Path home, Path build, Optional<Path> password) {
+    this.home = home;
+    this.build = build;
+    export("CLUSTER", home);
+    for (int index = 0; index < settings.nodes() + settings.sites(); index++) {
+      export(settings.name(index).toUpperCase(Locale.ROOT), settings.address(index));
+    }
+    export("A", settings.address(0) + "/parley/api/v1");
+    export("B", settings.address(Math.min(1, settings.nodes() - 1)) + "/parley/api/v1");
+    export("PARLEY_URL", settings.address(0));
+    password.ifPresent(
+        file -> {
+          export("PARLEY_USER", "admin");
+          export("PARLEY_PASSWORD_FILE", file);
+          export("CURL_HOME", home);
+        });
+    define("parley", "java -jar " + quoted(build.resolve("parley-cli.jar")));
+    define("api", "curl -sS -H 'Content-Type: application/json'");
+  }
+
+  /** Adds the command {@code sql}, for the database of the sinks. */
+  void addSql(String url, Path password, Path drivers) {
+    define(
+        "sql",
+        "java -cp %s %s %s %s"
+            .formatted(
+                quoted(build.resolve("classes") + ":" + drivers.resolve("*")),
+                Sql.class.getName(),
+                quoted(url),
+                quoted(password)));
+  }
+
+  /** Returns the command that loads the file. */
+  String write() throws IOException {
+    Path file = home.resolve("env");
+    Files.writeString(file, text);
+    return ". " + quoted(file);
+  }
+
+  private void export(String name, Object value) {
+    text.append("export ").append(name).append('=').append(quoted(value)).append('\n');
+  }
+
+  private void define(String name, String command) {
+    text.append(name).append("() { ").append(command).append(" \"$@\"; }\n");
+  }
+
+  private static String quoted(Object value) {
+    return "'" + value.toString().replace("'", "'\\''") + "'";
+  }
+}
