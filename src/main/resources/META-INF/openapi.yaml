@@ -5,11 +5,11 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
-    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq. A byte order mark and blank lines are ignored. Appends, CloudEvents and batches may have `Content-Encoding: gzip`; the size limits apply after decompression. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
+    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq (also with the separators of RFC 7464). A byte order mark and blank lines are ignored. Appends, CloudEvents and batches may have `Content-Encoding: gzip`; the size limits apply after decompression. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
 
     Every error is an RFC 9457 problem; an error means that nothing has changed, except `unconfirmed`.
   license:
@@ -122,8 +122,8 @@ paths:
       - $ref: '#/components/parameters/source'
       - $ref: '#/components/parameters/sourceSequence'
       requestBody:
-        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
-          one application/json entry, all or none. A JSON array is one entry.'
+        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF, CR LF or CR, becomes
+          one application/json entry, all or none. A JSON array is one entry. The bytes are stored as written, except that JSON loses its byte order mark.'
         required: false
         content:
           # Generators take the first media type, and cannot send a wildcard.
@@ -892,7 +892,7 @@ paths:
       operationId: getReceipt
       tags: [tlog]
       summary: An entry's receipt, which can be verified offline
-      description: Waits for a signed head that covers the entry, and briefly for the cosignatures of live peers. If there is none in time, the response is 503 (`not-signed`); retry.
+      description: Waits for a signed head that covers the entry, and then up to 2 s for the cosignatures of live peers. If there is none in time, the response is 503 (`not-signed`); retry.
       parameters:
       - $ref: '#/components/parameters/origin'
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
@@ -1116,7 +1116,7 @@ paths:
       summary: A trust policy to review and keep
       description: Lists the nodes' keys, the keys of logs that those do not cover, and all witnesses. A node's key, such as `parley/n1+…`, stands for all logs of that node.
       parameters:
-      - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes', schema: {type: string}}
+      - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -1469,8 +1469,8 @@ paths:
       - $ref: '#/components/parameters/source'
       - $ref: '#/components/parameters/sourceSequence'
       requestBody:
-        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
-          one application/json entry, all or none. A JSON array is one entry.'
+        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF, CR LF or CR, becomes
+          one application/json entry, all or none. A JSON array is one entry. The bytes are stored as written, except that JSON loses its byte order mark.'
         required: false
         content:
           # Generators take the first media type, and cannot send a wildcard.
@@ -1974,6 +1974,7 @@ paths:
       operationId: reportFailure
       tags: [groups]
       summary: Count a failed try, and park the entry after `maxTries`
+      description: The error is stored as one line of up to 200 characters.
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/member'
@@ -2134,7 +2135,7 @@ paths:
       operationId: rewindGroup
       tags: [groups]
       summary: Restart all partitions from a new start, in a new epoch
-      description: Needs `parley-admin`. Parked entries before the new start stay parked.
+      description: Needs `parley-admin`. Parked entries before the new start stay parked. So does one that another node parks during the rewind, but without its error.
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/idempotencyKey'
@@ -2243,7 +2244,7 @@ paths:
       - $ref: '#/components/parameters/cursor'
       responses:
         '200':
-          description: Newest first
+          description: The last 256, newest first
           content: {application/json: {schema: {$ref: '#/components/schemas/PartitionMoves'}}}
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
@@ -2794,7 +2795,7 @@ paths:
       - batch
       summary: Write many things in one request
       description: 'Each line, or each element of a JSON array, is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
-        request is refused and nothing is written. With an Idempotency-Key the batch is one commit, and a repeat gets the first result of every line.'
+        request is refused and nothing is written. With an Idempotency-Key the batch is one commit, and a repeat gets the first result of every line. If it then has only appends without a `key`, it is atomic.'
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - name: atomic
@@ -3779,7 +3780,7 @@ paths:
       tags:
       - checkpoints
       summary: Hash all states of a checkpoint again
-      description: Waits up to ten minutes.
+      description: Waits up to ten minutes. It checks the states submitted so far, so `valid` does not mean that the checkpoint is complete.
       parameters:
       - name: id
         in: path
@@ -3854,7 +3855,7 @@ paths:
       - name: logicalTime
         in: query
         required: true
-        description: How far that node is, by its own measure; not less than in its last complete checkpoint
+        description: How far that node is, by its own measure; not less than in its last complete checkpoint that was not automatic
         schema:
           type: integer
           format: int64
@@ -7323,7 +7324,7 @@ components:
         age:
           type: string
           description: How long ago the first of them was written, an ISO 8601 duration
-        estimated: {type: boolean, description: True if both figures include an estimate for archived entries}
+        estimated: {type: boolean, description: 'True if both figures include an estimate for archived entries. The archive is not read, so they are taken to be evenly spread, or with `key` counted as one'}
     History:
       type: object
       required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused, refusedByReason]
@@ -9442,7 +9443,7 @@ components:
         defined: {$ref: '#/components/schemas/Time'}
         rules: {$ref: '#/components/schemas/SiteRules'}
         state: {type: string, enum: [invited, connected, failing, forked, paused, offline, revoked], description: '`invited`: its token has not been used. `forked`: its log contradicts what it has sent'}
-        token: {type: string, description: Only in the response to the request that issued it}
+        token: {type: string, description: 'Only in the first response to the request that issued it. It is never stored, so a repeat with the same Idempotency-Key has none; issue a new one'}
         enrolled: {$ref: '#/components/schemas/Time'}
         lastContact: {$ref: '#/components/schemas/Time'}
         node: {type: string, description: The node that heard it last}
@@ -9602,7 +9603,7 @@ components:
         partitions: {type: integer, description: 1 to 256; 16 by default}
         start: {type: string, description: '`beginning` (the default), `now` or an RFC 3339 time. Counts only at creation'}
         lease: {type: string, description: A duration of 1 s to 1 h; 15 s by default}
-        maxTries: {type: integer, description: Tries before an entry is parked; 5 by default}
+        maxTries: {type: integer, description: 'Tries before an entry is parked, 1 to 1,000,000; 5 by default'}
         keep: {type: integer, description: 'Checkpoints kept for each partition, 1 to 10; 3 by default'}
     GroupRewind:
       type: object
@@ -9616,7 +9617,7 @@ components:
       properties:
         entries: {type: integer, format: int64}
         seconds: {type: number, format: double, description: The age of the oldest unprocessed entry}
-        exact: {type: boolean, description: False if the figures are lower limits or include an estimate of archived entries}
+        exact: {type: boolean, description: 'False if the figures are lower limits, because each request counts about 130,000 further entries, up to 4 million. Also false if they include archived entries below the cut, which are estimated and shared evenly among the partitions'}
     GroupStatistics:
       type: object
       required: [members, moves, checkpoints, meanCheckpointMillis, stateBytes, parked]
@@ -10053,7 +10054,7 @@ components:
             $ref: '#/components/schemas/Problem'
     InvalidRequest:
       description: '`invalid-request`: something in the path, query, headers or fields is not allowed, unknown fields
-        and query parameters among it. `serialisation`: the bytes are not what they claim to be.'
+        and query parameters among it. `serialisation`: the bytes are not what they claim to be, such as malformed JSON or UTF-8, or a duplicate JSON key.'
       content:
         application/problem+json:
           schema:
@@ -10066,7 +10067,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     NotAcceptable:
-      description: '`not-acceptable`: Accept allows none of the media types that this call answers with; nothing has happened.'
+      description: '`not-acceptable`: Accept allows none of the media types that this call answers with; nothing has happened. `application/problem+json` alone excludes nothing.'
       content:
         application/problem+json:
           schema:
@@ -10286,7 +10287,7 @@ components:
         Parley-Nodes:
           $ref: '#/components/headers/Parley-Nodes'
     Unavailable:
-      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names, or is still fetching a payload. `archive-unavailable`: it cannot read the archive that `detail` names. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
+      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` or the feed''s cursor names, is still fetching a payload, or a view has not reached the end of the log. `archive-unavailable`: it cannot read the archive that `detail` names. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
       content:
         application/problem+json:
           schema:
@@ -10455,7 +10456,7 @@ components:
       schema:
         $ref: '#/components/schemas/Exact'
     Parley-Expires:
-      description: When the value expires, if it does
+      description: When the value expires, if it does. A read of such a value has the Cache-Control `no-cache`
       schema:
         $ref: '#/components/schemas/Time'
     Parley-Next:
