@@ -117,7 +117,7 @@ export class Chart {
       scales: {x: {range: period}, y: {range}},
       axes: [
         {...axis, size: 24, space: 54, incrs: TICK_SECONDS, grid: {show: false}, values: times},
-        {...axis, size: 60, space: 24, values},
+        {...axis, size: 70, space: 24, values},
       ],
       series: [
         {},

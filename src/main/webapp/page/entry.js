@@ -53,13 +53,11 @@ export const abbreviated = text => text && el('span', {class: 'abbreviated', tit
 export const COLUMNS = {
   time: ['Time', row => timestamp(row.timestamp, preciseTime)],
   origin: ['Origin', row => originName(row.origin), 'optional'],
-  sequence: ['Sequence', row => number(row.sequence), 'number optional'],
   stream: ['Stream', row => abbreviated(row.stream), 'optional'],
   site: ['Site', row => abbreviated(row.from?.site), 'optional'],
   key: ['Key', row => abbreviated(row.key)],
   writer: ['Writer', row => abbreviated(row.writer), 'muted optional'],
   payload: ['Payload', row => absenceOf(row) ?? eventSummary(row) ?? (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
-  type: ['Type', row => row.mediaType.split(';')[0], 'muted optional'],
   size: ['Size', row => size(row.size), 'number optional'],
 };
 

@@ -88,6 +88,11 @@ export class List {
     this.refresh();
   };
 
+  /** Goes to the first page, for when the list's contents have changed. */
+  restart() {
+    this.#go(this.#position.prefix, []);
+  }
+
   filter() {
     return filter('Name prefix', prefix => this.#go(prefix, []));
   }

@@ -35,15 +35,46 @@ export function seconds(duration) {
   return Number(days ?? 0) * 86_400 + Number(hours ?? 0) * 3600 + Number(minutes ?? 0) * 60 + Number(rest ?? 0);
 }
 
+const SIZE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
+
+/** Rounds 1.15 up, as Java does. `toFixed` would round it down. */
+const TENTHS = new Intl.NumberFormat('en', {minimumFractionDigits: 1, maximumFractionDigits: 1});
+
+/**
+ * In powers of 1,000, exactly as `Units.bytes` prints it for the command.
+ * @param {number} bytes
+ */
 export function size(bytes) {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   let value = bytes;
   let unit = 0;
-  while (value >= 1024 && unit < units.length - 1) {
-    value /= 1024;
-    unit++;
+  for (; value >= 999.95; unit++) {
+    value /= 1000;
   }
-  return `${value < 10 && unit > 0 ? value.toFixed(1) : number(Math.round(value))} ${units[unit]}`;
+  return `${unit > 0 ? TENTHS.format(value) : value} ${SIZE_UNITS[unit]}`;
+}
+
+/**
+ * A size for a form field. It is not rounded, so that saving the form keeps the number of bytes.
+ * @param {number} bytes
+ */
+export function exactSize(bytes) {
+  const [whole, ...fraction] = number(bytes).split(',');
+  return `${`${whole}.${fraction.join('')}`.replace(/\.?0*$/, '')} ${SIZE_UNITS[fraction.length]}`;
+}
+
+/**
+ * The bytes of a typed size. Like the command, it also accepts binary units.
+ * @param {string} text
+ */
+export function parseSize(text) {
+  const [, amount, prefix = '', binary] = /^(\d+(?:\.\d+)?)\s*(?:([KMGTP])(I)?)?B$/.exec(text.toUpperCase()) ?? [];
+  const power = SIZE_UNITS.findIndex(unit => unit.toUpperCase() === `${prefix}B`);
+  // Multiplying a decimal fraction could lose a byte.
+  const bytes = Math.floor(binary ? Number(amount) * 1024 ** power : Number(`${amount}e${3 * power}`));
+  if (!Number.isSafeInteger(bytes)) {
+    throw new Error(`“${text}” is not a valid size. Use a number and a unit, such as 500 MB or 1.5 GB.`);
+  }
+  return bytes;
 }
 
 /** An integer of any size, which the API gives as a string. */

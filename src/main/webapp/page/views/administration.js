@@ -15,7 +15,7 @@ const SOURCES = ['users?limit=1000', 'peers?limit=1000', 'gossip', 'checkpoints/
 
 /** @param {View} view */
 export function administration(view) {
-  const title = () => heading('Administration', 'Users, peers, backups and runtime settings');
+  const title = () => heading('Settings', 'Users, peers, backups and runtime settings');
   let changing = 0;
 
   /** @type {Change} */

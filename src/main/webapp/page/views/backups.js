@@ -49,6 +49,6 @@ export function backups(view, {available, reason, folder, next, keep, overdue, i
       description: `${view.user.node} keeps ${count(keep, 'backup')} in ${folder} · ${next ? `Next: ${time(next)}` : 'No schedule'}`,
       tools: [overdue && badge('warning', 'Overdue'), button('Back up now', start, {disabled: items.some(one => one.state === 'running')})],
     },
-    items.length > 0 ? rows : empty('No backups yet'),
+    items.length > 0 ? rows : empty('No backups yet', 'Press Back up now, or run parley backup.'),
   );
 }

@@ -78,7 +78,7 @@ export function checkpoints(view) {
       ),
       panel(
         {title: 'History', description: schedule},
-        list.content(rows, empty('No checkpoints yet', 'An administrator can trigger one, or set an interval under Administration.')),
+        list.content(rows, empty('No checkpoints yet', 'An administrator can trigger one, or set an interval under Settings.')),
       ),
     );
   }
@@ -134,7 +134,7 @@ function details(view, one, newBytes) {
         columns: [
           ['Node', node => el('strong', {}, node)],
           ['Full size', node => size(one.nodes[node].size), 'number'],
-          ['New data', node => (newBytes?.has(node) ? size(newBytes.get(node)) : '–'), 'number'],
+          ['New data', node => (newBytes?.has(node) ? size(newBytes.get(node) ?? 0) : '–'), 'number'],
           ['Logical time', node => one.nodes[node].logicalTime, 'number'],
           ['Actions', actions, 'actions'],
         ],

@@ -4,6 +4,7 @@ import {table} from '../table.js';
 import {count, number, since, size} from '../text.js';
 import {badge, empty, footer, heading, hint, loading, notice, originName, panel, stat} from '../ui.js';
 import {eventTable} from './events.js';
+import {firstSteps} from './first-steps.js';
 import {alerts, isLagging, isReporting, isUnreachable, lag, status} from './health.js';
 import {metrics} from './metrics.js';
 import {linkPanel, readLink} from './sites/link.js';
@@ -43,6 +44,7 @@ export function cluster(view) {
       heading('Overview', `The cluster as seen from ${view.user.node}`, now && health(now, problems)),
       problems.length > 0 &&
         notice('bad', el('strong', {}, 'Alerts'), el('ul', {}, problems.map(text => el('li', {}, text)))),
+      now?.usage.entries === 0 && firstSteps(view),
       now && stats(now),
       link && linkPanel(link),
       panel({title: 'Nodes'}, now ? nodeTable(now.nodes) : loading()),
@@ -128,7 +130,7 @@ function nodeTable(nodes) {
 /** @param {Cluster} cluster */
 function matrix({nodes, origins, otherOrigins}) {
   if (origins.length === 0) {
-    return empty('No writes yet');
+    return empty('No writes yet', 'After the first write, this shows which nodes have it.');
   }
   const live = nodes.filter(node => node.state === 'live');
   /** @type {(node: Member) => Column<number>} */

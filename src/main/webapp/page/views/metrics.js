@@ -1,7 +1,7 @@
 import {Chart} from '../chart.js';
 import {get} from '../client.js';
 import {el} from '../dom.js';
-import {capitalised, number} from '../text.js';
+import {capitalised, number, size} from '../text.js';
 
 /** @import {View} from '../view.js' */
 
@@ -11,15 +11,18 @@ const KEPT = 720;
 const RANGES = {5: 'Last 5 minutes', 15: 'Last 15 minutes', 60: 'Last hour'};
 
 /** @param {number} value */
-const short = value => number(value >= 10 ? Math.round(value) : Number(value.toPrecision(2)));
+const rounded = value => (value >= 10 ? Math.round(value) : Number(value.toPrecision(2)));
 
 /** @type {(...units: string[]) => (value: number) => string} each unit is 1,000 of the one before */
 const scaled = (...units) => value => {
   const power = units.filter((unit, i) => i > 0 && value >= 1000 ** i).length;
-  return short(value / 1000 ** power) + units[power];
+  return number(rounded(value / 1000 ** power)) + units[power];
 };
 const millis = scaled(' ms', ' s');
 const rate = scaled('/s', 'k/s');
+
+/** @param {number} bytes */
+const traffic = bytes => `${size(rounded(bytes))}/s`;
 
 const CHARTS = [
   {title: 'Throughput', description: 'Writes accepted by this node', format: rate, series: {Writes: 'writes'}},
@@ -38,7 +41,7 @@ const CHARTS = [
   {
     title: 'Network traffic',
     description: 'Bytes exchanged with peers',
-    format: scaled(' B/s', ' kB/s', ' MB/s'),
+    format: traffic,
     series: {Sent: 'sentBytes', Received: 'receivedBytes'},
   },
   {title: 'Messages', description: 'Messages exchanged with peers', format: rate, series: {Sent: 'sent', Received: 'received'}},

@@ -1,11 +1,12 @@
 import {Changes} from '../changes.js';
-import {Refusal, call, path} from '../client.js';
+import {Refusal, call, get, path} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
 import {download} from '../payload.js';
 import {table} from '../table.js';
 import {origin, size} from '../text.js';
-import {button, empty, field, heading, hint, input, originName, panel, submit, timestamp, toolbar} from '../ui.js';
+import {button, checkbox, empty, field, heading, hint, input, originName, panel, submit, timestamp, toolbar} from '../ui.js';
+import {BOOKMARKS, getWithoutBookmarks} from './bookmarks.js';
 
 /** @import {View} from '../view.js' */
 /** @typedef {{name: string, stamp: string, origin: string, timestamp: string, mediaType: string, size: number, expires?: string}} Register */
@@ -20,10 +21,16 @@ const CONFLICT = 'This register has changed since you started editing. Copy your
  * @param {View} view
  */
 export function registers(view) {
-  /** @type {List<Register>} */
-  const list = new List(view, 'registers', () => {
+  let showsBookmarks = false;
+  const onLoaded = () => {
     draw();
     refreshValues();
+  };
+
+  /** @type {List<Register>} */
+  const list = new List(view, 'registers', onLoaded, {
+    read: (where, options) => (showsBookmarks ? get : getWithoutBookmarks)(where, options),
+    gap: 'The registers in this range are hidden or were deleted.',
   });
   const mayWrite = view.user.may('parley-writer');
   const open = new Set();
@@ -66,10 +73,17 @@ export function registers(view) {
         ['Origin', one => originName(one.origin), 'optional'],
       ],
     });
+    const bookmarks = checkbox(`Show the command’s ${BOOKMARKS}… registers`, {name: 'bookmarks', onchange: showBookmarks});
     view.show(
       heading('Registers', 'Named values; the last write wins', mayWrite && button('New register', create, {class: 'primary'})),
-      panel({title: 'Values', tools: list.filter()}, list.content(rows, empty('No registers yet', 'Use them for settings, flags and other small values.'))),
+      panel({title: 'Values', tools: [bookmarks, list.filter()]}, list.content(rows, empty('No registers yet', 'Writers create them with New register or parley registers set, for settings, flags and other small values.'))),
     );
+  }
+
+  /** @param {{target: HTMLInputElement}} event */
+  function showBookmarks(event) {
+    showsBookmarks = event.target.checked;
+    list.restart();
   }
 
   /** @param {Register} register */

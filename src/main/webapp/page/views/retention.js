@@ -2,7 +2,7 @@
 
 import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
-import {count, seconds, size} from '../text.js';
+import {count, exactSize, parseSize, seconds, size} from '../text.js';
 import {button, checkbox, field, hint, input, notice} from '../ui.js';
 
 /** @import {View} from '../view.js' */
@@ -15,30 +15,15 @@ import {button, checkbox, field, hint, input, notice} from '../ui.js';
 const NAME_OR_PATTERN = /^(([\w-]+|\*)\.)*([\w-]+|\*\*?)$/;
 
 const TIME_UNITS = {d: 86_400, h: 3600, m: 60, s: 1};
-const BINARY_UNITS = {TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10, B: 1};
-const SIZE_UNITS = {...BINARY_UNITS, TB: 1e12, GB: 1e9, MB: 1e6, kB: 1e3};
 
 /**
  * In the largest unit that needs no rounding.
- * @type {(value: number, units: Record<string, number>, separator: string) => string | undefined}
+ * @param {string} age ISO 8601
  */
-function exactly(value, units, separator) {
-  const unit = Object.keys(units).find(name => value % units[name] === 0);
-  return unit && `${value / units[unit]}${separator}${unit}`;
-}
-
-/** @param {string} age ISO 8601 */
-const ageText = age => exactly(seconds(age), TIME_UNITS, '') ?? age;
-
-/** @param {string} text */
-function parseSize(text) {
-  const [, amount, unit = 'B'] = /^(\d+(?:\.\d+)?)\s*([a-z]+)?$/i.exec(text) ?? [];
-  const factor = Object.entries(SIZE_UNITS).find(([name]) => name.toLowerCase() === unit.toLowerCase())?.[1];
-  const bytes = Math.round(Number(amount) * Number(factor));
-  if (!Number.isSafeInteger(bytes)) {
-    throw new Error(`“${text}” is not a valid size. Use a number and a unit, such as 500 MiB or 1.5 GB.`);
-  }
-  return bytes;
+function ageText(age) {
+  const value = seconds(age);
+  const unit = Object.entries(TIME_UNITS).find(([, length]) => value % length === 0);
+  return unit ? `${value / unit[1]}${unit[0]}` : age;
 }
 
 const PARSERS = {age: String, entries: Number, bytes: parseSize};
@@ -47,7 +32,7 @@ const PARSERS = {age: String, entries: Number, bytes: parseSize};
 const fieldValues = ({age, entries, bytes} = {}) => ({
   age: age && ageText(age),
   entries: entries?.toString(),
-  bytes: bytes === undefined ? undefined : exactly(bytes, BINARY_UNITS, ' '),
+  bytes: bytes === undefined ? undefined : exactSize(bytes),
 });
 
 /** @param {Limits} [limits] */
@@ -89,7 +74,7 @@ function limitFields(policy, group, title, help) {
       {class: 'fields'},
       field('Age', limit('age'), 'Such as 30d or 12h'),
       field('Entries', limit('entries', {type: 'number', min: 1})),
-      field('Size', limit('bytes'), 'Such as 10 GiB'),
+      field('Size', limit('bytes'), 'Such as 10 GB'),
     ),
   );
 }

@@ -61,7 +61,7 @@ export function storage(view) {
       patterns.length > 0 && patternPanel(view, patterns, poll),
       status.heldBy.length > 0 && holdPanel(status.heldBy),
       cut.length > 0 && panel({title: 'Cut logs', description: `Earlier entries are ${archive ? 'archived or ' : ''}gone; the rest remains provable`}, logTable(cut)),
-      isAdmin && panel({title: 'Erasures'}, erasures.content(erasureTable(erasures.items, erasing), empty('No erasures', 'Erase an entry or a key in the Streams view.'))),
+      isAdmin && panel({title: 'Erasures'}, erasures.content(erasureTable(erasures.items, erasing), empty('No erasures', 'Erase an entry or a key under Streams.'))),
     );
   }
 
@@ -85,7 +85,7 @@ export function storage(view) {
     const rows = table(found.slice(0, limit), {label: 'Streams', key: one => one.name, stacked: true, columns});
     return panel(
       {title: 'Storage by stream', description: `${size(total)} of payloads in ${count(streams.length, 'stream')}, largest first`, tools},
-      found.length > 0 ? rows : empty(search ? 'No matches' : 'No streams yet'),
+      found.length > 0 ? rows : search ? empty('No matches') : empty('No streams yet', 'A stream that you may read appears here with its first entry.'),
       found.length > limit && footer(hint(`${number(limit)} of ${count(found.length, 'stream')}`), more),
     );
   }

@@ -1,15 +1,17 @@
+import {get} from '../client.js';
 import {el} from '../dom.js';
 import {entryPanel, isInvalid} from '../entries.js';
 import {COLUMNS, appendButton} from '../entry.js';
 import {eraseKeyButton} from '../erase.js';
 import {List} from '../list.js';
 import {table} from '../table.js';
-import {number, size} from '../text.js';
-import {button, empty, field, heading, input, panel, submit, timestamp, toolbar} from '../ui.js';
+import {count, number, size} from '../text.js';
+import {button, empty, field, heading, input, notice, panel, submit, timestamp, toolbar} from '../ui.js';
 import {policySource} from './retention.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Inheritance} from './retention.js' */
+/** @import {Status} from './storage.js' */
 /** @typedef {Inheritance & {name: string, entries: number, bytes: number, lastWrite?: string}} Stream */
 
 /** The address has the same parameters as the API. */
@@ -19,7 +21,7 @@ const PARAMETERS = ['stream', 'key', 'from', 'to'];
 const PAGE_SIZE = 8;
 
 /**
- * The streams, and a search of their entries.
+ * The streams and their entries: the whole log, or what a search finds in it.
  * @param {View} view
  */
 export function streams(view) {
@@ -27,13 +29,14 @@ export function streams(view) {
 
   /** @type {List<Stream> | undefined} undefined if a pattern is invalid */
   let list = newList();
+  let cut = 0;
 
   const entries = entryPanel(view, {
-    columns: [COLUMNS.time, COLUMNS.stream, COLUMNS.key, COLUMNS.payload, COLUMNS.writer, COLUMNS.size],
+    columns: [COLUMNS.time, COLUMNS.origin, COLUMNS.stream, COLUMNS.key, COLUMNS.payload, COLUMNS.writer, COLUMNS.size],
     none: () =>
       query.size > 0
         ? empty('No matching entries', 'A key must match exactly. The search covers the streams that you may read.')
-        : empty('No entries yet'),
+        : empty(cut > 0 ? 'No entries left' : 'No entries yet', 'Entries that you may read appear here as soon as any node accepts them.'),
     draw,
   });
 
@@ -45,9 +48,10 @@ export function streams(view) {
     const stream = query.getAll('stream').find(pattern => !pattern.includes('*'));
     const key = query.get('key') ?? undefined;
     view.show(
-      heading('Streams', 'Find entries by stream, key and time', eraseKeyButton(view, {stream, key}, entries.onErased), appendButton(view, {stream, key})),
+      heading('Streams', 'Follow new entries, or find them by stream, key and time', eraseKeyButton(view, {stream, key}, entries.onErased), appendButton(view, {stream, key})),
       searchForm(query, search),
       list && streamPanel(list, query),
+      cut > 0 && query.size === 0 && cutNotice(cut),
       entries.render(),
     );
   }
@@ -80,7 +84,17 @@ export function streams(view) {
     }
   });
   entries.select(query);
+  view.every(5000, async () => {
+    /** @type {Status} */
+    const {logs} = await get('retention', {signal: view.signal});
+    cut = logs.reduce((sum, one) => sum + one.firstSequence, 0);
+    draw();
+  });
 }
+
+/** @param {number} cut */
+const cutNotice = cut =>
+  notice('info', `${count(cut, 'older entry has', 'older entries have')} expired or moved to the archive. See `, el('a', {href: '#storage'}, 'where each log starts'), '.');
 
 /** @param {string[][]} pairs */
 const queryOf = pairs => new URLSearchParams(pairs.filter(([name, value]) => value && PARAMETERS.includes(name)));
@@ -110,7 +124,7 @@ function streamPanel(list, query) {
   });
   const none = query.has('stream')
     ? empty('No matching streams', `No stream that you may read matches “${query.getAll('stream').join(' ')}”.`)
-    : empty('No streams yet', 'A stream that you may read appears here with its first entry.');
+    : empty('No streams yet', 'A stream that you may read appears here with its first entry. Writers add entries with Append entry or parley append.');
   return panel({title: 'Streams', description: 'Totals for all keys and times'}, list.content(rows, none));
 }
 

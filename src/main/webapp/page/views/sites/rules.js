@@ -2,12 +2,13 @@
 
 import {get} from '../../client.js';
 import {el} from '../../dom.js';
+import {exactSize, parseSize, size} from '../../text.js';
 import {field, hint, input} from '../../ui.js';
 import {isRefusal} from './status.js';
 
 /** @import {Rules} from './status.js' */
 
-const MIB = 2 ** 20;
+const DEFAULT_QUOTA = 2 ** 30;
 const VERBATIM = {autocapitalize: 'off', spellcheck: 'false'};
 
 /** @type {(form: FormData, name: string) => string} */
@@ -23,7 +24,7 @@ export const ruleFields = ({up, down, quota} = {}) => [
   field('Streams up', patterns('up', 'sales.{site}', up?.streams), 'What the site sends: names or patterns, separated by spaces'),
   field('Streams down', patterns('down', 'catalog orders.{site}', down?.streams), 'What the site receives'),
   field('Registers down', el('textarea', {name: 'registers', rows: 2, placeholder: 'price/', ...VERBATIM}, down?.registers?.join('\n')), 'Prefixes of names, one on each line'),
-  field('Quota in MiB a day', input('quota', {type: 'number', min: 0, step: 'any', required: false, value: quota && quota.bytesPerDay / MIB}), 'How much the site may send. If empty, 1,024'),
+  field('Quota per day', input('quota', {...VERBATIM, required: false, value: quota && exactSize(quota.bytesPerDay)}), `How much the site may send, such as 500 MB. If empty, ${size(DEFAULT_QUOTA)}`),
   hint('{site} stands for the site’s name.'),
 ];
 
@@ -37,7 +38,7 @@ export function rulesOf(form, before) {
   return {
     up: {streams: words('up')},
     down: {streams: words('down'), registers: registers.filter(Boolean)},
-    ...(quota && {quota: {bytesPerDay: Math.round(Number(quota) * MIB)}}),
+    ...(quota && {quota: {bytesPerDay: parseSize(quota)}}),
   };
 }
 

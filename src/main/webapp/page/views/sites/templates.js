@@ -38,7 +38,7 @@ export function templatePanel(view, templates, onChanged) {
   }
   return panel(
     {title: 'Templates', description: 'One set of rules for many sites', tools: isAdmin && button('New template', () => create(view, onChanged))},
-    templates.length > 0 ? table(templates, {label: 'Templates', key: one => one.name, stacked: true, columns}) : empty('No templates'),
+    templates.length > 0 ? table(templates, {label: 'Templates', key: one => one.name, stacked: true, columns}) : empty('No templates', 'An administrator can create one for sites that share their rules.'),
   );
 }
 

@@ -54,7 +54,7 @@ class CutLogViewsTest {
     node.gone.add("log/events");
     node.gone.add("before=");
     latest("'text':'the payload'");
-    logIn("log");
+    logIn("streams");
     page.see("512 older entries have expired");
     page.see("the payload");
     latest("'lost':{'time':'" + TIME + "'}");
@@ -140,9 +140,9 @@ class CutLogViewsTest {
     respond("latest", "{'type':'urn:parley:problem:archive-unavailable','detail':'It is down'}");
     logIn("storage");
     page.seeMatch(keyed("Archive"), ".*Writes go on.*connection refused.*Failing since.*");
-    page.seeMatch(keyed("orders"), ".*7d\\s+1 entry \\(2.0 KiB\\) archived.*");
+    page.seeMatch(keyed("orders"), ".*7d\\s+1 entry \\(2.0 kB\\) archived.*");
     assertEquals(List.of(), page.accessibilityViolations());
-    page.open("log", "It is down. The page keeps trying.");
+    page.open("streams", "It is down. The page keeps trying.");
     respond("latest", "{'items':[],'more':false,'feed':'f','archived':true}");
     page.see("Older entries are in the archive");
   }

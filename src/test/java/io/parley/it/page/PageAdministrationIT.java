@@ -85,7 +85,7 @@ class PageAdministrationIT extends ApiTest {
     try {
       page.press("Log out");
       page.logIn(server, auditor, FIRST);
-      page.seeMatch("nav", "Signed logs");
+      page.seeMatch("nav", "\\s*Cluster\\s+Signed logs\\s*");
       page.see(".user", auditor);
       page.press(keyed(origin), "Verify entry");
       page.press("dialog", "Verify");

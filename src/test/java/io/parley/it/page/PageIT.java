@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.support.Units;
 import io.parley.it.Tier;
 import io.parley.it.cluster.ClusterTest;
 import io.parley.it.cluster.StoreFailureIT;
@@ -30,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tier.DEFAULT)
 @Order(0) // It expects its own data on the first page of each list.
 class PageIT extends ClusterTest {
+  private static final String ENTRIES = keyed("Entries");
+  private static final String ROW = ENTRIES + " tbody tr";
+
   /** Each part of the page, and what it shows once loaded. */
   private static final Map<String, String> VIEWS =
       Map.ofEntries(
@@ -40,7 +44,6 @@ class PageIT extends ClusterTest {
           Map.entry("groups", "0-of-the-page"),
           Map.entry("sinks", "As seen from n1"),
           Map.entry("sites", "One set of rules for many sites"),
-          Map.entry("log", "for the page"),
           Map.entry("counters", "activity"),
           Map.entry("registers", "0-of-the-page"),
           Map.entry("checkpoints", "of-the-page"),
@@ -69,6 +72,27 @@ class PageIT extends ClusterTest {
       bent().then(done, failure => done(failure.message));\
       """;
 
+  /** Reports a size as it is shown, and the bytes that a form saves for it. */
+  private static final String SIZE =
+      """
+      const [bytes, done] = arguments;
+      import('/parley/page/text.js')
+        .then(text => [text.size(+bytes), String(text.parseSize(text.exactSize(+bytes)))])
+        .then(done, failure => done(failure.message));\
+      """;
+
+  /** The log of a cluster that tests share is never empty. */
+  private static final String EMPTY_LOG =
+      """
+      const realFetch = window.fetch;
+      window.fetch = async (url, options) => {
+        const response = await realFetch(url, options);
+        if (!String(url).endsWith('/v1/cluster')) return response;
+        const cluster = await response.json();
+        return Response.json({...cluster, usage: {...cluster.usage, entries: 0}});
+      };
+      """;
+
   @RegisterExtension final WebPage page = new WebPage();
 
   private void awaitNode(String node, String text) {
@@ -86,7 +110,7 @@ class PageIT extends ClusterTest {
       awaitNode(server.name(), "Ready");
     }
 
-    page.open("log", "Append entry");
+    page.open("streams", "Append entry");
     String markup = "{\"page\":\"<img src=x onerror=document.title='ran'> " + product + "\"}";
     cluster.without(shown).get(0).client().append(markup);
     page.see("onerror=document.title='ran'> " + product);
@@ -100,8 +124,9 @@ class PageIT extends ClusterTest {
     page.click(keyed("page." + product));
     page.seeMatch(
         ".details" + keyed("page." + product + " by node"), ".*" + shown.name() + "\\s+1\\s+0\\s*");
-    page.open("events", "by admin (unauthenticated) from 127.0.0.1 was rejected (401)");
     page.open("audit", "admin (unauthenticated)");
+    page.open("events", "Message");
+    assertFalse(page.text("main").contains("unauthenticated"));
   }
 
   @Test
@@ -110,33 +135,76 @@ class PageIT extends ClusterTest {
     page.logIn(cluster.server(0));
     cluster.servers().forEach(server -> awaitNode(server.name(), "In sync"));
     page.seeMatch(keyed("Log entries") + " strong", "[1-9][0-9,]*");
-    page.seeMatch(keyed("Storage on n1"), ".*B of [0-9.,]+ .iB.*");
-    page.seeMatch(keyed("Heap on n1"), ".*iB of [0-9.,]+ .iB.*");
+    page.seeMatch(keyed("Storage on n1"), ".*B of [0-9.]+ [MGT]B.*");
+    page.seeMatch(keyed("Heap on n1"), ".*[MG]B of [0-9.]+ [MG]B.*");
     page.seeMatch("figure:nth-child(2) .legend", "p50 [0-9.]+ m?s\\s+p99 [0-9.]+ m?s.*");
+    assertFalse(page.text("main").contains("First steps"));
   }
 
   @Test
-  void theLogPausesPagesAndIndentsJson() {
+  void anEmptyLogShowsTheFirstStepsForTheUsersRole() {
+    page.browser()
+        .executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", EMPTY_LOG));
+    page.logIn(cluster.server(0));
+    page.seeMatch(keyed("First steps"), ".*parley append.*Define one.*audit-trail.md.*");
+    page.seeMatch("nav", "Data\\s+Streams.*Cluster\\s+Overview.*Administration\\s+Settings.*");
+
+    page.press("Log out");
+    page.logIn(cluster.server(0), Admin.READER, Admin.password());
+    page.seeMatch(keyed("First steps"), ".*only read.*An administrator defines one.*");
+    assertFalse(page.text("main").contains("Append entry"));
+  }
+
+  @Test
+  void sizesReadAsInTheCommandAndSurviveAForm() {
+    page.logIn(cluster.server(0));
+    for (long bytes : List.of(0L, 999L, 1000L, 1150L, 999_949L, 999_950L, 1L << 30, 1L << 52)) {
+      assertEquals(
+          List.of(Units.bytes(bytes), Long.toString(bytes)),
+          page.browser().executeAsyncScript(SIZE, Long.toString(bytes)));
+    }
+  }
+
+  @Test
+  void theCommandsRegistersAreHiddenUntilAskedFor() {
+    NodeClient node = cluster.client(0);
+    IntStream.rangeClosed(100, 150).forEach(i -> node.put("append/page/" + i, "bookmark"));
+    node.put("apple", "the user's");
+    page.logIn(cluster.server(0));
+    page.open("registers", "Values");
+    page.fill("main", "Filter", "app");
+    page.seeMatch(keyed("Values"), "(?!.*(append/page|Page 1)).*Origin\\s+apple\\s.*");
+
+    page.click("[name=bookmarks]");
+    page.see("tbody tr", "append/page/100");
+    page.press("Next");
+    page.see("tbody tr:last-child", "apple");
+  }
+
+  @Test
+  void anOldLinkToTheLogOpensEntriesThatPausePageAndIndentJson() {
     NodeClient node = cluster.client(0);
     cluster.awaitEqual();
     page.logIn(cluster.server(0));
-    page.open("log", "Live");
+    page.browser().get(cluster.server(0).url() + "/parley/#log");
+    page.see("nav [aria-current]", "Streams");
+    page.see("Live");
     node.appendLines(IntStream.rangeClosed(1, 150).mapToObj("{\"row\":%d}"::formatted).toList());
-    page.see("tbody tr", "{\"row\":150}");
-    page.seeMatch("thead", "Time\\s+Origin\\s+Sequence\\s+Payload.*");
+    page.see(ROW, "{\"row\":150}");
+    page.seeMatch(ENTRIES + " thead", "Time\\s+Origin\\s+Stream\\s+Key\\s+Payload.*");
     page.press("Pause");
     node.append("{\"exact\":12345678901234567890}");
-    page.see("tbody tr:last-child", "{\"row\":51}");
+    page.see(ROW + ":last-child", "{\"row\":51}");
     page.press("Older");
-    page.see("tbody tr", "{\"row\":50}");
+    page.see(ROW, "{\"row\":50}");
     page.press("Newer");
-    page.see("tbody tr", "{\"row\":150}");
+    page.see(ROW, "{\"row\":150}");
 
     page.press("Resume");
-    page.see("tbody tr", "exact");
+    page.see(ROW, "exact");
     page.fill("main", "Filter", "EXACT");
     page.see("1 of 100 entries");
-    page.click("tbody tr");
+    page.click(ROW);
     assertEquals("{\n  \"exact\": 12345678901234567890\n}", page.text("pre"));
   }
 

@@ -97,7 +97,8 @@ class PageReceiptsIT extends ClusterTest {
   }
 
   private void verify(String path) {
-    page.open("log", "Page 1");
+    // The list of streams moves the entries down when it arrives.
+    page.open("streams", "Last write");
     page.click(keyed(path));
     page.press(".details", "Verify");
   }

@@ -132,7 +132,7 @@ class PageRetentionIT extends ApiTest {
     page.click("[name=forbid]");
     page.press("Save");
     page.press("Forbid erasure");
-    page.seeMatch(keyed(name), ".*30d · 1 entry · 1.5 GiB.*Forbidden.*");
+    page.seeMatch(keyed(name), ".*30d · 1 entry · 1.6 GB.*Forbidden.*");
 
     write("PUT", "/groups/" + name, "{\"streams\":[\"" + name + "\"]}", 201);
     try {

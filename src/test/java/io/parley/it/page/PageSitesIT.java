@@ -113,8 +113,9 @@ class PageSitesIT extends ApiTest {
     page.press("Change rules");
     page.click("dialog option[value='']");
     page.fill("dialog", "Streams down", "catalog");
+    assertEquals("1.073741824 GB", page.find("[name=quota]").getDomProperty("value"));
     page.press("dialog", "Save");
-    page.seeMatch(keyed("Rules"), ".*sales\\." + name + ".*catalog.*1\\.0 GiB a day.*");
+    page.seeMatch(keyed("Rules"), ".*sales\\." + name + ".*catalog.*1\\.1 GB a day.*");
 
     page.press("Revoke");
     page.press("dialog", "Revoke");

@@ -114,7 +114,7 @@ class PageStreamsIT extends ApiTest {
       page.logIn(server, shop, password);
       page.see("Uptime");
       page.open("streams", "No streams yet");
-      page.see("No entries yet");
+      page.see(ENTRIES, "No entries");
 
       String key = "<b>Zoë</b> & 100% +1?";
       page.press("Append entry");
@@ -137,7 +137,7 @@ class PageStreamsIT extends ApiTest {
       search("Streams", paris);
       page.see("No matching streams");
       page.see("No matching entries");
-      page.open("log", "Page 1 · 1 entry");
+      page.open("streams", "Page 1 · 1 entry");
       page.open("counters", "No counters yet");
       page.press("Add to counter");
       page.fill("dialog", "Name", shop);
