@@ -21,7 +21,6 @@ import javax.tools.ToolProvider;
  * the marked place of its page's program.
  */
 public final class Manual {
-  public static final String README = "README.md";
   public static final String CLIENT = "src/docs/client.md";
 
   private static final String MARK = "// Paste further examples here.";
@@ -30,19 +29,17 @@ public final class Manual {
 
   private Manual() {}
 
-  /** The source of each class on these pages, by its simple name. */
-  public static Map<String, String> sources(String... pages) throws IOException {
+  /** The source of each class on this page, by its simple name. */
+  public static Map<String, String> sources(String page) throws IOException {
     Map<String, String> sources = new LinkedHashMap<>();
-    for (String page : pages) {
-      String text = Files.readString(Path.of(page));
-      for (String block : BLOCK.matcher(text).results().map(found -> found.group(1)).toList()) {
-        Matcher name = CLASS.matcher(block);
-        if (name.find()) {
-          sources.put(name.group(1), block);
-        } else {
-          assertTrue(text.contains(MARK), page + " has no program for " + block);
-          sources.replaceAll((unused, source) -> source.replace(MARK, block + MARK));
-        }
+    String text = Files.readString(Path.of(page));
+    for (String block : BLOCK.matcher(text).results().map(found -> found.group(1)).toList()) {
+      Matcher name = CLASS.matcher(block);
+      if (name.find()) {
+        sources.put(name.group(1), block);
+      } else {
+        assertTrue(text.contains(MARK), page + " has no program for " + block);
+        sources.replaceAll((unused, source) -> source.replace(MARK, block + MARK));
       }
     }
     return sources;

@@ -82,7 +82,7 @@ class ManualIT {
     Server payara = new Server("n2", ServerSetup.of("payara"), containers);
     Cluster cluster = Cluster.started(List.of(wildfly, payara));
     try {
-      Map<String, String> sources = Manual.sources(Manual.README, Manual.CLIENT);
+      Map<String, String> sources = Manual.sources(Manual.CLIENT);
       sources.replaceAll(
           (name, source) ->
               source
