@@ -9,6 +9,7 @@ import io.parley.cli.admin.UsersCommand;
 import io.parley.cli.group.GroupsCommand;
 import io.parley.cli.log.AppendCommand;
 import io.parley.cli.log.TailCommand;
+import io.parley.cli.register.RegistersCommand;
 import io.parley.cli.sink.SinksCommand;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.site.SitesCommand;
@@ -54,6 +55,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StreamsCommand.class,
       AppendCommand.class,
       TailCommand.class,
+      RegistersCommand.class,
       ViewsCommand.class,
       TotalsCommand.class,
       SearchCommand.class,
@@ -70,6 +72,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       BackupCommand.class,
       DrainCommand.class,
       UsersCommand.class,
+      PolicyCommand.class,
       ReceiptCommand.class,
       VerifyCommand.class,
       AuditCommand.class,

@@ -47,7 +47,7 @@ final class ReceiptCommand extends NodeCommand {
   @Option(
       names = "--original",
       description =
-          "For an entry that came from a site: the receipt under that site's key. Verify it with the policy at /parley/api/v1/sites/NAME/policy.")
+          "For an entry that came from a site: the receipt under that site's key. Verify it with the policy from parley sites policy NAME.")
   boolean original;
 
   @Override
@@ -74,7 +74,10 @@ final class ReceiptCommand extends NodeCommand {
 
   private EntryName entry() {
     if (words.equals(List.of("-"))) {
-      return UserFiles.parseInput(terminal(), EntryName::parse);
+      return UserFiles.parseInput(
+          terminal(),
+          "ORIGIN/SEQUENCE, or a line of search --json or tail --json",
+          EntryName::parse);
     }
     try {
       return EntryName.parse(String.join(" ", words));

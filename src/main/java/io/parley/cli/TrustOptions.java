@@ -15,7 +15,7 @@ final class TrustOptions {
       names = "--policy",
       paramLabel = "FILE",
       description =
-          "The trusted log keys, witnesses and quorum (C2SP tlog-policy). A node proposes one at /parley/api/v1/tlog/policy.")
+          "The trusted log keys, witnesses and quorum (C2SP tlog-policy). Fetch one with parley policy.")
   @Nullable Path file;
 
   @Option(

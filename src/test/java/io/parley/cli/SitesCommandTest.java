@@ -74,6 +74,15 @@ class SitesCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void atASiteTheEmptyListPointsToTheLink() {
+    HttpHandler none = json(200, "{'items':[]}");
+    cluster.next("/sites", none, none);
+    cluster.next("/link", json(200, LINK), problem(404, "unknown-name", "no link"));
+    parley("sites").expect(0, "itself a site", "https://hq.example/parley", "see parley link");
+    assertEquals("", parley("sites").expect(0).err());
+  }
+
+  @Test
   void aSiteIsShownWithAllThatIsWrong() {
     cluster.next(SITE, json(200, FORKED), json(200, FORKED), problem(404, "unknown-name", "none"));
     assertEquals(
@@ -145,7 +154,7 @@ class SitesCommandTest extends ScriptedFixture {
           define berlin --quota 1GB | give --up, --down or --registers
           define berlin --up a --quota 100 | --quota: got "100"
           define berlin --up a --quota 0GB | --quota: got "0GB"
-          define berlin | standard input: the file is empty
+          define berlin | standard input is empty; give the definition as a JSON file, or options such as --up
           define .. --up a | SITE: got ".."
           templates define shop --template other | Unknown option
           --json templates delete shop | put the options after

@@ -53,6 +53,14 @@ class TailCommandTest extends CommandFixture {
   }
 
   @Test
+  void onlyTheTableNamesTheSiteOfAnEntry() {
+    String page = "{'items':[{'json':1},{'json':2,'from':{'site':'berlin'}}],'next':'x'}";
+    cluster.next("/log/feed", json(200, page), json(200, page));
+    parley("tail --from-beginning").expect(0, "-  1\n", "-  (from berlin) 2\n");
+    assertEquals("1\n2\n", payloads());
+  }
+
+  @Test
   void followingOutlastsARestart() {
     piped("1\n", "append s").expect(0);
     cluster.next(

@@ -138,6 +138,13 @@ class ViewQueriesTest extends ViewFixture {
   }
 
   @Test
+  void aSearchNamesTheSiteOfAnEntryOnAnyPage() {
+    cluster.next(
+        ENTRIES, page("a", entry(9, ",'json':1")), page("", entry(8, ",'json':2,'site':'berlin'")));
+    parley("search usage").expect(0, "  1\n", "  (from berlin) 2\n");
+  }
+
+  @Test
   void jsonHasOneItemOnEachLineUpToTheLimit() {
     cluster.next(ENTRIES, page("a", entry(9, ""), entry(8, "")), page("b", entry(7, "")));
     assertEquals(

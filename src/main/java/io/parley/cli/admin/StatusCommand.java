@@ -28,21 +28,10 @@ public final class StatusCommand extends NodeCommand {
     }
     // The link is read from the database, which may be why the node is not ready.
     if (status.flag("ready") && status.has("cluster")) {
-      addLink(status);
+      LinkCommand.find(api()).ifPresent(link -> status.json().add("link", link.json()));
     }
     print(status, () -> show(status, status.object("cluster")));
     return status.flag("ready") ? Exit.OK : Exit.NOT_READY;
-  }
-
-  private void addLink(Fields status) {
-    try {
-      status.json().add("link", api().send(api().request("/link")).body().json());
-    } catch (ApiException e) {
-      // Only a site has one, and a user with restricted rights may not read it.
-      if (e.status != 404 && e.status != 403 && e.status != 503) {
-        throw e;
-      }
-    }
   }
 
   private void show(Fields status, Fields cluster) {

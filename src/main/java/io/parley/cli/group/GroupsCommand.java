@@ -26,7 +26,9 @@ public final class GroupsCommand extends GroupList implements ParkedCommand.Owne
     return group.object("statistics").number("parked");
   }
 
-  @Command(name = "list", description = "Lists groups (the default).")
+  @Command(
+      name = "list",
+      description = "Lists groups (the default). A + marks a lag that is not exact.")
   static final class ListAll extends GroupList {}
 
   @Command(name = "show", description = "Shows a group's settings, members and partitions.")

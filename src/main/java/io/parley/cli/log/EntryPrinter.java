@@ -1,10 +1,10 @@
 package io.parley.cli.log;
 
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints one entry on each line. Columns widen as longer names arrive. */
@@ -32,7 +32,7 @@ final class EntryPrinter {
       if (json) {
         terminal.json(entry.toString());
       } else if (raw) {
-        payload(entry).ifPresent(terminal.interactive() ? terminal::print : terminal::data);
+        Payloads.text(entry).ifPresent(terminal.interactive() ? terminal::print : terminal::data);
       } else if (terminal.interactive()) {
         terminal.print(row(entry));
       } else {
@@ -51,17 +51,7 @@ final class EntryPrinter {
             Units.time(entry.text("timestamp")),
             entry.text("stream"),
             entry.has("key") ? entry.text("key") : "-",
-            payload(entry).orElseGet(() -> absence(entry)));
-  }
-
-  private static Optional<String> payload(Fields entry) {
-    if (entry.json().has("json")) {
-      return Optional.of(entry.json().get("json").toString());
-    }
-    if (entry.has("base64")) {
-      return Optional.of("base64:" + entry.text("base64"));
-    }
-    return entry.has("text") ? Optional.of(entry.text("text")) : Optional.empty();
+            Payloads.withSite(entry, Payloads.text(entry).orElseGet(() -> absence(entry))));
   }
 
   private static String absence(Fields entry) {

@@ -20,15 +20,22 @@ public final class DefinitionFile {
 
   private DefinitionFile() {}
 
-  /** The text as it is, once it is known to be one JSON object. */
-  public static String read(Path file, Terminal terminal) {
+  /**
+   * The text as it is, once it is known to be one JSON object.
+   *
+   * @param options those that the user could give instead, if the command has any
+   */
+  public static String read(Path file, Terminal terminal, String... options) {
     if (!file.equals(STANDARD_INPUT)) {
       return UserFiles.parse(file, DefinitionFile::requireObject);
     }
     if (terminal.interactive() && Terminal.console().isPresent()) {
       terminal.error("Type the definition in JSON. Ctrl+D ends.");
     }
-    return UserFiles.parseInput(terminal, DefinitionFile::requireObject);
+    String instead =
+        options.length == 0 ? "" : ", or options such as " + String.join(", ", options);
+    return UserFiles.parseInput(
+        terminal, "the definition as a JSON file" + instead, DefinitionFile::requireObject);
   }
 
   private static String requireObject(String text) {

@@ -54,7 +54,10 @@ final class DefineSink extends OneSink {
   private String definition() {
     if (!options.anyGiven()) {
       return DefinitionFile.read(
-          Objects.requireNonNullElse(file, DefinitionFile.STANDARD_INPUT), terminal());
+          Objects.requireNonNullElse(file, DefinitionFile.STANDARD_INPUT),
+          terminal(),
+          "--stream",
+          "--webhook");
     }
     if (file != null) {
       throw CommandException.usage(

@@ -1,9 +1,12 @@
 package io.parley.cli.site;
 
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Shows, pauses and resumes a site's link to its headquarters. */
@@ -12,6 +15,18 @@ import picocli.CommandLine.Command;
     description = "At a site, shows, pauses or resumes the link to its headquarters.",
     subcommands = {LinkCommand.Status.class, LinkCommand.Pause.class, LinkCommand.Resume.class})
 public final class LinkCommand extends ShowLink {
+  /** Empty unless the node is a site and lets this user read its link now. */
+  public static Optional<Fields> find(Api api) {
+    try {
+      return Optional.of(api.send(api.request("/link")).body());
+    } catch (ApiException e) {
+      if (e.status != 404 && e.status != 403 && e.status != 503) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
   /** Describes the link in one line. */
   public static String summary(Fields link) {
     return "%s, %s waiting for %s%s"

@@ -48,7 +48,11 @@ final class RuleOptions {
   String definition(@Nullable Path file, Terminal terminal) {
     if (!anyGiven()) {
       return DefinitionFile.read(
-          Objects.requireNonNullElse(file, DefinitionFile.STANDARD_INPUT), terminal);
+          Objects.requireNonNullElse(file, DefinitionFile.STANDARD_INPUT),
+          terminal,
+          "--up",
+          "--down",
+          "--registers");
     }
     if (file != null) {
       throw CommandException.usage("give the definition either as a file or as options");
@@ -84,7 +88,7 @@ final class RuleOptions {
         .orElseThrow(
             () ->
                 CommandException.usage(
-                    "--quota: got \"%s\", want a size above 0, such as 500MB or 2GiB"
+                    "--quota: got \"%s\", want a size above 0, such as 500MB or 2GB"
                         .formatted(size)));
   }
 }

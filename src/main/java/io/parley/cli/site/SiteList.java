@@ -30,6 +30,9 @@ abstract class SiteList extends NodeCommand {
       }
     }
     Fields sites = api().get("/sites");
+    if (sites.objects("items").isEmpty()) {
+      LinkCommand.find(api()).ifPresent(this::noteOwnLink);
+    }
     if (!states.isEmpty()) {
       sites
           .json()
@@ -39,5 +42,12 @@ abstract class SiteList extends NodeCommand {
     }
     print(sites, () -> SiteTables.list(sites).print(terminal()));
     return Exit.OK;
+  }
+
+  private void noteOwnLink(Fields link) {
+    terminal()
+        .error(
+            "note: this node is itself a site, and its headquarters at %s lists the sites; see parley link"
+                .formatted(link.text("url")));
   }
 }

@@ -39,6 +39,7 @@ public enum Exit {
                   "status",
                   "drain",
                   "append",
+                  "registers",
                   "audit",
                   "erase",
                   "views",

@@ -34,7 +34,7 @@ public final class UserFiles {
   private static byte[] bytes(InputStream in) throws IOException {
     byte[] bytes = in.readNBytes(MAX_BYTES + 1);
     if (bytes.length > MAX_BYTES) {
-      throw new IOException("larger than %s MiB".formatted(MAX_BYTES >> 20));
+      throw new IOException("larger than " + Units.bytes(MAX_BYTES));
     }
     return bytes;
   }
@@ -57,10 +57,14 @@ public final class UserFiles {
     }
   }
 
-  /** The same for all of standard input. */
-  public static <T> T parseInput(Terminal terminal, Function<String, T> parser) {
+  /** The same for all of standard input. If it is empty, the error asks for {@code wanted}. */
+  public static <T> T parseInput(Terminal terminal, String wanted, Function<String, T> parser) {
     try {
-      return parser.apply(text(bytes(terminal.in())));
+      byte[] bytes = bytes(terminal.in());
+      if (Utf8.decode(bytes).isBlank()) {
+        throw CommandException.usage("standard input is empty; give " + wanted);
+      }
+      return parser.apply(text(bytes));
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandException(Exit.USAGE, "standard input: " + CommandException.reason(e), e);
     }

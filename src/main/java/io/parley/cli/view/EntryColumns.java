@@ -3,6 +3,7 @@ package io.parley.cli.view;
 import com.google.gson.JsonArray;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.Units;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +11,6 @@ import java.util.Locale;
 
 /** The columns that show what a view has read from an entry. */
 final class EntryColumns {
-  private static final int PAYLOAD_CHARS = 100;
-
   private final List<String> fields;
   private final List<String> values;
 
@@ -55,16 +54,8 @@ final class EntryColumns {
         : read.text(name);
   }
 
-  /** The beginning of the payload. */
+  /** The beginning of the payload, after the site that sent it. */
   static String payload(Fields entry) {
-    String text;
-    if (entry.json().has("json")) {
-      text = entry.json().get("json").toString();
-    } else {
-      text = entry.has("base64") ? "base64:" + entry.text("base64") : entry.text("text");
-    }
-    return text.codePointCount(0, text.length()) <= PAYLOAD_CHARS
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, PAYLOAD_CHARS)) + "...";
+    return Payloads.withSite(entry, Payloads.shortened(Payloads.text(entry).orElse("")));
   }
 }

@@ -1,0 +1,5 @@
+/** The commands for registers. */
+@NullMarked
+package io.parley.cli.register;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package io.parley.cli.remote;
+
+import java.util.Optional;
+
+/** Shows what an entry or a register holds, on one line. */
+public final class Payloads {
+  private static final int SHORT_CHARS = 100;
+
+  private Payloads() {}
+
+  /** Empty for an entry without a body. */
+  public static Optional<String> text(Fields entry) {
+    if (entry.json().has("json")) {
+      return Optional.of(entry.json().get("json").toString());
+    }
+    if (entry.has("base64")) {
+      return Optional.of("base64:" + entry.text("base64"));
+    }
+    return entry.has("text") ? Optional.of(entry.text("text")) : Optional.empty();
+  }
+
+  public static String shortened(String text) {
+    return text.codePointCount(0, text.length()) <= SHORT_CHARS
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, SHORT_CHARS)) + "...";
+  }
+
+  /**
+   * Puts the site that sent the entry before its payload. A column would not do, because rows are
+   * printed before it is known whether any has a site.
+   */
+  public static String withSite(Fields entry, String payload) {
+    String site = entry.has("site") ? entry.text("site") : entry.object("from").text("site");
+    return site.isEmpty() ? payload : "(from %s) %s".formatted(site, payload);
+  }
+}

@@ -1,0 +1,109 @@
+package io.parley.cli;
+
+import static io.parley.client.testing.LoopbackCluster.json;
+import static io.parley.client.testing.LoopbackCluster.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandler;
+import io.parley.cli.remote.Fields;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class RegistersCommandTest extends ScriptedFixture {
+  @Test
+  void aChangeIsRetriedUnderOneKey() {
+    List<Headers> sent = new CopyOnWriteArrayList<>();
+    HttpHandler written = recorded(json(200, "{'stamp':'s'}"));
+    cluster.next(
+        "/registers/price/tea",
+        exchange -> {
+          sent.add(exchange.getRequestHeaders());
+          problem(503, "replication", "starting").handle(exchange);
+        },
+        exchange -> {
+          sent.add(exchange.getRequestHeaders());
+          written.handle(exchange);
+        },
+        written,
+        written);
+    parley("registers set price/tea --nodes all", "2 €").expect(0, "Set the register price/tea");
+    parley("registers set price/tea -3.5 --json").expect(0, "{\"stamp\":\"s\"}");
+    parley("registers delete price/tea").expect(0, "Deleted the register price/tea");
+    assertEquals(
+        List.of(
+            "PUT /registers/price%2Ftea 2 €",
+            "PUT /registers/price%2Ftea -3.5", "DELETE /registers/price%2Ftea"),
+        requests);
+    assertEquals("text/plain", sent.get(1).getFirst("Content-Type"));
+    assertEquals("all", sent.get(1).getFirst("Parley-Nodes"));
+    assertNotNull(sent.get(0).getFirst("Idempotency-Key"));
+    assertEquals(sent.get(0).get("Idempotency-Key"), sent.get(1).get("Idempotency-Key"));
+  }
+
+  @Test
+  void aValueIsPrintedAsTextOrJson() throws IOException {
+    put("price/tea", "2.50 €");
+    assertEquals("2.50 €\n", parley("registers get price/tea").expect(0).out());
+    Fields value = fields(parley("registers get price/tea --json").expect(0).out());
+    assertEquals("2.50 €", value.text("text"));
+    assertEquals(8, value.number("size"));
+    parley("registers get price/rum").expect(6, "price/rum");
+  }
+
+  @Test
+  void theListShortensAndEscapesValuesAndHidesThoseOfAppend() throws IOException {
+    cluster.batch("{'op':'put','name':'logo','base64':'AP8='}");
+    put("long", "x".repeat(101));
+    put("motd", "a\u001b[2J\nb");
+    put("append/s/1", "own");
+    assertEquals(
+        List.of(
+            "NAME|CHANGED|VALUE",
+            "logo|TIME|(binary, 2 B)",
+            "long|TIME|" + "x".repeat(100) + "...",
+            "motd|TIME|a<U+001B>[2J<U+000A>b"),
+        listed("registers"));
+    assertEquals(List.of("NAME|CHANGED|VALUE"), listed("registers list a"));
+    assertEquals("append/s/1|TIME|own", listed("registers list append/").get(1));
+    parley("registers list log --json").expect(0, "\"base64\":\"AP8=\"");
+    typed("", "registers get logo").expect(0, "base64:AP8=");
+    typed("", "registers get motd").expect(0, "a<U+001B>[2J\nb\n");
+  }
+
+  @Test
+  void theListHasAllPagesButNoRegisterThatWasDeletedMeanwhile() throws IOException {
+    put("a", "1");
+    put("c", "3");
+    cluster.next(
+        "/registers",
+        json(200, "{'items':[{'name':'c'},{'name':'b'}],'next':'b'}"),
+        json(200, "{'items':[{'name':'a'}]}"));
+    assertEquals(List.of("NAME|CHANGED|VALUE", "a|-|1", "c|-|3"), listed("registers"));
+  }
+
+  @Test
+  void errorsNameTheirCause() {
+    parley("registers get ..").expect(2, "NAME: got \"..\"");
+    parley("registers set a").expect(2, "VALUE");
+    parley("registers set a", Character.toString(0xfffd)).expect(2, "locale");
+    cluster.next("/registers/a", json(202, "{}"), problem(403, "forbidden", "no right"));
+    parley("registers set a 1 --nodes all").expect(7, "--nodes all is not confirmed");
+    parley("registers delete a").expect(3, "no right");
+  }
+
+  private void put(String name, String text) throws IOException {
+    cluster.batch(Fields.of("op", "put", "name", name, "text", text).toString());
+  }
+
+  private List<String> listed(String command) {
+    return rows(parley(command)).stream()
+        .map(row -> row.replaceFirst("[0-9-]{10}T[0-9:]{8}Z", "TIME"))
+        .toList();
+  }
+}
