@@ -1,5 +1,5 @@
-# Alerts for Prometheus. They expect that each node is scraped under the job "parley"; see prometheus.yml beside this file. What each means,
-# and what to do, is in operating.md.
+# Alerts for Prometheus. They expect that each node is scraped under the job "parley"; see prometheus.yml beside this file.
+# operating.md says what to do where the summary does not.
 groups:
   - name: parley
     rules:

@@ -61,6 +61,8 @@ final class WildFlyCommand {
     command.add("-Djboss.server.log.dir=" + node.log().getParent());
     command.add("-Dorg.jboss.boot.log.file=" + node.log());
     command.add("-Dlogging.configuration=" + bootLogging(node).toUri());
+    // WildFly would give up after five minutes, before the deadline of the run command.
+    command.add("-Djboss.as.management.blocking.timeout=3600");
     command.add("-Djboss.node.name=" + node.id());
     command.add("-Djboss.tx.node.id=" + node.id());
     command.add("-Djboss.bind.address=127.0.0.1");

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /** Assigns free ports to the nodes that this JVM tests. A node keeps its ports. */
 public final class Ports {
@@ -36,6 +37,17 @@ public final class Ports {
   /** A free port that no other test gets. */
   public static synchronized int reserved() {
     return free("a test").number();
+  }
+
+  /** The first of {@code count} consecutive free ports that no other test gets. */
+  public static synchronized int reserved(int count) {
+    while (true) {
+      int first = reserved();
+      if (IntStream.range(first + 1, first + count)
+          .allMatch(next -> new Port(next, "a test", "it.nodes").isFree() && reserve(next))) {
+        return first;
+      }
+    }
   }
 
   /** Reserves the port against other test JVMs, because the node may not be listening yet. */
