@@ -24,7 +24,7 @@ final class ReceiptSummary {
     Policy.Verified signed = entry.signed();
     lines.add("proved: entry %s of %s".formatted(leaf.sequence(), signed.head().name()));
     add("stream", leaf.stream());
-    add("time", Instant.EPOCH.plus(leaf.timestamp(), ChronoUnit.MICROS));
+    add("time", Instant.EPOCH.plus(leaf.timestamp(), ChronoUnit.MICROS) + " (of the append)");
     add("writer", entry.writer());
     add("key", entry.key());
     add("id", entry.id());

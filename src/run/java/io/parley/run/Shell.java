@@ -34,7 +34,7 @@ final class Shell {
           export("CURL_HOME", home);
         });
     define("parley", "java -jar " + quoted(build.resolve("parley-cli.jar")));
-    define("api", "curl -sS -H 'Content-Type: application/json'");
+    define("api", "curl -sS -w '\\n' -H 'Content-Type: application/json'");
   }
 
   /** Adds the command {@code sql}, for the database of the sinks. */

@@ -232,6 +232,21 @@ class AppendCsvTest extends FilesFixture {
   }
 
   @Test
+  void recordsWithoutAKeyGetTheOneThatIsGivenForThem() throws IOException {
+    Path file = table("id,user~1,ann~2,~");
+    parley("append s --key-field user", file).expect(2, "line 3", "--missing-key");
+    parley("append s --key-field usr --missing-key system", file).expect(2, "usr");
+    parley("append s --missing-key system", file).expect(2, "--key-field");
+    parley("append s --key-field user --missing-key system", file)
+        .expect(0, "Appended 2", "line 3: there is no user, so the key is system");
+    piped("{\"user\":null}\n{}\n{\"user\":[]}\n", "append s --key-field user --missing-key system")
+        .expect(2, "Appended 2", "line 3: the key field \"user\" is not a string or number");
+    assertEquals(
+        "{\"id\":\"2\",\"user\":\"\"}\n{\"user\":null}\n{}\n",
+        parley("tail --raw --key system").out());
+  }
+
+  @Test
   void keysAndIdsComeFromColumns() throws IOException {
     String command = "append s --key-field c.name --id-field id";
     parley(command, write("jan.csv", "id,c.name\n007,Ann\n7,Bo\n")).expect(0, "Appended 2");

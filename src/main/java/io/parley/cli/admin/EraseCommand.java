@@ -12,9 +12,11 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -134,7 +136,7 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
-    if (key != null && result.number("entries") == 0 && !result.flag("more")) {
+    if (key != null && result.number("entries") == 0) {
       terminal()
           .error(
               "note: archived entries are not counted. --key is an entry's own key (Parley-Key or partitionkey), which a view's key need not be");
@@ -146,7 +148,7 @@ public final class EraseCommand extends NodeCommand {
     if (!statements.isEmpty()) {
       terminal()
           .error(
-              "warning: statements keep the key's totals. To erase those too, repeat this with --stream and each of: "
+              "warning: statements may keep the key's totals. To erase those too, repeat this with --stream and each of: "
                   + String.join(", ", statements));
     }
     if (!skipped.isEmpty()) {
@@ -166,16 +168,15 @@ public final class EraseCommand extends NodeCommand {
   /** Returns the last progress when the erasures up to a time are finished, or at the limit. */
   private Fields await(Instant time) {
     Backoff backoff = new Backoff(Objects.requireNonNullElse(limit, Duration.ZERO));
-    List<String> shown = List.of();
+    Set<String> shown = new HashSet<>();
     Fields progress = progress();
     while (!isFinished(progress, time) && backoff.pause(POLL)) {
-      List<String> holds = holds(progress);
-      for (String hold : holds) {
-        if (!shown.contains(hold)) {
+      for (String hold : holds(progress)) {
+        // Each reason once, although the nodes reach it at different times.
+        if (shown.add(hold.substring(hold.indexOf(": ")))) {
           terminal().error("waiting for " + hold);
         }
       }
-      shown = holds;
       progress = progress();
     }
     return progress;

@@ -305,7 +305,11 @@ public final class StreamsCommand extends NodeCommand {
       facts.row("inherits", "no");
     }
     for (Fields hold : stream.objects("heldBy")) {
-      facts.row("held by", holder(hold) + ", since " + Units.time(hold.text("since")));
+      String effect =
+          List.of("stream", "identity").contains(hold.text("kind"))
+              ? " (keeps only old headers)"
+              : "";
+      facts.row("held by", holder(hold) + ", since " + Units.time(hold.text("since")) + effect);
     }
     return facts;
   }

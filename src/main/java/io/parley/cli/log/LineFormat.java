@@ -36,6 +36,12 @@ final class LineFormat {
   @Nullable String keyField;
 
   @Option(
+      names = "--missing-key",
+      paramLabel = "KEY",
+      description = "With --key-field: the key of entries that have none, such as system.")
+  @Nullable String missingKey;
+
+  @Option(
       names = "--id-field",
       paramLabel = "FIELD",
       description =
@@ -70,6 +76,9 @@ final class LineFormat {
     if (keyField != null && (text || key != null)) {
       throw CommandException.usage("--key-field cannot be combined with --text or --key");
     }
+    if (missingKey != null && (keyField == null || missingKey.isBlank())) {
+      throw CommandException.usage("--missing-key needs a key, and --key-field");
+    }
     if (elements && text) {
       throw CommandException.usage("give either --elements or --text");
     }
@@ -85,6 +94,7 @@ final class LineFormat {
     LineFormat copy = new LineFormat();
     copy.key = key;
     copy.keyField = keyField;
+    copy.missingKey = missingKey;
     copy.idField = idField;
     copy.csv = options;
     return copy;
@@ -121,6 +131,11 @@ final class LineFormat {
     if (keyField == null) {
       String members = id + members(key, json);
       return new Line(place, line, members, members, open, warning(value));
+    }
+    if (missingKey != null && lacks(value, keyField)) {
+      String members = id + members(missingKey, json);
+      String warning = "there is no %s, so the key is %s".formatted(keyField, missingKey);
+      return new Line(place, line, members, members, open, warning);
     }
     JsonPrimitive found = fieldIn(value, "key", keyField, place);
     String written = found.getAsString();
@@ -232,22 +247,40 @@ final class LineFormat {
         : "for plain lines, add --text; for CSV, add --csv";
   }
 
+  /** A column that the CSV does not have at all is a mistake, which {@link #fieldIn} reports. */
+  private boolean lacks(JsonElement value, String field) {
+    JsonElement found = find(value, field);
+    return found == null
+        ? csv == null
+        : found.isJsonNull() || (found.isJsonPrimitive() && found.getAsString().isBlank());
+  }
+
+  private static @Nullable JsonElement find(JsonElement value, String field) {
+    JsonElement found = value;
+    boolean literal = value instanceof JsonObject top && top.has(field);
+    for (String name : literal ? new String[] {field} : field.split("\\.", -1)) {
+      found = found instanceof JsonObject object ? object.get(name) : null;
+    }
+    return found;
+  }
+
   /** {@code role} is "key" or "id". */
   private JsonPrimitive fieldIn(JsonElement value, String role, String field, String place) {
+    String advice =
+        role.equals("key") && lacks(value, field)
+            ? "; give such entries a key with --missing-key"
+            : "";
     if (csv != null && value instanceof JsonObject record) {
       if (!record.has(field)) {
         throw CommandException.usage(
             CsvOptions.noSuchColumn("--" + role + "-field", field, record.keySet()));
       }
       if (record.get(field).getAsString().isBlank()) {
-        throw new BadLineException(place, "the %s column \"%s\" is empty".formatted(role, field));
+        throw new BadLineException(
+            place, "the %s column \"%s\" is empty%s".formatted(role, field, advice));
       }
     }
-    JsonElement found = value;
-    boolean literal = value instanceof JsonObject top && top.has(field);
-    for (String name : literal ? new String[] {field} : field.split("\\.", -1)) {
-      found = found instanceof JsonObject object ? object.get(name) : null;
-    }
+    JsonElement found = find(value, field);
     if (found instanceof JsonPrimitive simple) {
       return simple;
     }
@@ -259,6 +292,6 @@ final class LineFormat {
                 role,
                 field,
                 found == null ? "missing" : "not a string or number",
-                value.isJsonArray() ? "; for the elements of an array, add --elements" : ""));
+                value.isJsonArray() ? "; for the elements of an array, add --elements" : advice));
   }
 }

@@ -33,9 +33,15 @@ final class StatementTables {
               .map(one -> one.text("number") + " " + one.text("status"))
               .collect(Collectors.joining(", ")),
           period.has("due") ? Units.time(period.text("due")) : "",
-          nodes(period));
+          awaitsRequest(period) ? "parley close" : nodes(period));
     }
     return table;
+  }
+
+  private static boolean awaitsRequest(Fields period) {
+    return period.text("state").equals("waiting")
+        && !period.has("due")
+        && period.texts("missing").isEmpty();
   }
 
   /** The nodes and sites that have not reported. */
@@ -76,7 +82,7 @@ final class StatementTables {
     }
     if (statement.number("rejected") > 0) {
       warnings.add(
-          "leaves out %s that the view rejected; see parley views rejected %s"
+          "leaves out %s of its period that the view rejected; see parley views rejected %s"
               .formatted(Units.entries(statement.number("rejected")), statement.text("view")));
     }
     if (statement.number("erased") > 0) {

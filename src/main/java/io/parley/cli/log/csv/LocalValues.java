@@ -69,7 +69,7 @@ final class LocalValues {
   /** Empty if the cell leaves no doubt. */
   private static String advice(Column column, String cell) {
     if (DATE.matcher(cell).matches() || Row.isDateWithMonthName(cell)) {
-      return "--date '%s=PATTERN', with a pattern such as dd.MM.yyyy, d MMM yyyy or M/d/yy H:mm"
+      return "--date '%s=PATTERN', with a pattern such as dd.MM.yyyy, d MMM yyyy or M/d/yy H:mm (h:mm a for AM and PM)"
           .formatted(column.name);
     }
     if (!LOCAL_MARK.matcher(cell).find()
