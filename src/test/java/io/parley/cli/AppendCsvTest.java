@@ -247,6 +247,17 @@ class AppendCsvTest extends FilesFixture {
   }
 
   @Test
+  void aFileWithAnIdForSeveralRowsIsRefusedWholeUntilMoreColumnsAreNamed() throws IOException {
+    Path file = table("receipt,line,item~500,1,tea~501,1,tea~501,2,cake~");
+    parley("append s --id-field receipt", file)
+        .expect(2, "Nothing was appended", "line 4: line 3 has the id \"501\" too");
+    parley("append s --id-field receipt,line", file).expect(0, "Appended 3");
+    parley("tail --json").expect(0, "\"id\":\"501/2\"");
+    piped("{\"a,b\":1,\"a\":2,\"b\":3}\n", "append t --id-field a,b").expect(0);
+    parley("tail t --json").expect(0, "\"id\":\"1\"");
+  }
+
+  @Test
   void keysAndIdsComeFromColumns() throws IOException {
     String command = "append s --key-field c.name --id-field id";
     parley(command, write("jan.csv", "id,c.name\n007,Ann\n7,Bo\n")).expect(0, "Appended 2");

@@ -117,7 +117,7 @@ final class Comparison {
   Optional<String> changeOf(Bookmark stored) {
     Bookmark same = positions.get(stored.lines());
     if (same != null && !stored.marks().isEmpty() && same.text() == stored.text()) {
-      return Optional.of("a key or an option such as --text differs");
+      return Optional.of("a key or an option such as --text or --id-field differs");
     }
     boolean sameEnds =
         same != null

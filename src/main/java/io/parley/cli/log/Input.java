@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -30,6 +32,8 @@ final class Input {
 
   /** So many JSON values make a file JSON Lines, whatever its name. */
   private static final int JSON_LINES = 32;
+
+  private static final int RECENT_IDS = 1000;
 
   private final InputStream in;
   private final boolean rewindable;
@@ -108,8 +112,26 @@ final class Input {
       }
     }
     if (format.csv() != null) {
-      rewind();
-      while (next() != null) {}
+      verifyRecords();
+    }
+  }
+
+  /** The rows of one sale are neighbours, so remembering the latest ids finds a wrong id column. */
+  private void verifyRecords() throws IOException {
+    Map<String, Line> recent = new LinkedHashMap<>();
+    rewind();
+    for (Line line = next(); line != null; line = next()) {
+      String id = line.open() ? null : format.id(line);
+      Line earlier = id == null ? null : recent.putIfAbsent(id, line);
+      if (earlier != null && !earlier.members().equals(line.members())) {
+        throw new BadLineException(
+            line.place(),
+            "%s has the id \"%s\" too, with other content. Name columns that are unique together, as in --id-field receipt,line, or leave --id-field out"
+                .formatted(earlier.place(), id));
+      }
+      if (recent.size() > RECENT_IDS) {
+        recent.remove(recent.keySet().iterator().next());
+      }
     }
   }
 

@@ -10,6 +10,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.text.TextFile;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -45,7 +46,7 @@ final class LineFormat {
       names = "--id-field",
       paramLabel = "FIELD",
       description =
-          "Take each entry's id from this field or column, so that a repeat in another file counts once.")
+          "Take each entry's id from this field or column, so that a repeat in another file counts once. Name several, as in receipt,line, if only they together are unique.")
   @Nullable String idField;
 
   @Option(
@@ -127,7 +128,8 @@ final class LineFormat {
     }
     String json =
         csv != null && csv.converts() ? converted(csv, value.getAsJsonObject(), place) : trimmed;
-    String id = idField == null ? "" : idMember(fieldIn(value, "id", idField, place));
+    String id =
+        idField == null ? "" : "\"id\":" + new JsonPrimitive(id(value, idField, place)) + ",";
     if (keyField == null) {
       String members = id + members(key, json);
       return new Line(place, line, members, members, open, warning(value));
@@ -168,9 +170,21 @@ final class LineFormat {
     }
   }
 
-  private static String idMember(JsonPrimitive id) {
-    String written = id.getAsString();
-    return "\"id\":" + new JsonPrimitive(id.isNumber() ? plain(written) : written) + ",";
+  /** The id that {@code --id-field} gives a line; null without that option. */
+  @Nullable String id(Line line) {
+    return idField == null
+        ? null
+        : id(Fields.value(TextFile.trim(line.text())).orElseThrow(), idField, line.place());
+  }
+
+  private String id(JsonElement value, String fields, String place) {
+    StringJoiner id = new StringJoiner("/");
+    for (String field :
+        find(value, fields) == null ? fields.split(",", -1) : new String[] {fields}) {
+      JsonPrimitive part = fieldIn(value, "id", field, place);
+      id.add(part.isNumber() ? plain(part.getAsString()) : part.getAsString());
+    }
+    return id.toString();
   }
 
   /** Whether a valid line could be the beginning of another. In JSON, only a number can. */

@@ -95,7 +95,7 @@ final class Resumption {
                   source,
                   read.lines() < start.lines()
                       ? "it is shorter"
-                      : "a line, a key or an option such as --text differs"));
+                      : "a line, a key or an option such as --text or --id-field differs"));
     }
   }
 

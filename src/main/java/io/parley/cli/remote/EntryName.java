@@ -26,7 +26,10 @@ public record EntryName(Origin origin, long sequence) {
     }
     throw new IllegalArgumentException(
         "got %s, want ORIGIN/SEQUENCE, or one entry as JSON with origin and sequence"
-            .formatted(given.contains("\n") ? "several lines" : "\"%.100s\"".formatted(given)));
+            .formatted(
+                given.contains("\n")
+                    ? "several lines (choose one with -n 1)"
+                    : "\"%.100s\"".formatted(given)));
   }
 
   @Override
