@@ -40,7 +40,7 @@ class PageArchiveIT extends ApiTest {
     String file =
         api.get("/backups").is(200).json().getJsonArray("items").getJsonObject(0).getString("name");
     page.see(keyed(file), "Complete");
-    assertEquals(List.of(), page.accessibilityViolations());
+    assertEquals(List.of(), page.accessibilityViolations(keyed("Backups")));
     page.emulatePhone();
     assertTrue(page.fitsPhone());
   }

@@ -28,8 +28,8 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
   /** Finds obstacles for screen readers and keyboards, with an example element for each. */
   private static final String LOOK =
       """
-      const done = arguments[0];
-      axe.run().then(result => done(result.violations
+      const [selector, done] = arguments;
+      axe.run(selector || document).then(result => done(result.violations
         .filter(one => one.impact === 'serious' || one.impact === 'critical')
         .map(one => `${one.id}: ${one.nodes[0].html}`)));\
       """;
@@ -100,6 +100,11 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
   }
 
   List<?> accessibilityViolations() throws IOException {
+    return accessibilityViolations("");
+  }
+
+  /** Checks only one part, for pages on which other tests have left long tables. */
+  List<?> accessibilityViolations(String selector) throws IOException {
     if (!isTrue("'axe' in window")) {
       try (InputStream in = WebPage.class.getResourceAsStream(AXE)) {
         browser.executeScript(new String(in.readAllBytes(), StandardCharsets.UTF_8));
@@ -107,7 +112,7 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
     }
     // The default of 30 s is too short on a busy machine.
     browser.manage().timeouts().scriptTimeout(Eventually.DEADLINE);
-    return (List<?>) browser.executeAsyncScript(LOOK);
+    return (List<?>) browser.executeAsyncScript(LOOK, selector);
   }
 
   void emulatePhone() {
