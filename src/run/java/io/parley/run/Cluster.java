@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.run.shell.Shell;
 import io.parley.run.shop.Api;
 import io.parley.run.shop.Demonstration;
 import io.parley.run.shop.Shop;
@@ -57,11 +58,14 @@ public final class Cluster {
     Path home = directory.toAbsolutePath();
     Shell shell =
         new Shell(
-            settings,
+            settings.addresses(),
             home,
             war.toAbsolutePath().resolveSibling(""),
             ownAdmin ? Optional.of(layout.adminPassword()) : Optional.empty());
-    sinks.url().ifPresent(url -> shell.addSql(url, LocalSinks.password(home), drivers));
+    sinks
+        .url()
+        .ifPresent(
+            url -> shell.addSql(url, LocalPostgres.USER, LocalSinks.password(home), drivers));
     this.loadShell = shell.write();
     this.nodes = new ArrayList<>();
     for (int index = 0; index < specs.size(); index++) {

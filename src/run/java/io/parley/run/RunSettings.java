@@ -203,6 +203,15 @@ record RunSettings(
     return index < nodes ? "n" + (index + 1) : SHOPS.get(index - nodes);
   }
 
+  /** The root URL of each node and shop, by its name. */
+  Map<String, String> addresses() {
+    Map<String, String> addresses = new TreeMap<>();
+    for (int index = 0; index < nodes + sites; index++) {
+      addresses.put(name(index), address(index));
+    }
+    return addresses;
+  }
+
   /** The root URL of node {@code index}. */
   String address(int index) {
     return "http://127.0.0.1:" + ports(index).get(0).number();

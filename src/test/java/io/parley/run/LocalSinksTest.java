@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.postgres.PostgresServer;
+import io.parley.run.shell.Sql;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -85,6 +86,7 @@ class LocalSinksTest {
           "item    n\ncoffee  NULL\n",
           Sql.run(
               sinks.url().orElseThrow(),
+              LocalPostgres.USER,
               LocalSinks.password(folder),
               "select 'coffee' as item, null as n"));
     } finally {

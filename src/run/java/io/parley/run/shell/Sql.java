@@ -1,4 +1,4 @@
-package io.parley.run;
+package io.parley.run.shell;
 
 import io.parley.text.TextFile;
 import java.io.IOException;
@@ -16,23 +16,24 @@ import java.util.Objects;
 public final class Sql {
   private Sql() {}
 
-  /** Takes the JDBC URL, the file with the password, and the statement. */
+  /** Takes the JDBC URL, the user, the file with the password, and the statement. */
   public static void main(String[] arguments) throws IOException {
-    if (arguments.length != 3) {
+    if (arguments.length != 4) {
       System.err.println("Usage: sql 'STATEMENT'");
       System.exit(2);
     }
     try {
-      System.out.print(run(arguments[0], Path.of(arguments[1]), arguments[2]));
+      System.out.print(run(arguments[0], arguments[1], Path.of(arguments[2]), arguments[3]));
     } catch (SQLException e) {
       System.err.println(e.getMessage());
       System.exit(1);
     }
   }
 
-  static String run(String url, Path password, String sql) throws IOException, SQLException {
-    try (Connection connection =
-            DriverManager.getConnection(url, LocalPostgres.USER, TextFile.read(password));
+  /** Returns the result as a table. */
+  public static String run(String url, String user, Path password, String sql)
+      throws IOException, SQLException {
+    try (Connection connection = DriverManager.getConnection(url, user, TextFile.read(password));
         Statement statement = connection.createStatement()) {
       return statement.execute(sql)
           ? table(rows(statement.getResultSet()))

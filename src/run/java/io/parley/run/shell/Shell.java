@@ -1,32 +1,36 @@
-package io.parley.run;
+package io.parley.run.shell;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Writes the file {@code env}, which sets a POSIX shell up for a local cluster. */
-final class Shell {
+public final class Shell {
   private final StringBuilder text = new StringBuilder();
   private final Path home;
   private final Path build;
 
   /**
+   * Defines what every cluster has.
+   *
+   * @param addresses the root URL of each node and shop, by its name
    * @param home the cluster's folder
    * @param build the folder of the WAR, the jars and the classes
    * @param password the file with admin's password, unless the user has supplied the users
    */
-  Shell(RunSettings settings, Path home, Path build, Optional<Path> password) {
+  public Shell(Map<String, String> addresses, Path home, Path build, Optional<Path> password) {
     this.home = home;
     this.build = build;
     export("CLUSTER", home);
-    for (int index = 0; index < settings.nodes() + settings.sites(); index++) {
-      export(settings.name(index).toUpperCase(Locale.ROOT), settings.address(index));
-    }
-    export("A", settings.address(0) + "/parley/api/v1");
-    export("B", settings.address(Math.min(1, settings.nodes() - 1)) + "/parley/api/v1");
-    export("PARLEY_URL", settings.address(0));
+    addresses.forEach((name, address) -> export(name.toUpperCase(Locale.ROOT), address));
+    String first = Objects.requireNonNull(addresses.get("n1"));
+    export("A", first + "/parley/api/v1");
+    export("B", addresses.getOrDefault("n2", first) + "/parley/api/v1");
+    export("PARLEY_URL", first);
     password.ifPresent(
         file -> {
           export("PARLEY_USER", "admin");
@@ -38,19 +42,20 @@ final class Shell {
   }
 
   /** Adds the command {@code sql}, for the database of the sinks. */
-  void addSql(String url, Path password, Path drivers) {
+  public void addSql(String url, String user, Path password, Path drivers) {
     define(
         "sql",
-        "java -cp %s %s %s %s"
+        "java -cp %s %s %s %s %s"
             .formatted(
                 quoted(build.resolve("classes") + ":" + drivers.resolve("*")),
                 Sql.class.getName(),
                 quoted(url),
+                quoted(user),
                 quoted(password)));
   }
 
   /** Returns the command that loads the file. */
-  String write() throws IOException {
+  public String write() throws IOException {
     Path file = home.resolve("env");
     Files.writeString(file, text);
     return ". " + quoted(file);
