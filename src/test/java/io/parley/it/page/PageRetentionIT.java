@@ -51,6 +51,7 @@ class PageRetentionIT extends ApiTest {
   void aPatternsPolicyIsSetFollowedAndRemoved() throws IOException {
     String pattern = name + ".*";
     String member = name + ".berlin";
+    removeAbsentMembers();
     List.of("one", "two").forEach(text -> append(member, text));
     page.logIn(server);
     openFiltered("storage", "largest first");
@@ -249,6 +250,14 @@ class PageRetentionIT extends ApiTest {
       assertNoControls();
     } finally {
       api.call("DELETE", "/users/" + name, null).is(204);
+    }
+  }
+
+  /** The node has settings for a cluster of three, so retention waits for two more. */
+  private void removeAbsentMembers() {
+    for (String peer : List.of("n2", "n3")) {
+      api.call("PUT", "/peers/" + peer, null).is(200);
+      api.call("DELETE", "/peers/" + peer, null).is(200);
     }
   }
 
