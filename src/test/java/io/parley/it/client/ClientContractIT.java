@@ -34,6 +34,9 @@ class ClientContractIT extends ClusterTest
         ViewsContract,
         StatementsContract,
         CloudEventsContract {
+  /** Other suites share the processors, so a view can need more than the default timeout. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
   private final String prefix = "contract-" + UUID.randomUUID() + ".";
   private final Map<String, Parley> clients = new HashMap<>();
 
@@ -49,7 +52,8 @@ class ClientContractIT extends ClusterTest
   public Parley client(String node) {
     URI address = URI.create(cluster.server(NODES.indexOf(node)).url());
     return clients.computeIfAbsent(
-        node, id -> Parley.at(address).login(Admin.NAME, Admin.password()).connect());
+        node,
+        id -> Parley.at(address).login(Admin.NAME, Admin.password()).timeout(TIMEOUT).connect());
   }
 
   @Override
