@@ -140,7 +140,7 @@ class ArchitectureTest {
   private static final String RUN = "io.parley.run..";
 
   /** The JDK reads neither tar nor xz. */
-  private static final String UNPACKS_POSTGRES = "io.parley.run.PostgresBinaries";
+  private static final String UNPACKS_POSTGRES = "io.parley.run.PostgresArchive";
 
   /** Applications bundle this package in their own WAR. */
   private static final String CLIENT = "io.parley.client..";
@@ -338,8 +338,7 @@ class ArchitectureTest {
           .haveFullyQualifiedName(UNPACKS_POSTGRES)
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              "java..", "io.zonky..", "org.apache.commons.compress..", "org.tukaani.xz", RUN);
+          .resideInAnyPackage("java..", "org.apache.commons.compress..", "org.tukaani.xz", RUN);
 
   @ArchTest
   static final ArchRule nothingUsesWhatStartsServers =
