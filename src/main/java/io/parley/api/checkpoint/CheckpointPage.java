@@ -48,7 +48,7 @@ public final class CheckpointPage {
 
   private static String cursor(CheckpointView view) {
     return Cursor.encode(
-        LIST, "%d %s".formatted(view.checkpoint().openedAt(), view.checkpoint().id()));
+        LIST, "%s %s".formatted(view.checkpoint().openedAt(), view.checkpoint().id()));
   }
 
   /** Parses a status filter; null means any status. */

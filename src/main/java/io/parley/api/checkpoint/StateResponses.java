@@ -97,7 +97,7 @@ public class StateResponses {
     if (range.isPresent()) {
       response
           .status(Response.Status.PARTIAL_CONTENT)
-          .header("Content-Range", "bytes %d-%d/%d".formatted(sent.from(), sent.to() - 1, size));
+          .header("Content-Range", "bytes %s-%s/%s".formatted(sent.from(), sent.to() - 1, size));
     }
     return described(response, header).build();
   }

@@ -179,7 +179,7 @@ public final class EntryJson {
   /** The position after an entry in log order. */
   private static String cursor(Entry entry) {
     return Cursor.encode(
-        LIST, "%d %d %s".formatted(entry.timestamp(), entry.sequence(), entry.origin()));
+        LIST, "%s %s %s".formatted(entry.timestamp(), entry.sequence(), entry.origin()));
   }
 
   public static LogPosition position(String cursor) {

@@ -186,7 +186,7 @@ public final class AuditTrail {
   }
 
   private static String line(StoredEvent event) {
-    return "{\"audit\":{\"micros\":%d,\"caller\":%s,\"from\":%s,\"method\":%s,\"path\":%s,\"status\":%d,\"times\":%d}}"
+    return "{\"audit\":{\"micros\":%s,\"caller\":%s,\"from\":%s,\"method\":%s,\"path\":%s,\"status\":%s,\"times\":%s}}"
         .formatted(
             event.micros(),
             quoted(event.caller()),

@@ -43,11 +43,11 @@ public final class Demonstration implements Runnable {
     int pieces = 1 + random.nextInt(9);
     StringBuilder lines = new StringBuilder();
     lines.append(
-        "{\"op\":\"append\",\"json\":{\"order\":%d,\"good\":\"%s\",\"pieces\":%d}}%n"
+        "{\"op\":\"append\",\"json\":{\"order\":%s,\"good\":\"%s\",\"pieces\":%s}}%n"
             .formatted(order, good, pieces));
-    lines.append("{\"op\":\"increment\",\"name\":\"visits\",\"by\":%d}%n".formatted(pieces));
-    lines.append("{\"op\":\"increment\",\"name\":\"sold/%s\",\"by\":%d}%n".formatted(good, pieces));
-    lines.append("{\"op\":\"raise\",\"name\":\"greatest-order\",\"value\":%d}%n".formatted(pieces));
+    lines.append("{\"op\":\"increment\",\"name\":\"visits\",\"by\":%s}%n".formatted(pieces));
+    lines.append("{\"op\":\"increment\",\"name\":\"sold/%s\",\"by\":%s}%n".formatted(good, pieces));
+    lines.append("{\"op\":\"raise\",\"name\":\"greatest-order\",\"value\":%s}%n".formatted(pieces));
     if (order % OFFER_EVERY == 1) {
       lines.append("{\"op\":\"put\",\"name\":\"offer\",\"text\":\"Today: %s\"}%n".formatted(good));
     }

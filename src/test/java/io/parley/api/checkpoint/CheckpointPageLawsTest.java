@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.ArabicDigits;
 import io.parley.api.problem.RequestException;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.crdt.Origin;
@@ -80,6 +81,12 @@ class CheckpointPageLawsTest {
             .map(view -> view.checkpoint().id())
             .toList(),
         walk(all, Checkpoint.Status.EXPIRED, limit, vanishing));
+  }
+
+  @Example
+  void cursorsWorkInEveryLocale() {
+    List<CheckpointView> all = opened(List.of(1, 2), new TreeSet<>(List.of("n1")));
+    ArabicDigits.during(() -> assertEquals(2, walk(all, null, 1, false).size()));
   }
 
   @Example

@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.ArabicDigits;
 import io.parley.api.text.Json;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
+import io.parley.persistence.query.LogPage;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.view.SampleCopy;
 import java.net.URLDecoder;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EntryJsonTest {
@@ -26,6 +29,13 @@ class EntryJsonTest {
 
   private static String json(Entry entry) {
     return new String(EntryJson.of(entry, false, Json.object()), UTF_8);
+  }
+
+  @Test
+  void aCursorIsTheSameInEveryLocale() {
+    LogPage page = new LogPage(List.of(append(null)), true);
+    String wanted = new String(EntryJson.list(page, false), UTF_8);
+    ArabicDigits.during(() -> assertEquals(wanted, new String(EntryJson.list(page, false), UTF_8)));
   }
 
   @Test

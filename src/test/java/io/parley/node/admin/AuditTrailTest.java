@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.ArabicDigits;
 import io.parley.it.support.Eventually;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
@@ -59,6 +60,11 @@ class AuditTrailTest {
         log.get(0));
     List<StoredEvent> older = audit.before(all().get(0).id(), 10);
     assertEquals(List.of("PUT"), older.stream().map(StoredEvent::method).toList());
+  }
+
+  @Test
+  void theLogIsJsonInEveryLocale() {
+    ArabicDigits.during(this::whatWasDoneIsThereTheNewestFirstAndInTheLog);
   }
 
   @Test
