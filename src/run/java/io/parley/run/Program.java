@@ -36,6 +36,8 @@ final class Program {
     }
     Files.move(written, copy, StandardCopyOption.ATOMIC_MOVE);
     return List.of(
+        // The manual quotes the servers' messages in English.
+        "-Duser.language=en",
         "-cp",
         alone + System.getProperty("path.separator") + classPath,
         ParentWatchdog.class.getName(),

@@ -5,6 +5,7 @@ import static io.parley.hazelcast.TransportFixture.push;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Machine;
 import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
@@ -98,7 +99,6 @@ class FrozenMemberTest {
   }
 
   private static void signal(Process process, String name) throws Exception {
-    Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
-    assertEquals(0, kill.waitFor());
+    Machine.signal(process.pid(), name);
   }
 }

@@ -2,6 +2,7 @@ package io.parley.hazelcast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.Machine;
 import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
@@ -101,6 +102,7 @@ class MemberNamesTest {
    */
   @Test
   void membersFindOneAnotherByNamesThatAreKnownLater(@TempDir Path folder) throws Exception {
+    Machine.assumeLoopback("127.0.0.2");
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
     int port = TransportFixture.freePorts(1).get(0);
     List<Process> members = new ArrayList<>();

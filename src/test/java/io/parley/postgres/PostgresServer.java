@@ -1,5 +1,6 @@
 package io.parley.postgres;
 
+import io.parley.Machine;
 import io.parley.it.support.Eventually;
 import io.parley.run.PostgresBinaries;
 import java.io.Closeable;
@@ -158,7 +159,7 @@ public final class PostgresServer implements Closeable {
 
   /** Stops the server and keeps its data. Returns when the process is gone. */
   public void stop(Stop how) throws IOException {
-    signal(how.signal);
+    Machine.signal(process.pid(), how.signal);
     if (!PostgresBinaries.ends(process)) {
       throw new IOException("PostgreSQL did not stop: " + Files.readString(log()));
     }
@@ -184,13 +185,6 @@ public final class PostgresServer implements Closeable {
     Files.move(data(), Files.createTempDirectory(directory, "lost").resolve("data"));
     Files.move(directory.resolve("standby"), data());
     start();
-  }
-
-  private void signal(String name) throws IOException {
-    Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
-    if (!PostgresBinaries.ends(kill) || kill.exitValue() != 0) {
-      throw new IOException("kill -" + name + " " + process.pid() + " failed");
-    }
   }
 
   /** Its port on 127.0.0.1. */

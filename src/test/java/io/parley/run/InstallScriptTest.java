@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.parley.Machine;
 import io.parley.identity.CertificateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ class InstallScriptTest {
 
   @BeforeEach
   void onlyRootGivesFilesToOthers() throws Exception {
-    assumeTrue(sh("id -u").output().equals("0"), "the scripts are root's, and this is not root");
+    Machine.assumeRootOnLinux();
     // Let the node's user reach its own folder.
     assertEquals(0, sh("chmod 711 " + folder).code());
   }

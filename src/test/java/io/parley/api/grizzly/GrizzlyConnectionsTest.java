@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.parley.Machine;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -141,10 +141,9 @@ class GrizzlyConnectionsTest {
 
   @Test
   void inACrowdOfStalledCallersTheHostWithMostOfThemLosesOneEarly() throws Exception {
-    assumeTrue(System.getProperty("os.name").equals("Linux"), "needs a second loopback address");
     Client honest = answered(caller());
     lookAfter(Duration.ZERO);
-    from = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
+    from = Machine.assumeLoopback("127.0.0.2");
     List<Client> crowd = new ArrayList<>();
     for (int i = 0; i < Stalls.MAX_STALLED; i++) {
       crowd.add(answered(caller()));

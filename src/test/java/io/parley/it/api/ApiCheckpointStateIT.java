@@ -234,12 +234,12 @@ class ApiCheckpointStateIT extends ApiTest {
 
   /** Runs the command as a user would, with only the classes. */
   private static void assertProved(int wanted, String root, Path proof, String what, Path file)
-      throws IOException, InterruptedException {
+      throws Exception {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
-            Path.of(Verify.class.getProtectionDomain().getCodeSource().getLocation().getPath())
+            Path.of(Verify.class.getProtectionDomain().getCodeSource().getLocation().toURI())
                 .toString(),
             Verify.class.getName(),
             "--root",

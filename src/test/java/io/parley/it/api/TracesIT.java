@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.query.Predicates;
+import io.parley.Machine;
 import io.parley.access.Role;
 import io.parley.it.Tier;
 import io.parley.it.server.Nodes;
@@ -15,6 +16,7 @@ import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.Tokens;
+import io.parley.run.ParentWatchdog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,7 +60,8 @@ class TracesIT extends ApiTest {
     List<String> secrets =
         List.of(PASSWORD, token, Admin.password(), Files.readString(Server.secret()).strip());
 
-    String command = read(Path.of("/proc/" + server.process().pid() + "/cmdline"));
+    String command = Machine.commandLine(server.process().pid());
+    assertTrue(command.contains(ParentWatchdog.class.getName()), command);
     Path folder = Nodes.folder().resolve(server.name());
     List<String> found = new ArrayList<>();
     for (String secret : secrets) {

@@ -37,7 +37,7 @@ class ClockIT extends ClusterTest {
     wrong = cluster.on(product);
     assumeTrue(
         wrong.clock().isPresent(),
-        "no C compiler here, by which one process gets a clock of its own");
+        "needs Linux and the C compiler cc, to shift the clock of one process");
     clock = wrong.clock().get();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.parley.Machine;
 import io.parley.identity.CertificateFiles;
 import io.parley.it.Tier;
 import io.parley.it.api.Http2Calls;
@@ -69,7 +70,7 @@ class InstallIT {
 
   @BeforeEach
   void rootAloneInstalls() throws Exception {
-    assumeTrue(sh("id -u").equals("0"), "install.sh is root's, and this is not root");
+    Machine.assumeRootOnLinux();
     for (String tool : List.of("openssl", "runuser", "setsid")) {
       assumeTrue(!sh("command -v " + tool + " || true").isEmpty(), "there is no " + tool);
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -215,6 +216,7 @@ class PageViewsIT extends ApiTest {
   }
 
   private void type(String json) {
-    page.find("textarea").sendKeys(Keys.chord(Keys.CONTROL, "a"), json);
+    Keys modifier = OS.MAC.isCurrentOs() ? Keys.COMMAND : Keys.CONTROL;
+    page.find("textarea").sendKeys(Keys.chord(modifier, "a"), json);
   }
 }

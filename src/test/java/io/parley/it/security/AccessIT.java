@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Machine;
 import io.parley.access.Role;
 import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
@@ -377,6 +378,7 @@ class AccessIT extends ApiTest {
   @Test
   @Tag(PayaraShortSuite.TAG)
   void whereACallComesFromIsSaidByTheTrustedProxyAlone() throws Exception {
+    Machine.assumeLoopback("127.0.0.9");
     // No valid password is this long, so the node refuses it without hashing.
     String guess =
         "GET BASE/stats HTTP/1.1\nHost: localhost\nConnection: close\nX-Forwarded-For: %s\n"
@@ -398,7 +400,11 @@ class AccessIT extends ApiTest {
             () -> api.get("/audit?limit=1000").is(200).text(),
             all -> all.contains("\"from\":\"203.0.113.2\""));
     assertFalse(audit.contains("203.0.113.3"), audit);
-    // The server also ignores a call's own claim to be encrypted.
+  }
+
+  @Test
+  @Tag(PayaraShortSuite.TAG)
+  void aCallsOwnClaimToBeEncryptedIsIgnored() throws Exception {
     String index = api.get("", "X-Forwarded-Proto", "https").is(200).text();
     assertTrue(index.contains("http://") && !index.contains("https://"), index);
   }

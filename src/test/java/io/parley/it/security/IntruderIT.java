@@ -31,6 +31,7 @@ import java.io.Serializable;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.rmi.Remote;
@@ -81,8 +82,11 @@ class IntruderIT extends ClusterTest {
       assertTrue(answer < 100, "bytes: got " + answer + " before the end");
     } catch (IOException e) {
       // Which of them it is depends on whether the server closes before the last write.
+      // The C library may translate the message of a plain SocketException.
       assertTrue(
-          String.valueOf(e.getMessage()).matches("Connection reset.*|Broken pipe"), e::toString);
+          e.getClass() == SocketException.class
+              || String.valueOf(e.getMessage()).matches("Connection reset.*|Broken pipe"),
+          e::toString);
     }
   }
 

@@ -12,10 +12,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.condition.OS;
 
 /**
- * Shifts the wall clock of a single process by preloading a small C library. Needs the compiler
- * {@code cc}.
+ * Shifts the wall clock of a single process by preloading a small C library. Needs Linux and the
+ * compiler {@code cc}.
  */
 public final class ShiftedClock {
   private static final Path SOURCE = Path.of("src/test/resources/clock/shift.c");
@@ -26,9 +27,12 @@ public final class ShiftedClock {
   /**
    * Compiles the library into a folder.
    *
-   * @throws IOException if there is no compiler, or it fails
+   * @throws IOException if this is not Linux, or the compiler is missing or fails
    */
   ShiftedClock(Path folder) throws IOException, InterruptedException {
+    if (!OS.LINUX.isCurrentOs()) {
+      throw new IOException("LD_PRELOAD needs Linux");
+    }
     Files.createDirectories(folder);
     library = folder.resolve("shift.so").toAbsolutePath();
     shift = folder.resolve("shift").toAbsolutePath();
@@ -54,7 +58,16 @@ public final class ShiftedClock {
 
   /** Returns the environment variables that the process needs. */
   Map<String, String> environment() {
-    return Map.of("LD_PRELOAD", library.toString(), "CLOCK_SHIFT", shift.toString());
+    // LD_PRELOAD splits a path at spaces, and LD_LIBRARY_PATH does not.
+    String inherited = System.getenv().getOrDefault("LD_LIBRARY_PATH", "");
+    String folders = library.getParent() + (inherited.isEmpty() ? "" : ":" + inherited);
+    return Map.of(
+        "LD_PRELOAD",
+        library.getFileName().toString(),
+        "LD_LIBRARY_PATH",
+        folders,
+        "CLOCK_SHIFT",
+        shift.toString());
   }
 
   /** Sets the clock's offset from the true time. A negative offset puts it behind. */
