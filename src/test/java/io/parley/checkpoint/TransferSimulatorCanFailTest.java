@@ -1,7 +1,5 @@
 package io.parley.checkpoint;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.parley.gossip.BrokenCore;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +28,6 @@ class TransferSimulatorCanFailTest {
   }
 
   private static void assertNoticed(BrokenCore broken, String violation) throws Exception {
-    String noticed = broken.run(TransferWorld.class, 0, SEEDS);
-    assertTrue(noticed.contains(violation), noticed);
+    broken.assertNoticed(TransferWorld.class, 0, SEEDS, violation);
   }
 }

@@ -1,12 +1,14 @@
 package io.parley.gossip;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.dynamic.DynamicType;
 import net.bytebuddy.implementation.FixedValue;
@@ -61,14 +63,25 @@ public final class BrokenCore extends ClassLoader {
   }
 
   /**
-   * Runs seeds until one fails.
+   * Runs seeds until one fails, and asserts that it fails for the right reason.
    *
    * @param simulation has a constructor that takes a seed, and a method "run"
    * @param first the first seed
-   * @return the violation's message, prefixed with its seed
-   * @throws AssertionError if no seed fails
+   * @param violation a regular expression for whole words of the failure's message
    */
-  public String run(Class<?> simulation, long first, int seeds)
+  public void assertNoticed(Class<?> simulation, long first, int seeds, String violation)
+      throws ReflectiveOperationException {
+    String noticed = firstFailure(simulation, first, seeds);
+    System.out.println("Noticed with " + noticed.lines().findFirst().orElse(""));
+    assertTrue(names(noticed, violation), () -> "want \"" + violation + "\", got " + noticed);
+  }
+
+  /** Matches only whole words, because "I1" is also the beginning of "I10". */
+  static boolean names(String message, String violation) {
+    return Pattern.compile("\\b(?:" + violation + ")\\b").matcher(message).find();
+  }
+
+  private String firstFailure(Class<?> simulation, long first, int seeds)
       throws ReflectiveOperationException {
     Class<?> world = Class.forName(simulation.getName(), true, this);
     var constructor = world.getDeclaredConstructor(long.class);

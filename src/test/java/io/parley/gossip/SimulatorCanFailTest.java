@@ -1,7 +1,5 @@
 package io.parley.gossip;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.NodeHeader;
@@ -62,28 +60,28 @@ class SimulatorCanFailTest {
   @Tag(Tier.FULL)
   void aDigestInBriefThatIsTakenForWhatItIsNotIsNoticed() throws Exception {
     core.replace(BriefDigest.class, "inFull", Breakages.OthersTakenForEqual.class);
-    assertNoticed("to have|I14", 13);
+    assertNoticed("takes .* to have|I14", 13);
   }
 
   @Test
   @Tag(Tier.FULL)
   void aHeaderThatCountsAfterItsDeadlineIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "counts", Breakages.DeadlineIgnored.class);
-    assertNoticed("without", 10);
+    assertNoticed("checkpoint .* without .*, want", 10);
   }
 
   @Test
   @Tag(Tier.FULL)
   void anOpeningThatIsTheFirstBecauseItArrivedFirstIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "sorted", Breakages.OrderOfArrival.class);
-    assertNoticed("ms: (checkpoint|opening of) ", 6);
+    assertNoticed("ms: (checkpoint|opening of)", 6);
   }
 
   @Test
   @Tag(Tier.FULL)
   void aSecondHeaderThatDiffersAndIsPassedOverIsNoticed() throws Exception {
     core.returns(HeaderCell.class, "agrees", true);
-    assertNoticed("CONFLICTED", 7);
+    assertNoticed("want CONFLICTED", 7);
   }
 
   @Test
@@ -250,8 +248,6 @@ class SimulatorCanFailTest {
   }
 
   private void assertNoticed(Class<?> world, String violation, int first) throws Exception {
-    String noticed = core.run(world, first, SEEDS);
-    System.out.println("Noticed with " + noticed.lines().findFirst().orElse(""));
-    assertTrue(noticed.matches("(?s).*(" + violation + ").*"), noticed);
+    core.assertNoticed(world, first, SEEDS, violation);
   }
 }
