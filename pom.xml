@@ -125,6 +125,14 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- Only tests use Jackson. The schema validator and CloudEvents would otherwise mix two versions of it. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.22.1</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <!-- The older one that hibernate-core brings breaks the Arquillian container before it starts. -->
       <dependency>
         <groupId>org.jboss.logging</groupId>
@@ -419,6 +427,13 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
       <version>2.5</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Validates the responses that tests receive against the API's description. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>2.0.8</version>
       <scope>test</scope>
     </dependency>
     <!-- The schema of Kubernetes, to validate the manifests. No test calls a cluster. -->

@@ -2,6 +2,7 @@ package io.parley.it.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.it.openapi.ResponseCheck;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.JsonText;
@@ -22,11 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 
-/** Calls one node's API and remembers which statuses each call has had. */
+/** Calls one node's API. {@link ResponseCheck} sees all responses but those on raw sockets. */
 public final class ApiClient {
   private static final Pattern IMMENSE =
       Pattern.compile("(?<=[\\[:,])-?[0-9.]+(?:(?<=[0-9]{1000})|[eE][+-]?[0-9]{7,})(?=[,\\]}])");
@@ -39,7 +38,6 @@ public final class ApiClient {
           .version(HttpClient.Version.HTTP_1_1)
           .connectTimeout(Eventually.DEADLINE)
           .build();
-  private final Set<String> seen = new ConcurrentSkipListSet<>();
 
   public ApiClient(int port) {
     this.port = port;
@@ -69,13 +67,6 @@ public final class ApiClient {
       assertEquals(wanted, status, this::text);
       return this;
     }
-  }
-
-  /** Returns and forgets the calls so far, each as "METHOD path status". */
-  List<String> takeSeen() {
-    List<String> calls = List.copyOf(seen);
-    calls.forEach(seen::remove);
-    return calls;
   }
 
   public URI uri(String path) {
@@ -117,7 +108,7 @@ public final class ApiClient {
     try {
       HttpResponse<byte[]> response =
           http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-      note(method, path, response.statusCode());
+      ResponseCheck.observe(response);
       return new Answer(response.statusCode(), response.headers().map(), response.body());
     } catch (IOException e) {
       throw new IllegalStateException(method + " " + path, e);
@@ -137,17 +128,13 @@ public final class ApiClient {
     }
   }
 
-  private void note(String method, String path, int status) {
-    seen.add(method + " " + path.replaceAll("\\?.*", "") + " " + status);
-  }
-
   /** Opens a stream of events and hands its bytes over as they come. */
   public HttpResponse<InputStream> stream(String path, String... headers) throws Exception {
     HttpRequest.Builder request = HttpRequest.newBuilder(uri(path)).timeout(Eventually.DEADLINE);
     add(request, headers);
     HttpResponse<InputStream> response =
         http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-    note("GET", path, response.statusCode());
+    ResponseCheck.observe(response);
     return response;
   }
 

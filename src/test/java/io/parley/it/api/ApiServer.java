@@ -22,9 +22,6 @@ public final class ApiServer {
   private final Server server;
   private final ApiClient client = new ApiClient(Ports.of("n1", "http").number());
 
-  /** Fetched once, because the server generates the description for each request. */
-  private DescribedStatuses described;
-
   private ApiServer(Server server) {
     this.server = server;
   }
@@ -49,9 +46,6 @@ public final class ApiServer {
     }
     if (!shared.server.isDeployed()) {
       shared.server.deploy();
-    }
-    if (shared.described == null) {
-      shared.described = new DescribedStatuses(shared.client.openApi());
     }
     return shared;
   }
@@ -86,10 +80,6 @@ public final class ApiServer {
 
   ApiClient client() {
     return client;
-  }
-
-  DescribedStatuses described() {
-    return described;
   }
 
   Server server() {

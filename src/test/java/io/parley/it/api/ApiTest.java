@@ -17,7 +17,6 @@ import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,14 +36,12 @@ public abstract class ApiTest {
 
   public Server server;
   public ApiClient api;
-  private DescribedStatuses described;
 
   @BeforeEach
   void theNodeIsReady() throws Exception {
     ApiServer running = ApiServer.running(containers);
     server = running.server();
     api = running.client();
-    described = running.described();
   }
 
   public static byte[] bytes(String text) {
@@ -135,13 +132,5 @@ public abstract class ApiTest {
             && problem.getString("detail").length() > 10
             && problem.getString("instance").startsWith("/parley/api/v1");
     return right ? null : got;
-  }
-
-  /** The API description must list every status that the tests saw. */
-  @AfterEach
-  void everyStatusThatWasSeenIsDescribed() {
-    if (described != null) {
-      assertEquals(List.of(), api.takeSeen().stream().filter(described::lacks).toList());
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.parley.it.server;
 import static io.parley.it.support.Eventually.eventually;
 import static java.util.stream.Collectors.joining;
 
+import io.parley.it.openapi.ResponseCheck;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SinkTargets;
@@ -130,6 +131,7 @@ public final class Server {
   /** Deploys another WAR from now on. */
   public Server withWar(Path war) {
     this.war = war;
+    ResponseCheck.setReleased(node.http().number(), !war.equals(Deployments.WAR));
     return this;
   }
 

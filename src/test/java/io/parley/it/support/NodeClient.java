@@ -1,5 +1,6 @@
 package io.parley.it.support;
 
+import io.parley.it.openapi.ResponseCheck;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,9 @@ public final class NodeClient {
 
   private static <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) {
     try {
-      return HTTP.send(request, body);
+      HttpResponse<T> response = HTTP.send(request, body);
+      ResponseCheck.observe(response);
+      return response;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
