@@ -1804,11 +1804,12 @@
       </build>
     </profile>
     <profile>
-      <!-- Long simulator runs, and then five minutes of searching for each fuzz test: mvn -Psoak test -->
+      <!-- The simulators with new seeds, and then five minutes of searching for each fuzz test: mvn -Psoak test -->
       <id>soak</id>
       <properties>
         <excludedGroups/>
-        <parley.sim.seeds>5000</parley.sim.seeds>
+        <!-- How long each simulation draws new seeds. -->
+        <parley.sim.budget>PT2M</parley.sim.budget>
         <parley.trials.percent>100</parley.trials.percent>
       </properties>
       <build>
@@ -1816,6 +1817,11 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <parley.sim.budget>${parley.sim.budget}</parley.sim.budget>
+              </systemPropertyVariables>
+            </configuration>
             <executions>
               <execution>
                 <id>fuzz</id>

@@ -3,6 +3,7 @@ package io.parley.export;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Absence;
@@ -16,9 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /**
  * Two peers and a site that only files reach. All write, erase, cut and purge during exports and
@@ -37,13 +37,13 @@ class ExportSimulationTest {
   private long entries;
   private long counted;
 
-  static LongStream seeds() {
-    return LongStream.range(0, Integer.getInteger("parley.export.seeds", Trials.of(6)));
+  @Test
+  void filesAloneMakeSitesConverge(TestInfo test) {
+    Seeds.of(test, Trials.of(6)).run(seed -> new ExportSimulationTest().simulate(seed));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void filesAloneMakeSitesConverge(long seed) {
+  /** Changes the fields, so each seed needs its own instance. */
+  private void simulate(long seed) {
     world = new Site.World(seed);
     random = world.random;
     Site a = world.site("a");

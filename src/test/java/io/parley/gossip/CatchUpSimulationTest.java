@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Seeds;
 import io.parley.crdt.VersionVector;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** I23: a node that is behind catches up at any delay, and does not overload its peers. */
@@ -245,13 +245,14 @@ class CatchUpSimulationTest {
     }
   }
 
-  static LongStream seeds() {
-    return LongStream.range(0, (Long.getLong("parley.sim.seeds", 500) + 4) / 5);
+  @Test
+  void withLostAndDoubledMessagesAndARestartItStillCatchesUp(TestInfo test) {
+    Seeds.of(test, (Seeds.inTier() + 4) / 5)
+        .run(seed -> new CatchUpSimulationTest().catchUpWithFaults(seed));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void withLostAndDoubledMessagesAndARestartItStillCatchesUp(long seed) {
+  /** Changes the fields, so each seed needs its own instance. */
+  private void catchUpWithFaults(long seed) {
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     world = new DelayedWorld(14 + random.nextInt(2), LATEST, 14 + random.nextInt(2));
     world.backlog(PAGES, random.nextBoolean(), 100 * random.nextInt(2));

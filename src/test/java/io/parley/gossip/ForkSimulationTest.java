@@ -3,6 +3,7 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
+import io.parley.Seeds;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.ForkResolver.Request;
@@ -23,9 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /**
  * After a resolution, every acknowledged write of both sides is on every node, once. A consumer
@@ -39,13 +39,13 @@ class ForkSimulationTest {
   private ForkWorld world;
   private long serial;
 
-  static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("parley.sim.seeds", 50));
+  @Test
+  void bothSidesSurviveLostMessagesAndCrashes(TestInfo test) {
+    Seeds.of(test, Seeds.inTier()).run(seed -> new ForkSimulationTest().simulate(seed));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void bothSidesSurviveLostMessagesAndCrashes(long seed) {
+  /** Changes the fields, so each seed needs its own instance. */
+  private void simulate(long seed) {
     world = new ForkWorld(seed, 4);
     Random random = world.random;
     Node forked = world.nodes.get(0);

@@ -3,27 +3,31 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
-/**
- * Runs the real core on several simulated nodes. Uses {@code parley.sim.seeds} seeds, or only the
- * seed {@code parley.sim.seed}.
- */
+/** Runs the real core on several simulated nodes. */
 class GossipSimulationTest {
-  private static final long SEEDS = Long.getLong("parley.sim.seeds", 500);
+  private static final long SEEDS = Seeds.inTier();
 
   /** Enough seeds to reach every checkpoint status. */
   private static final int ENOUGH_SEEDS = 500;
+
+  private TestInfo test;
+
+  @BeforeEach
+  void remember(TestInfo test) {
+    this.test = test;
+  }
 
   @Test
   void whateverHappensNothingIsLostOrDoubledAndAllBecomeEqual() {
@@ -84,40 +88,24 @@ class GossipSimulationTest {
     simulate(seed -> new ArchiveWorld(seed).run(), ArchiveWorld.REACHED, (SEEDS + 24) / 25);
   }
 
-  private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
+  private void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
     simulate(world, reached, SEEDS);
   }
 
-  private static void simulate(
-      LongFunction<SimulatedWorld.Outcome> world, List<String> reached, long seeds) {
-    Long one = Long.getLong("parley.sim.seed");
+  private void simulate(
+      LongFunction<SimulatedWorld.Outcome> world, List<String> reached, long fixedCount) {
+    Seeds seeds = Seeds.of(test, fixedCount);
     Map<String, Long> counted = new ConcurrentHashMap<>();
-    LongStream.range(one == null ? 0 : one, one == null ? seeds : one + 1)
-        .parallel()
-        .mapToObj(seed -> failure(world, seed, counted))
-        .flatMap(Optional::stream)
-        .findAny()
-        .ifPresent(violation -> fail(violation.getMessage(), violation));
-    if (one == null && SEEDS >= ENOUGH_SEEDS) {
+    seeds.runInParallel(
+        seed ->
+            world
+                .apply(seed)
+                .counted()
+                .forEach((what, times) -> counted.merge(what, times, Long::sum)));
+    if (seeds.areFixed() && SEEDS >= ENOUGH_SEEDS) {
       for (String what : reached) {
         assertTrue(counted.containsKey(what), () -> "never seen: " + what + " in " + counted);
       }
-    }
-  }
-
-  /** Returns the violation, its step and how to reproduce it, or empty if the run passes. */
-  private static Optional<Violation> failure(
-      LongFunction<SimulatedWorld.Outcome> world, long seed, Map<String, Long> counted) {
-    try {
-      world.apply(seed).counted().forEach((what, times) -> counted.merge(what, times, Long::sum));
-      return Optional.empty();
-    } catch (Violation e) {
-      Violation named =
-          new Violation(
-              "seed %d, %s%nreplay it: mvn -q test -Dtest=GossipSimulationTest -Dparley.sim.seed=%d"
-                  .formatted(seed, e.getMessage(), seed));
-      named.initCause(e);
-      return Optional.of(named);
     }
   }
 

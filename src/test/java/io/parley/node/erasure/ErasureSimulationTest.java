@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /**
  * Trackers whose reports are lost, doubled and late, whose nodes crash at any write, and one of
@@ -139,8 +141,6 @@ class ErasureSimulationTest {
 
   private void begin(long seed) {
     random = new Random(seed);
-    written.clear();
-    flights.clear();
     nodes = Stream.of("a", "b", "c").map(Node::new).toList();
   }
 
@@ -194,18 +194,21 @@ class ErasureSimulationTest {
   }
 
   @Test
-  void anErasureIsFinishedWhenNoNodeHasACopy() {
-    for (int seed = 0; seed < Trials.of(300); seed++) {
-      begin(seed);
-      faulty = true;
-      nodes.get(2).older = seed % 4 == 0;
-      for (int i = 0; i < 1000; i++) {
-        act(nodes.get(random.nextInt(3)));
-      }
-      nodes.get(2).older = false;
-      settle();
-      nodes.forEach(node -> assertTrue(node.tick().finished()));
+  void anErasureIsFinishedWhenNoNodeHasACopy(TestInfo test) {
+    Seeds.of(test, Trials.of(300)).run(seed -> new ErasureSimulationTest().simulate(seed));
+  }
+
+  /** Changes the fields, so each seed needs its own instance. */
+  private void simulate(long seed) {
+    begin(seed);
+    faulty = true;
+    nodes.get(2).older = seed % 4 == 0;
+    for (int i = 0; i < 1000; i++) {
+      act(nodes.get(random.nextInt(3)));
     }
+    nodes.get(2).older = false;
+    settle();
+    nodes.forEach(node -> assertTrue(node.tick().finished()));
   }
 
   @Test

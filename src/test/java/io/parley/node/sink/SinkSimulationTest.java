@@ -3,6 +3,7 @@ package io.parley.node.sink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.local.LocalNetwork;
 import io.parley.node.view.ViewNode;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** I26: a table holds each entry once, and a webhook gets each at least once, in order by key. */
@@ -35,15 +37,17 @@ class SinkSimulationTest {
   @TempDir private Path secrets;
 
   @Test
-  void i26HoldsWithSplitsCrashesOutagesCopiesErasuresAndRewinds() {
-    for (int seed = 0; seed < Trials.of(200); seed++) {
-      try (Warehouse database = Warehouse.inMemory()) {
-        new World(seed, database).run();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed + ": " + e, e);
-      }
+  void i26HoldsWithSplitsCrashesOutagesCopiesErasuresAndRewinds(TestInfo test) {
+    Seeds seeds = Seeds.of(test, Trials.of(200));
+    seeds.run(
+        seed -> {
+          try (Warehouse database = Warehouse.inMemory()) {
+            new World(seed, database).run();
+          }
+        });
+    if (seeds.areFixed()) {
+      assertEquals(Set.of("erased", "parked", "repeated", "two senders"), reached);
     }
-    assertEquals(Set.of("erased", "parked", "repeated", "two senders"), reached);
   }
 
   private final class World {
@@ -61,7 +65,7 @@ class SinkSimulationTest {
     private boolean faulty = true;
     private int depth;
 
-    World(int seed, Warehouse database) {
+    World(long seed, Warehouse database) {
       this.random = new Random(seed * 7919L);
       this.network = new LocalNetwork(1_800_000_000_000_000L, seed);
       this.database = database;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.node.link.LinkStatus;
 import io.parley.node.site.LinkedCluster.Member;
@@ -38,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** I27: each entry crosses a link once, and an erasure follows it. */
 class SiteSimulationTest {
@@ -49,17 +51,14 @@ class SiteSimulationTest {
   private final Set<String> reached = new TreeSet<>();
 
   @Test
-  void i27HoldsWithLostAndLateMessagesCrashesSplitsRestoresAndErasures() {
-    for (int seed = Integer.getInteger("parley.sim.seed", 0); seed < Trials.of(120); seed++) {
-      try {
-        new World(seed).run();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed + ": " + e, e);
-      }
+  void i27HoldsWithLostAndLateMessagesCrashesSplitsRestoresAndErasures(TestInfo test) {
+    Seeds seeds = Seeds.of(test, Trials.of(120));
+    seeds.run(seed -> new World(seed).run());
+    if (seeds.areFixed()) {
+      assertEquals(
+          Set.of("behind", "complete", "erased", "forked", "headquarters restored", "stored twice"),
+          reached);
     }
-    assertEquals(
-        Set.of("behind", "complete", "erased", "forked", "headquarters restored", "stored twice"),
-        reached);
   }
 
   private record Request(String route, Secret secret, byte[] body) {}
@@ -83,7 +82,7 @@ class SiteSimulationTest {
     private boolean widened;
     private int count;
 
-    World(int seed) {
+    World(long seed) {
       random = new Random(seed * 7919L + 1);
       restoresShop = seed % 3 == 1;
       restoresHq = seed % 3 == 2;

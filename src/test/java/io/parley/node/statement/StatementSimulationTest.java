@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.local.LocalNetwork;
 import io.parley.node.view.ViewNode;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** I25: the final statements of a period add up to its entries, each counted once. */
 class StatementSimulationTest {
@@ -37,17 +39,14 @@ class StatementSimulationTest {
   private final Set<String> reached = new TreeSet<>();
 
   @Test
-  void i25HoldsWithSplitsCrashesCopiesRivalsAndRetention() {
-    for (int seed = 0; seed < Trials.of(300); seed++) {
-      try {
-        new World(seed).run();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed + ": " + e, e);
-      }
+  void i25HoldsWithSplitsCrashesCopiesRivalsAndRetention(TestInfo test) {
+    Seeds seeds = Seeds.of(test, Trials.of(300));
+    seeds.run(seed -> new World(seed).run());
+    if (seeds.areFixed()) {
+      assertEquals(
+          Set.of("closed when due", "crash", "expired", "forced", "superseded", "supplement"),
+          reached);
     }
-    assertEquals(
-        Set.of("closed when due", "crash", "expired", "forced", "superseded", "supplement"),
-        reached);
   }
 
   private final class World {
@@ -66,7 +65,7 @@ class StatementSimulationTest {
     /** The lines of each statement that some node has shown as final. */
     private final Map<String, String> finals = new HashMap<>();
 
-    World(int seed) {
+    World(long seed) {
       random = new Random(seed * 7919L);
       network = new LocalNetwork(START, seed);
       hasTime = seed % 3 > 0;

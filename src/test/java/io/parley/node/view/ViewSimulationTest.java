@@ -4,6 +4,7 @@ import static io.parley.node.view.ViewModel.pick;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.local.LocalNetwork;
 import io.parley.replica.Entry;
@@ -21,9 +22,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** I24: a view's answers follow from the entries alone, whatever happened on the way. */
 class ViewSimulationTest {
@@ -33,13 +33,13 @@ class ViewSimulationTest {
   private LocalNetwork network;
   private Random random;
 
-  static IntStream seeds() {
-    return IntStream.range(0, Trials.of(200));
+  @Test
+  void afterSplitsCopiesErasuresExpiryAndFailuresEveryNodeAnswersAsTheModel(TestInfo test) {
+    Seeds.of(test, Trials.of(200)).run(seed -> new ViewSimulationTest().simulate(seed));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void afterSplitsCopiesErasuresExpiryAndFailuresEveryNodeAnswersAsTheModel(int seed) {
+  /** Changes the fields, so each seed needs its own instance. */
+  private void simulate(long seed) {
     random = new Random(seed);
     network = new LocalNetwork(1_800_000_000_000_000L, seed);
     List.of("a", "b", "c").forEach(id -> nodes.add(ViewNode.inMemory(id, network)));
