@@ -125,6 +125,14 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- Only tests use Jackson. The schema validator and CloudEvents would otherwise mix two versions of it. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.22.1</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <!-- The older one that hibernate-core brings breaks the Arquillian container before it starts. -->
       <dependency>
         <groupId>org.jboss.logging</groupId>
@@ -419,6 +427,13 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
       <version>2.5</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Validates the responses that tests receive against the API's description. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>2.0.8</version>
       <scope>test</scope>
     </dependency>
     <!-- The schema of Kubernetes, to validate the manifests. No test calls a cluster. -->
@@ -1789,11 +1804,12 @@
       </build>
     </profile>
     <profile>
-      <!-- Long simulator runs, and then five minutes of searching for each fuzz test: mvn -Psoak test -->
+      <!-- The simulators with new seeds, and then five minutes of searching for each fuzz test: mvn -Psoak test -->
       <id>soak</id>
       <properties>
         <excludedGroups/>
-        <parley.sim.seeds>5000</parley.sim.seeds>
+        <!-- How long each simulation draws new seeds. -->
+        <parley.sim.budget>PT2M</parley.sim.budget>
         <parley.trials.percent>100</parley.trials.percent>
       </properties>
       <build>
@@ -1801,6 +1817,11 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <parley.sim.budget>${parley.sim.budget}</parley.sim.budget>
+              </systemPropertyVariables>
+            </configuration>
             <executions>
               <execution>
                 <id>fuzz</id>
