@@ -44,6 +44,9 @@ public final class ApiServer {
       server.boot();
       shared = new ApiServer(server);
     }
+    if (!shared.server.isAlive()) {
+      shared.server.boot();
+    }
     if (!shared.server.isDeployed()) {
       shared.server.deploy();
     }
@@ -73,7 +76,9 @@ public final class ApiServer {
   /** Makes room for the tests that have another use for the servers. */
   public static void stop() {
     if (shared != null) {
-      shared.server.stop();
+      if (shared.server.isAlive()) {
+        shared.server.stop();
+      }
       shared = null;
     }
   }

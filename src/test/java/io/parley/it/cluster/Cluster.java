@@ -4,11 +4,14 @@ import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.it.api.ApiServer;
+import io.parley.it.server.Nodes;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.NodeClient;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +32,10 @@ public final class Cluster {
     this.servers = List.copyOf(servers);
   }
 
-  /** Returns the running cluster. Starts a fresh one if the current one does not settle. */
+  /**
+   * Returns the running cluster. If it does not converge, this test fails, its data is kept, and
+   * the next test gets a fresh cluster.
+   */
   static Cluster running(ContainerController containers) throws IOException {
     ApiServer.stop();
     if (shared == null) {
@@ -45,10 +51,25 @@ public final class Cluster {
     try {
       shared.repair();
     } catch (AssertionError | RuntimeException e) {
-      System.err.println("Starting a fresh cluster: " + e);
-      shared.startFresh();
+      Cluster failed = shared;
+      shared = null;
+      throw new AssertionError(
+          "The cluster did not converge after the previous test. Its databases and logs are in "
+              + failed.keepEvidence(),
+          e);
     }
     return shared;
+  }
+
+  /** Kills the nodes, because a shutdown would write to their databases, and moves their files. */
+  private Path keepEvidence() throws IOException {
+    servers.stream().filter(Server::isAlive).forEach(Server::kill);
+    Path evidence = Files.createTempDirectory(Nodes.folder(), "not-converged-");
+    for (Server server : servers) {
+      server.moveTo(evidence);
+    }
+    Files.move(Server.archive(), evidence.resolve("archive"));
+    return evidence;
   }
 
   /** Starts a private cluster in place of the shared one. The caller must stop it. */

@@ -9,6 +9,7 @@ import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerProcess;
 import io.parley.it.support.Eventually;
+import io.parley.it.support.NodeWatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ final class StockServer implements AutoCloseable {
     if (payara) {
       run(0, home.resolve("bin/asadmin"), "start-domain");
       long pid = Long.parseLong(Files.readString(base().resolve("config/pid")).strip());
-      process = new ServerProcess(ProcessHandle.of(pid).orElseThrow());
+      watch(ProcessHandle.of(pid).orElseThrow());
       return;
     }
     Process script =
@@ -137,7 +138,12 @@ final class StockServer implements AutoCloseable {
     eventually("the server's log", () -> Files.exists(logFile()) || !script.isAlive(), is -> is);
     Optional<ProcessHandle> java =
         script.descendants().filter(p -> p.info().command().orElse("").endsWith("java")).findAny();
-    process = new ServerProcess(java.orElseThrow());
+    watch(java.orElseThrow());
+  }
+
+  private void watch(ProcessHandle started) {
+    process = new ServerProcess(started);
+    NodeWatch.watch(home.getFileName().toString(), started, logFile());
   }
 
   /** Runs a command with this server's environment, checks its exit code and returns its output. */
@@ -167,10 +173,12 @@ final class StockServer implements AutoCloseable {
   }
 
   void stop() throws Exception {
+    ProcessHandle running = ProcessHandle.of(process.pid()).orElseThrow();
+    NodeWatch.release(running);
     if (payara) {
       run(0, home.resolve("bin/asadmin"), "stop-domain");
     } else {
-      ProcessHandle.of(process.pid()).orElseThrow().destroy();
+      running.destroy();
     }
     eventually("the server's end", process::isAlive, alive -> !alive);
   }

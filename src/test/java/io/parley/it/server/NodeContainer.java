@@ -3,6 +3,7 @@ package io.parley.it.server;
 import static io.parley.it.support.Eventually.eventually;
 
 import io.parley.it.support.Eventually;
+import io.parley.it.support.NodeWatch;
 import io.parley.run.NodeSpec;
 import io.parley.run.Port;
 import io.parley.run.RunFailure;
@@ -148,6 +149,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
         throw new LifecycleException(
             name + " ended by itself: " + Files.readString(node.console()));
       }
+      NodeWatch.watch(name, process.toHandle(), node.console());
     } catch (IOException | RunFailure e) {
       throw new LifecycleException(name + " does not start", e);
     } catch (InterruptedException e) {
@@ -175,6 +177,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
   @Override
   public void stop() throws LifecycleException {
     Process process = PROCESSES.get(name);
+    NodeWatch.release(process.toHandle());
     process.destroy();
     try {
       if (!process.waitFor(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS)) {

@@ -278,6 +278,13 @@ public final class Server {
     delete(data());
   }
 
+  /** Moves the database, the configuration and the logs into a folder. The server must be down. */
+  public void moveTo(Path folder) throws IOException {
+    if (Files.exists(node.directory())) {
+      Files.move(node.directory(), folder.resolve(name));
+    }
+  }
+
   /** Freezes the process and takes a consistent copy of the database. */
   public void copyDatabase(Path to) throws IOException {
     process.freeze();

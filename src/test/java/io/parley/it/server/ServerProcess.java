@@ -1,8 +1,7 @@
 package io.parley.it.server;
 
-import static io.parley.it.support.Eventually.eventually;
-
 import io.parley.it.support.Eventually;
+import io.parley.it.support.NodeWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +42,10 @@ public final class ServerProcess {
 
   /** SIGKILL; returns when the process is gone. */
   public void kill() {
+    NodeWatch.release(handle);
     handle.destroyForcibly();
-    eventually("the end of process " + pid(), guardEnd::isDone, done -> done);
+    // This wait must also finish after another node's death has interrupted the test.
+    guardEnd.orTimeout(Eventually.DEADLINE_MINUTES, TimeUnit.MINUTES).join();
   }
 
   /** SIGSTOP: the process keeps its ports and connections, and does nothing. */

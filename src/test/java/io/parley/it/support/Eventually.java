@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.opentest4j.AssertionFailedError;
 
-/** Polls a condition until it holds or the deadline passes. */
+/** Polls a condition until it holds, the deadline passes or a node dies. */
 public final class Eventually {
   /** {@link #DEADLINE}, for annotations. */
   public static final int DEADLINE_MINUTES = 10;
@@ -46,6 +46,7 @@ public final class Eventually {
         last = e;
         failure = e;
       }
+      NodeWatch.check(what, failure);
       if (System.nanoTime() - end > 0) {
         throw new AssertionFailedError(
             what + ": not within " + DEADLINE + "; last: " + last, failure);
@@ -53,6 +54,7 @@ public final class Eventually {
       LockSupport.parkNanos(pause);
       pause = Math.min(2 * pause, LAST_PAUSE.toNanos());
       if (Thread.interrupted()) {
+        NodeWatch.check(what, failure);
         throw new AssertionFailedError(what + ": interrupted");
       }
     }
