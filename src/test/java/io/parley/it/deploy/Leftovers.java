@@ -11,33 +11,25 @@ enum Leftovers {
    */
   WILDFLY(
       "deployment.parley.war",
-      2,
-      1,
       "(?:C#|G#|GC|MSC|XNIO|EJB"
           + " default|EE-Managed|Weld|ServerService|default|management|Attach).*"),
 
   /**
    * A known fault: if a client leaves an event stream just before undeployment, the server keeps
-   * its connection. That connection retains the classes; see operating.md. So we do not count class
-   * loaders here.
+   * its connection. That connection retains the classes; see operating.md. So only the first
+   * redeployment has a stream, and may add one class loader to those that earlier tests left.
    */
   PAYARA(
       "org.glassfish.web.loader.WebappClassLoader",
-      1,
-      Integer.MAX_VALUE,
       // Payara's pools grow with each command and have many names. A separate check looks for our
       // threads.
       ".*");
 
   private final String classLoader;
-  private final int redeployments;
-  private final int classLoaders;
   private final String pools;
 
-  Leftovers(String classLoader, int redeployments, int classLoaders, String pools) {
+  Leftovers(String classLoader, String pools) {
     this.classLoader = classLoader;
-    this.redeployments = redeployments;
-    this.classLoaders = classLoaders;
     this.pools = pools;
   }
 
@@ -51,14 +43,14 @@ enum Leftovers {
     return classLoader;
   }
 
-  /** Enough redeployments to exceed {@link #classLoaders()} if each leaks one class loader. */
-  int redeployments() {
-    return redeployments;
+  /** Whether a client leaves an event stream in this redeployment, counted from 0. */
+  boolean hasStream(int redeployment) {
+    return this == WILDFLY || redeployment == 0;
   }
 
-  /** The maximum number of class loaders left after any number of deployments. */
-  int classLoaders() {
-    return classLoaders;
+  /** The maximum number of class loaders after any number of redeployments. */
+  long classLoaders(long before) {
+    return this == WILDFLY ? 1 : before + 1;
   }
 
   /** This thread stops the server when the tests end. It belongs to the launcher, not the WAR. */

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.parley.it.ClusterOperationSuite;
 import io.parley.it.Tier;
@@ -29,6 +30,9 @@ class RedeploymentIT extends ClusterTest {
 
   private static final Pattern THREAD = Pattern.compile("^\"(.*?)\" #", Pattern.MULTILINE);
 
+  /** Enough to exceed the limit of class loaders, if each redeployment leaks one. */
+  private static final int REDEPLOYMENTS = 2;
+
   private Leftovers leftovers;
 
   @ParameterizedTest
@@ -36,20 +40,24 @@ class RedeploymentIT extends ClusterTest {
   void redeployingLeavesNoThreadTimerOrClassLoader(Leftovers of) throws Exception {
     leftovers = of;
     Server server = cluster.on(of.product());
+    assertNotEquals(0, classLoaders(server), "the running application's class loader is counted");
     server.deployments().undeploy("parley.war");
     Map<String, Long> before = awaitOwnThreadsGone(server);
-    for (int i = 0; i < leftovers.redeployments(); i++) {
+    long limit = leftovers.classLoaders(classLoaders(server));
+    for (int i = 0; i < REDEPLOYMENTS; i++) {
       server.deploy();
       server.client().append("{\"id\":\"redeployed\"}");
-      try (EventStream events = server.client().events(null)) {
-        events.next();
+      if (leftovers.hasStream(i)) {
+        try (EventStream events = server.client().events(null)) {
+          events.next();
+        }
       }
       server.deployments().undeploy("parley.war");
       Map<String, Long> left = awaitOwnThreadsGone(server);
       left.entrySet().removeIf(e -> e.getValue() <= before.getOrDefault(e.getKey(), 0L));
       assertEquals(Map.of(), left, "threads more than after undeploying before");
     }
-    awaitClassLoadersGone(server);
+    awaitClassLoadersGone(server, limit);
     server.deploy();
     cluster.awaitEqual();
     // Limits that an earlier deployment left on the port would take this client for a stranger.
@@ -60,14 +68,11 @@ class RedeploymentIT extends ClusterTest {
   }
 
   /** Idle threads hold references until the server ends them after a minute. */
-  private void awaitClassLoadersGone(Server server) {
+  private void awaitClassLoadersGone(Server server, long limit) {
     eventually(
-        "class loaders of applications are at most " + leftovers.classLoaders(),
-        () -> {
-          server.process().jcmd("GC.run");
-          return classLoaders(server);
-        },
-        count -> count <= leftovers.classLoaders());
+        "class loaders of applications are at most " + limit,
+        () -> classLoaders(server),
+        count -> count <= limit);
   }
 
   private Map<String, Long> awaitOwnThreadsGone(Server server) {
@@ -78,6 +83,7 @@ class RedeploymentIT extends ClusterTest {
   }
 
   private long classLoaders(Server server) throws IOException, InterruptedException {
+    server.process().jcmd("GC.run");
     return server
         .process()
         .jcmd("VM.classloaders fold=false")
