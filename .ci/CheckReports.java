@@ -15,7 +15,7 @@ import org.w3c.dom.NodeList;
 
 /**
  * Fails unless every given directory of JUnit XML reports holds tests, none of them failed, and each
- * that was skipped says why.
+ * that was skipped says why. With {@code -Dskips=FILE}, a skip must also match a line of that file.
  */
 class CheckReports {
   /** What JUnit writes where nobody gave a reason. */
@@ -26,6 +26,7 @@ class CheckReports {
 
   public static void main(String[] directories) throws Exception {
     List<String> faults = new ArrayList<>();
+    String skips = System.getProperty("skips");
     for (String directory : directories) {
       int tests = 0;
       int skipped = 0;
@@ -46,6 +47,8 @@ class CheckReports {
             String reason = skip.getAttribute("message").strip();
             if (NO_REASON.matcher(reason).matches()) {
               faults.add(name + " was skipped without a reason");
+            } else if (skips != null && !isListed(name + ": " + reason, Path.of(skips))) {
+              faults.add(name + " was skipped, which " + skips + " does not allow: " + reason);
             } else {
               System.out.println(name + " was skipped: " + reason);
             }
@@ -59,6 +62,12 @@ class CheckReports {
     }
     faults.forEach(System.err::println);
     System.exit(faults.isEmpty() ? 0 : 1);
+  }
+
+  private static boolean isListed(String skip, Path list) throws IOException {
+    return Files.readAllLines(list).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .anyMatch(line -> Pattern.compile(line).matcher(skip).find());
   }
 
   /** The beginning of the message, and where the project's own code was. */

@@ -9,8 +9,8 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The part of {@link PayaraSuite} that depends most on the server. The default tier runs it instead
- * of that suite.
+ * The part of {@link PayaraSuite} that depends most on the server. The extended tier runs it
+ * instead of that suite.
  */
 @Suite
 @SelectPackages("io.parley.it")

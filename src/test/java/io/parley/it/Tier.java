@@ -5,7 +5,7 @@ package io.parley.it;
  * without one is in the default tier.
  */
 public final class Tier {
-  /** Both {@code mvn verify} and the full tier run these tests. */
+  /** CI runs these tests: in the extended tier if that lists them, and otherwise by default. */
   public static final String DEFAULT = "default";
 
   /**

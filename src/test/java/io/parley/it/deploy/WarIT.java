@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WarIT {
   private static final Path WAR = Path.of(System.getProperty("it.war", "target/parley.war"));
   private static final String LIB = "WEB-INF/lib/";
+  private static final String INDEX = "META-INF/jandex.idx";
   private static final String BOM = "META-INF/sbom/bom.json";
 
   private static final Pattern UNUSED =
@@ -90,6 +91,32 @@ class WarIT {
             .map(line -> line.split("\t", -1)[0])
             .collect(Collectors.toCollection(TreeSet::new));
     assertEquals(justified, libraries());
+  }
+
+  /** At each start, WildFly reads every class that no index covers. */
+  @Test
+  void theClassesAndEveryLargeLibraryHaveAnIndex() throws IOException {
+    Set<String> unindexed = new TreeSet<>();
+    try (ZipFile war = new ZipFile(WAR.toFile())) {
+      assertNotNull(war.getEntry("WEB-INF/classes/" + INDEX));
+      for (ZipEntry library : war.stream().filter(one -> one.getName().startsWith(LIB)).toList()) {
+        if (library.getSize() > 250_000 && !hasIndex(war, library)) {
+          unindexed.add(library.getName());
+        }
+      }
+    }
+    assertEquals(Set.of(), unindexed, "see indexed.libraries in pom.xml");
+  }
+
+  private static boolean hasIndex(ZipFile war, ZipEntry library) throws IOException {
+    try (ZipInputStream jar = new ZipInputStream(war.getInputStream(library))) {
+      for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+        if (entry.getName().equals(INDEX)) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   @Test
