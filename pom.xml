@@ -1820,6 +1820,10 @@
               </includes>
               <testIncludes>
                 <testInclude>io/parley/Trials.java</testInclude>
+                <testInclude>io/parley/Seeds.java</testInclude>
+                <!-- JUnit loads these two as services. -->
+                <testInclude>io/parley/it/openapi/ResponseCheck.java</testInclude>
+                <testInclude>io/parley/it/support/NodeWatch.java</testInclude>
                 <testInclude>io/parley/crdt/**</testInclude>
                 <testInclude>io/parley/merkle/**</testInclude>
                 <testInclude>io/parley/replica/**</testInclude>
