@@ -1,35 +1,16 @@
 package io.parley.cli;
 
-import io.parley.cli.admin.BackupCommand;
-import io.parley.cli.admin.DrainCommand;
-import io.parley.cli.admin.EraseCommand;
-import io.parley.cli.admin.StatusCommand;
-import io.parley.cli.admin.StreamsCommand;
-import io.parley.cli.admin.UsersCommand;
-import io.parley.cli.group.GroupsCommand;
-import io.parley.cli.log.AppendCommand;
-import io.parley.cli.log.TailCommand;
-import io.parley.cli.register.RegistersCommand;
-import io.parley.cli.sink.SinksCommand;
-import io.parley.cli.site.LinkCommand;
-import io.parley.cli.site.SitesCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
+import io.parley.cli.support.HttpClients;
 import io.parley.cli.support.Terminal;
-import io.parley.cli.transfer.ExportCommand;
-import io.parley.cli.transfer.ImportCommand;
-import io.parley.cli.view.CloseCommand;
-import io.parley.cli.view.PeriodsCommand;
-import io.parley.cli.view.SearchCommand;
-import io.parley.cli.view.StatementCommand;
-import io.parley.cli.view.TotalsCommand;
-import io.parley.cli.view.ViewsCommand;
 import io.parley.text.internal.DurationText;
 import io.parley.tlog.VerificationException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -49,35 +30,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
     description = {
       "Reads, writes, administers and audits Parley.",
       "Set PARLEY_URL, PARLEY_USER and PARLEY_PASSWORD_FILE, or give a command --url, --user and --password-file.%n"
-    },
-    subcommands = {
-      StatusCommand.class,
-      StreamsCommand.class,
-      AppendCommand.class,
-      TailCommand.class,
-      RegistersCommand.class,
-      ViewsCommand.class,
-      TotalsCommand.class,
-      SearchCommand.class,
-      PeriodsCommand.class,
-      CloseCommand.class,
-      StatementCommand.class,
-      GroupsCommand.class,
-      SinksCommand.class,
-      SitesCommand.class,
-      LinkCommand.class,
-      EraseCommand.class,
-      ExportCommand.class,
-      ImportCommand.class,
-      BackupCommand.class,
-      DrainCommand.class,
-      UsersCommand.class,
-      PolicyCommand.class,
-      ReceiptCommand.class,
-      VerifyCommand.class,
-      AuditCommand.class,
-      RecomputeCommand.class,
-      CommandLine.HelpCommand.class
     },
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
@@ -101,11 +53,14 @@ public final class Main implements Terminal.Owner {
     // The JVM's own code for an uncaught error is 1, which here means a failed verification.
     Thread.currentThread()
         .setUncaughtExceptionHandler((thread, e) -> System.exit(report(e, Terminal.system()).code));
-    System.exit(run(Terminal.system(), args));
+    int code = run(Terminal.system(), args);
+    HttpClients.stopAll();
+    System.exit(code);
   }
 
   static int run(Terminal terminal, String... args) {
     CommandLine line = new CommandLine(new Main(terminal));
+    Commands.addTo(line, List.of(args));
     listExitCodes(line, exit -> true);
     line.getSubcommands()
         .forEach((name, command) -> listExitCodes(command, exit -> exit.appliesTo(name)));

@@ -122,6 +122,11 @@ class AuditConnectionTest extends AuditFixture {
       audit(secure.url(), "--cacert", Files.write(folder.resolve("ca.der"), der)).expect(0);
       audit(secure.url(), "--cacert", Files.writeString(folder.resolve("ca.pem"), pem)).expect(0);
       audit(secure.url(), "--cacert", policy).expect(2, "want certificates");
+      // The commands for the API use another HTTP client.
+      Run.of("views", "--url", secure.url()).expect(3, "--cacert");
+      secure.authorization = "another login";
+      Run.of("views", "--url", secure.url(), "--cacert", folder.resolve("ca.pem"))
+          .expect(3, "needs a login");
     }
   }
 

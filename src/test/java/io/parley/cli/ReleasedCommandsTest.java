@@ -36,7 +36,9 @@ class ReleasedCommandsTest extends AuditFixture {
   void everyCommandKeepsItsArgumentsDefaultsAndExitCodes() throws Exception {
     Constructor<Main> main = Main.class.getDeclaredConstructor(Terminal.class);
     main.setAccessible(true);
-    command("parley", new CommandLine(main.newInstance(Terminal.system())).getCommandSpec());
+    CommandLine parley = new CommandLine(main.newInstance(Terminal.system()));
+    Commands.ALL.forEach(parley::addSubcommand);
+    command("parley", parley.getCommandSpec());
     audits();
     seen.assertCover(Released.withCommandLine(), "commands.txt");
   }

@@ -7,6 +7,7 @@ import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.ConnectionOptions;
 import io.parley.cli.support.Exit;
+import io.parley.cli.support.HttpClients;
 import io.parley.cli.support.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,9 +66,7 @@ public final class Api {
     if (authorization != null && !authorization.matches("\\p{Print}+")) {
       throw CommandException.usage("the token has characters that are not printable ASCII");
     }
-    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    options.tls().ifPresent(builder::sslContext);
-    this.client = builder.build();
+    this.client = HttpClients.create(node, options);
   }
 
   /** The name of the login; empty with a token. */

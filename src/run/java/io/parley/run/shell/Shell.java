@@ -37,7 +37,6 @@ public final class Shell {
           export("PARLEY_PASSWORD_FILE", file);
           export("CURL_HOME", home);
         });
-    define("parley", "java -jar " + quoted(build.resolve("parley-cli.jar")));
     define("api", "curl -sS -w '\\n' -H 'Content-Type: application/json'");
   }
 
@@ -56,9 +55,19 @@ public final class Shell {
 
   /** Returns the command that loads the file. */
   public String write() throws IOException {
+    defineParley();
     Path file = home.resolve("env");
     Files.writeString(file, text);
     return ". " + quoted(file);
+  }
+
+  private void defineParley() {
+    Path jar = build.resolve("parley-cli.jar");
+    StringBuilder java = new StringBuilder("java");
+    for (String option : ClassArchive.create(jar, home.resolve("parley-cli.jsa"))) {
+      java.append(' ').append(quoted(option));
+    }
+    define("parley", java + " -jar " + quoted(jar));
   }
 
   private void export(String name, Object value) {

@@ -2,10 +2,14 @@ package io.parley.run.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.Program;
+import io.parley.cli.CommandJar;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +32,28 @@ class ShellTest {
     assertEquals(
         "http://127.0.0.1:8180 http://127.0.0.1:8080/parley/api/v1 " + home.resolve("pw"),
         output.strip());
+  }
+
+  @Test
+  void parleyStartsFromAnArchiveAndSilentlyIgnoresItAfterARebuild() throws Exception {
+    assumeTrue(
+        Program.works("java", "-Xshare:on", "-version"), "needs a JDK with class data sharing");
+    Path jar = CommandJar.writeTo(folder);
+    Path home = Files.createDirectory(folder.resolve("ann's $HOME"));
+    String load =
+        new Shell(Map.of("n1", "http://127.0.0.1:8080"), home, folder, Optional.empty()).write();
+
+    // Unlike the other variables for options, this one overrides the command line.
+    String logged = load + "; export _JAVA_OPTIONS=-Xlog:class+load; parley --version";
+    assertTrue(
+        Program.output(folder, "sh", "-c", logged)
+            .contains("io.parley.cli.Main source: shared objects file"),
+        "Main comes from the archive");
+
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    String plain =
+        load + "; unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; parley --version";
+    assertEquals("Parley (not packaged)", Program.output(folder, "sh", "-c", plain).strip());
   }
 
   @Test

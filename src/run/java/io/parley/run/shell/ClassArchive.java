@@ -1,0 +1,89 @@
+package io.parley.run.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Saves the classes that a typical command loads, so that all commands start sooner. Commands only
+ * read the archive, so any number of them can run at once.
+ */
+final class ClassArchive {
+  private static final String RESPONSE =
+      "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}";
+
+  private ClassArchive() {}
+
+  /** Returns the JVM options that use the new archive, or none if it could not be made. */
+  static List<String> create(Path jar, Path archive) {
+    // A JVM can crash on an archive that is only half written.
+    Path part = archive.resolveSibling(archive.getFileName() + ".part");
+    try {
+      if (!runSample(jar, part)) {
+        return List.of();
+      }
+      Files.move(part, archive, StandardCopyOption.REPLACE_EXISTING);
+      // A JVM ignores the archive of another jar or JDK, but would say so on standard output.
+      return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable");
+    } catch (IOException e) {
+      return List.of();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    }
+  }
+
+  /** The nodes have not started yet, so the command calls a server that gives empty results. */
+  private static boolean runSample(Path jar, Path archive)
+      throws IOException, InterruptedException {
+    InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    try (ServerSocket server = new ServerSocket(0, 0, loopback)) {
+      new Thread(() -> serve(server), "parley-sample").start();
+      // The shell also takes java from the PATH, where it may differ from this JVM.
+      ProcessBuilder command =
+          new ProcessBuilder(
+              "java",
+              "-XX:ArchiveClassesAtExit=" + archive,
+              "-jar",
+              jar.toString(),
+              "totals",
+              "sample",
+              "--by=key");
+      command.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+      command.environment().put("PARLEY_URL", "http://127.0.0.1:" + server.getLocalPort());
+      Process process = command.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
+      try {
+        return process.waitFor(1, TimeUnit.MINUTES) && process.exitValue() == 0;
+      } finally {
+        process.destroyForcibly();
+      }
+    }
+  }
+
+  private static void serve(ServerSocket server) {
+    while (true) {
+      try (Socket socket = server.accept();
+          BufferedReader request =
+              new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))) {
+        String line;
+        do {
+          line = request.readLine();
+        } while (line != null && !line.isEmpty());
+        socket.getOutputStream().write(RESPONSE.getBytes(UTF_8));
+      } catch (IOException commandEnded) {
+        return;
+      }
+    }
+  }
+}

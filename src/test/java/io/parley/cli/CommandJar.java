@@ -1,0 +1,47 @@
+package io.parley.cli;
+
+import com.google.gson.Gson;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** Packs enough of the command for help and totals, because unit tests run before packaging. */
+public final class CommandJar {
+  private CommandJar() {}
+
+  public static Path writeTo(Path folder) throws IOException, URISyntaxException {
+    Manifest manifest = new Manifest();
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    attributes.put(Attributes.Name.MAIN_CLASS, Main.class.getName());
+    attributes.put(Attributes.Name.CLASS_PATH, "picocli.jar gson.jar");
+    Files.copy(source(CommandLine.class), folder.resolve("picocli.jar"));
+    Files.copy(source(Gson.class), folder.resolve("gson.jar"));
+    Path jar = folder.resolve("parley-cli.jar");
+    Path classes = source(Main.class);
+    try (JarOutputStream out =
+            new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)), manifest);
+        Stream<Path> files = Files.walk(classes.resolve("io"))) {
+      out.setLevel(0);
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
+        Files.copy(file, out);
+      }
+    }
+    return jar;
+  }
+
+  private static Path source(Class<?> type) throws URISyntaxException {
+    URL location = type.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(location.toURI());
+  }
+}
