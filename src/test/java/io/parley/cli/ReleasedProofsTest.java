@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
+import io.parley.released.SavedSites;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NullMarked
 class ReleasedProofsTest {
   @TempDir Path folder;
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withViews")
+  void aCustomersFilesVerify(Released release) throws IOException {
+    SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
+    Run.of("verify", saved.customerFile(1), "--policy", saved.policy())
+        .expect(0, "final", "tokens = 6.5", "users = 2", "added up   yes");
+    Run.of("verify", saved.customerFile(2), "--policy", saved.policy())
+        .expect(0, "final", "tokens = 50", "users = 1", "added up   yes");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withSites")
+  void aStatementAndItsSupplementRecomputeFromTheArchive(Released release) throws IOException {
+    SavedFiles saved = SavedSites.unpack(release, folder).headquarters();
+    Object[] policy = {"--policy", saved.policyWithoutWitnesses()};
+    Run.of("recompute", saved.archive(), "sales", "2020-01-05", policy)
+        .expect(
+            0,
+            "3 of its 3 entries; every line and the summary match",
+            "1 of its 1 entry; every line and the summary match");
+  }
 
   @ParameterizedTest
   @MethodSource("io.parley.released.Released#withCommandLine")

@@ -98,6 +98,8 @@ class ReleasedStoreTest {
         CellKinds.ALL.stream()
             .filter(release::has)
             .map(kind -> kind.type().getSimpleName())
+            // Only the resolution of a fork writes this kind.
+            .filter(kind -> !kind.equals("MovedCell"))
             .collect(toSet()),
         readAll(store).stream()
             .filter(NamedCell.class::isInstance)

@@ -1,9 +1,18 @@
 package io.parley.released;
 
+import io.parley.node.config.Setting;
+import io.parley.node.config.Settings;
 import io.parley.replica.CellKind;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The commits that count as released, oldest first, each with its highest protocol version. Their
@@ -12,7 +21,8 @@ import java.util.List;
 public enum Released {
   FORMAT_1("c6806ba", 1),
   FORMAT_2("71668e5", 7),
-  FORMAT_3("1f7b2f73", 14);
+  FORMAT_3("1f7b2f73", 14),
+  FORMAT_4("9c5ddad3", 16);
 
   private final String commit;
   private final int protocol;
@@ -30,6 +40,16 @@ public enum Released {
   /** The releases whose command line must still work. */
   public static List<Released> withCommandLine() {
     return since(FORMAT_3);
+  }
+
+  /** The releases that have views, statements and sinks. */
+  public static List<Released> withViews() {
+    return since(FORMAT_4);
+  }
+
+  /** The releases whose shops and headquarters must work with today's. */
+  public static List<Released> withSites() {
+    return since(FORMAT_4);
   }
 
   public static Released newest() {
@@ -60,6 +80,27 @@ public enum Released {
   /** A file that was taken from this release, or written by it. */
   public Path file(String name) {
     return Path.of("src/test/resources/released", commit, name);
+  }
+
+  /** The folder that keeps this release's WAR once it is built. All checkouts share it. */
+  public Path cache() {
+    Path given = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", ""));
+    Path home = given.isAbsolute() ? given : Path.of(System.getProperty("user.home"), ".cache");
+    return home.resolve("parley/released").resolve(commit);
+  }
+
+  /** The names of today's settings that this release's nodes would refuse as unknown. */
+  public Set<String> unknownSettings() {
+    Properties known = new Properties();
+    try (Reader text = Files.newBufferedReader(file("settings.properties"))) {
+      known.load(text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Settings.ALL.stream()
+        .map(Setting::name)
+        .filter(name -> !known.containsKey(name))
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -77,6 +77,11 @@ public record SavedFiles(Path folder) {
     return folder.resolve("receipt.tlog-proof");
   }
 
+  /** One customer's part of the statement with this number, with its entries. */
+  public Path customerFile(int number) {
+    return folder.resolve("acme-" + number + ".statement.json");
+  }
+
   /** Asks for one witness. */
   public Path policy() {
     return folder.resolve("policy");

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SinkTargets;
+import io.parley.released.Released;
 import io.parley.run.Database;
 import io.parley.run.NodeSpec;
 import io.parley.run.Secrets;
@@ -189,10 +190,10 @@ public final class Server {
 
   private NodeContainer.Launch launch(List<Path> deployed) {
     Map<String, String> settings = new HashMap<>(node.given());
-    if (!war.equals(Deployments.WAR)) {
-      // A released node refuses a setting that it does not know.
-      settings.remove("parley.http.advertised");
-      settings.keySet().removeIf(key -> key.matches("parley\\.(archive|backup|sinks)\\..*"));
+    for (Released release : Released.withApi()) {
+      if (war.startsWith(release.cache())) {
+        settings.keySet().removeAll(release.unknownSettings());
+      }
     }
     return new NodeContainer.Launch(
         setup.server(),

@@ -89,8 +89,16 @@ public final class SinkTargets {
    * Eventually} tries again.
    */
   public static List<String> column(String query) {
-    try (Connection connection = connect();
-        Statement statement = connection.createStatement();
+    try (Connection connection = connect()) {
+      return column(connection, query);
+    } catch (SQLException e) {
+      throw new AssertionError(query, e);
+    }
+  }
+
+  /** As above, in any database. */
+  public static List<String> column(Connection connection, String query) {
+    try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(query)) {
       List<String> values = new ArrayList<>();
       while (rows.next()) {

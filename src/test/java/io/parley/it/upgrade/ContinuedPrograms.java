@@ -18,6 +18,7 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,25 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
     assertEquals(
         "customer-1",
         SignedHeads.verify(node, node.origin(), SampleStreams.ARCHIVED, policy).key());
+  }
+
+  /** The release made the first two statements, and today's node the third. */
+  void assertEveryStatementIsProved() {
+    recompute("usage", SampleViews.MONTH)
+        .expect(0, "recomputed 5 of its 5", "recomputed 2 of its 2");
+    for (int number : List.of(1, 2, 3)) {
+      Path file = saved.folder().resolve("today-" + number + ".json");
+      Object[] options = {"--key=acme", "--entries", "--receipt", file};
+      parley("statement", "usage", SampleViews.MONTH, number, options).expect(0);
+      Run.of("verify", file, "--policy", saved.policyWithoutWitnesses())
+          .expect(0, "added up   yes");
+    }
+  }
+
+  Run recompute(String view, String period) {
+    SignedHeads.awaitOwn(server.client());
+    return parley(
+        "recompute", server.url(), view, period, "--policy", saved.policyWithoutWitnesses());
   }
 
   private Parley connect() {

@@ -17,6 +17,7 @@ import io.parley.released.Folders;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.internal.MovedRange;
 import io.parley.run.Database;
 import io.parley.run.NodeSpec;
 import io.parley.run.ServerProduct;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * pg_dump}.
  */
 class DataRecorder {
-  private final List<ServerProcess> processes = new ArrayList<>();
+  private final Map<String, ServerProcess> processes = new HashMap<>();
 
   @TempDir Path folder;
 
@@ -69,9 +70,9 @@ class DataRecorder {
 
   /** A node that ran on would move its last writes from the redo log into H2's file. */
   private void copyAsAfterAKill(Path data) throws IOException {
-    processes.get(0).freeze();
+    processes.get("n1").freeze();
     Folders.copy(data, saved().data());
-    processes.get(0).thaw();
+    processes.get("n1").thaw();
     Files.deleteIfExists(saved().data().resolve("parley.trace.db"));
   }
 
@@ -81,7 +82,7 @@ class DataRecorder {
     if (Files.exists(release.file("postgresql.zip"))) {
       return;
     }
-    Path dump = saved().dump();
+
     try (PostgresServer postgres = PostgresServer.create()) {
       String database = postgres.createDatabase();
       record(
@@ -89,14 +90,8 @@ class DataRecorder {
           ServerSetup.of("wildfly")
               .onPostgres(postgres.url(database), postgres.user(), postgres.password()),
           () -> {});
-      String source =
-          "host=127.0.0.1 port=%d dbname=%s user=%s password='%s'"
-              .formatted(postgres.port(), database, postgres.user(), postgres.password());
-      int status = ReleasedWar.run(folder, dump, "pg_dump", "--inserts", "--no-owner", source);
-      assertEquals(0, status, Files.readString(dump));
+      Dumps.save(postgres, database, saved().dump());
     }
-    // JDBC does not know the commands of psql.
-    Files.writeString(dump, Files.readString(dump).replaceAll("(?m)^\\\\(un)?restrict .*$", ""));
     pack(release.file("postgresql.zip"));
   }
 
@@ -114,8 +109,9 @@ class DataRecorder {
     NodeClient n2 = start("n2", release, ServerSetup.of("wildfly"));
     awaitReady(n1);
     awaitReady(n2);
-    SampleData data = new SampleData(release, n1, n2, saved().archive());
+
     String url = "http://127.0.0.1:" + Ports.of("n1", "http").number();
+    SampleData data = new SampleData(release, n1, url, n2, saved().archive());
     SamplePrograms programs = new SamplePrograms(release, n1, url, saved());
     boolean hasPrograms = Released.withCommandLine().contains(release);
     data.writeAtBothNodes();
@@ -123,8 +119,13 @@ class DataRecorder {
       programs.runWithPeer();
       data.awaitEqual();
     }
-    processes.get(1).kill();
+    processes.get("n2").kill();
     eventually("n2 is stale", () -> assertEquals("stale", n1.peer("n2").getString("state")));
+    if (release.speaks(MovedRange.SINCE)) {
+      // A node that starts without its peers marks this in its log.
+      processes.get("n1").kill();
+      awaitReady(start("n1", release, first));
+    }
     data.writeAlone();
     if (hasPrograms) {
       programs.exportAndAudit();
@@ -133,7 +134,7 @@ class DataRecorder {
     data.writeLast();
     afterLastWrite.run();
     data.record().write(saved().recording());
-    processes.get(0).kill();
+    processes.get("n1").kill();
   }
 
   /** Unlike {@link Server}, passes only the settings that the release knows. */
@@ -177,7 +178,7 @@ class DataRecorder {
             .redirectErrorStream(true)
             .redirectOutput(node.console().toFile())
             .start();
-    processes.add(new ServerProcess(process.toHandle()));
+    processes.put(name, new ServerProcess(process.toHandle()));
     return new NodeClient(node.http().number(), product.health(node).number());
   }
 
@@ -204,6 +205,6 @@ class DataRecorder {
 
   @AfterEach
   void killWhatStillRuns() {
-    processes.forEach(ServerProcess::kill);
+    processes.values().forEach(ServerProcess::kill);
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.it.upgrade;
 
+import io.parley.it.server.Server;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.NodeClient.Answer;
 import jakarta.json.Json;
@@ -11,6 +12,7 @@ import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
               "/stats .*\\.(accepted|duplicates|conflicts)",
               "/(streams|retention) .*\\.heldBy",
               "/retention .*\\.(wipePending|pendingErasures|missingBodies|reconciling)",
+              "/sites/.*\\.bytesToday",
               "/groups.*\\.(seconds|members|owner|target)"));
 
   /** Lists that grow when a node starts. */
@@ -72,6 +75,12 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
     return ChronoUnit.MICROS.between(Instant.EPOCH, time);
   }
 
+  /** Idempotency keys and ids expire, so the server's clock goes back to the recording. */
+  void setClock(Server server) {
+    Duration back = Duration.between(Instant.now(), time).plusMinutes(1);
+    server.withItsOwnClock().clock().ifPresent(clock -> clock.by(back));
+  }
+
   /** The recorded body of a GET. */
   public JsonObject json(String path) {
     return responses.getJsonObject(path).getJsonObject("json");
@@ -99,6 +108,13 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
         (path, recorded) ->
             compare(
                 path + " $", recorded, summary(node.call("GET", path, null, null)), differences));
+    return differences;
+  }
+
+  /** As above, for one JSON body that did not come over HTTP. */
+  public List<String> differences(String path, JsonObject body) {
+    List<String> differences = new ArrayList<>();
+    compare(path + " $.json", json(path), body, differences);
     return differences;
   }
 

@@ -85,6 +85,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
       }
       shapes.getOwn("/site-templates", "{site}");
       shapes.getOwn("/sites", "{site}");
+      shapes.metrics("parley_site");
       shapes.call("POST", "/sites/{site}/resync", null, null).is(409);
       shapes.call("POST", "/sites/{site}/revoke", null, null).is(200);
       shapes.call("POST", "/sites/{site}/token", null, null).is(200);

@@ -1,12 +1,17 @@
 package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
+import static io.parley.it.upgrade.Calls.items;
+import static io.parley.it.upgrade.Calls.send;
 
 import io.parley.access.Role;
 import io.parley.cli.Run;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
+import io.parley.it.support.NodeClient;
+import io.parley.it.support.Receiver;
+import io.parley.it.support.SinkTargets;
 import io.parley.it.support.Tokens;
 import io.parley.released.Observations;
 import io.parley.released.Released;
@@ -21,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -53,6 +59,12 @@ class ReleasedCommandsIT extends ApiTest {
     users();
     logins();
     operations();
+    registers();
+    views();
+    groups();
+    sinks();
+    sites();
+    json("erase --key c --stream @ --reason asked");
     seen.assertCover(Released.withCommandLine(), "commands-at-a-node.txt");
   }
 
@@ -112,6 +124,12 @@ class ReleasedCommandsIT extends ApiTest {
     String verify = "verify ./receipt --policy ./policy";
     seen.add(verify + " --extract -: prints " + run(verify + " --extract -").out());
     run(verify + " --payload ./lines");
+    json("policy");
+    json("policy -o ./saved-policy");
+    String name = entry.getString("origin") + "/" + entry.get("sequence");
+    for (String receipt : List.of("receipt --json", "receipt -o ./saved-receipt --json")) {
+      fields(receipt, run(receipt, admin(), name), UnaryOperator.identity());
+    }
   }
 
   private void users() {
@@ -170,6 +188,133 @@ class ReleasedCommandsIT extends ApiTest {
       json("drain --cancel");
       server.awaitReady();
     }
+  }
+
+  private void registers() {
+    json("registers set @ 1");
+    json("registers get @");
+    json("registers list @");
+    json("registers delete @");
+    run("registers get @");
+  }
+
+  private void views() throws IOException {
+    write("calls", "{'at':'2020-01-05T10:00:00Z','who':'c','n':2}\n{}\n");
+    write(
+        "view",
+        """
+        {'streams':['@.v'],'time':'/at','key':'/who','period':'month',
+         'fields':{'who':'/who'},'values':{'n':{'sum':'/n'}}}
+        """);
+    run("append @.v ./calls");
+    json("views define @ ./view --dry-run");
+    try {
+      json("views define @ ./view");
+      json("totals @ --window month --by key,who");
+      json("search @ --key c");
+      json("views rejected @");
+      json("views show @");
+      json("views list", page -> ResponseShapes.only(NAME, page));
+      run("totals @ --by unknown");
+      statements();
+    } finally {
+      json("views delete @");
+    }
+    run("totals @");
+  }
+
+  private void statements() {
+    json("statement @ 2020-01 --unbilled");
+    run("close @ 2200-01");
+    json("close @ 2020-01");
+    json("periods @");
+    json("statement @ 2020-01");
+    run("statement @ 2020-01 --csv -o ./statement.csv");
+    json("statement @ 2020-01 --key c --entries --receipt ./statement");
+    run("verify ./statement --policy ./policy");
+    run("statement @ 2020-01 2");
+  }
+
+  private void groups() {
+    NodeClient node = server.client();
+    String group = "/groups/" + NAME;
+    String member = group + "/members/a";
+    String definition = "{'streams':['%s'],'partitions':1,'maxTries':1,'lease':'1h'}";
+    send(node, "PUT", group, definition.formatted(NAME)).expect(201);
+    try {
+      send(node, "PUT", member, "{}").expect(200);
+      JsonObject page = send(node, "POST", member + "/poll", "{}").expect(200).json();
+      String failure =
+          "{'epoch':%s,'ref':%s,'error':'no'}"
+              .formatted(page.get("epoch"), items(page).get(0).get("ref"));
+      send(node, "POST", member + "/failures", failure).expect(200);
+      json("groups list", list -> ResponseShapes.only(NAME, list));
+      json("groups show @");
+      parked("groups");
+    } finally {
+      node.call("DELETE", group, null, null);
+    }
+    run("groups show @");
+  }
+
+  private void parked(String command) {
+    json(command + " parked @");
+    json(command + " replay @ --all");
+    json(command + " discard @ --all --yes");
+  }
+
+  private void sinks() throws IOException {
+    Receiver.Hook hook = SinkTargets.hook();
+    write(
+        "sink",
+        "{'streams':['@.v'],'paused':true,'webhook':{'url':'%s','secret':'%s'}}"
+            .formatted(hook.url(), SinkTargets.SECRET));
+    try {
+      json("sinks define @ ./sink");
+      json("sinks show @");
+      json("sinks list", page -> ResponseShapes.only(NAME, page));
+      json("sinks pause @");
+      json("sinks rewind @ beginning");
+      json("sinks test @");
+      hook.respondWith(422);
+      run("sinks test @");
+      json("sinks resume @");
+      eventually(
+          "both entries are parked",
+          () -> api.get("/sinks/" + NAME).json(),
+          sink -> sink.getInt("parked") == 2);
+      parked("sinks");
+    } finally {
+      json("sinks delete @");
+    }
+    run("sinks show @");
+  }
+
+  /** A site's name cannot have the dot of {@code @}. {@link ReleasedLinkIT} has a real link. */
+  private void sites() {
+    try {
+      json(
+          "sites templates define released-shop --up @.up --down @.down --registers @ --quota 5MB");
+      json("sites templates show released-shop");
+      json("sites templates list", page -> ResponseShapes.only(NAME, page));
+      json("sites define released-shop --template released-shop");
+      json("sites show released-shop");
+      json("sites list", page -> ResponseShapes.only(NAME, page));
+      json("sites keys released-shop");
+      run("sites resync released-shop");
+      json("sites revoke released-shop");
+      json("sites token released-shop -o ./site.token");
+    } finally {
+      json("sites delete released-shop");
+      json("sites templates delete released-shop");
+    }
+    run("sites show released-shop");
+    run("link");
+  }
+
+  /** The JSON has single quotes. */
+  private void write(String file, String json) throws IOException {
+    Files.writeString(folder.resolve(file), json.replace('\'', '"').replace("@", NAME));
   }
 
   private Map<String, String> admin() {

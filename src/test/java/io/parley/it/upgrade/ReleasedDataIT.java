@@ -1,5 +1,6 @@
 package io.parley.it.upgrade;
 
+import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,11 +26,6 @@ import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.Statement;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,12 +90,9 @@ class ReleasedDataIT {
   void aPostgresDatabaseOpensWithEverythingInIt(Released release) throws Exception {
     SavedFiles saved = SavedFiles.unpack(release.file("postgresql.zip"), folder);
     try (PostgresServer postgres = PostgresServer.create()) {
-      String url = postgres.url(postgres.createDatabase());
-      try (Connection connection =
-              DriverManager.getConnection(url, postgres.user(), postgres.password());
-          Statement statement = connection.createStatement()) {
-        statement.execute(Files.readString(saved.dump()));
-      }
+      String database = postgres.createDatabase();
+      String url = postgres.url(database);
+      Dumps.restore(postgres, database, saved.dump());
       ServerSetup setup =
           ServerSetup.of("wildfly").onPostgres(url, postgres.user(), postgres.password());
       assertOpensWhole(server(setup, saved), release, saved);
@@ -118,11 +111,15 @@ class ReleasedDataIT {
     settings.put("parley.gossip.max-protocol", Integer.toString(release.protocol()));
     Server server = server(new ServerSetup(setup.product(), setup.installation(), settings), saved);
     server.wipe();
-    boot(server, recording);
+    recording.setClock(server);
+    server.boot();
     try {
       server.deploy();
       ContinuedPrograms programs = new ContinuedPrograms(server, saved);
       programs.parley("import", saved.export()).expect(0);
+      if (Released.withViews().contains(release)) {
+        SampleViews.awaitFilled(server.client());
+      }
       List<String> differences = new ArrayList<>(recording.differences(server.client()));
       differences.removeIf(NOT_EXPORTED.asPredicate());
       assertEquals(List.of(), differences);
@@ -141,24 +138,21 @@ class ReleasedDataIT {
     settings.put("parley.archive.url", Files.createDirectories(saved.archive()).toString());
     settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
     return new Server(
-            "n1", new ServerSetup(setup.product(), setup.installation(), settings), containers)
-        .withItsOwnClock();
-  }
-
-  /** Idempotency keys and ids expire, so the node's clock goes back to the recording. */
-  private static void boot(Server server, Recording recording) {
-    Duration back = Duration.between(Instant.now(), recording.time()).plusMinutes(1);
-    server.clock().ifPresent(clock -> clock.by(back));
-    server.boot();
+        "n1", new ServerSetup(setup.product(), setup.installation(), settings), containers);
   }
 
   private void assertOpensWhole(Server server, Released release, SavedFiles saved)
       throws Exception {
     Recording recording = Recording.read(saved.recording());
-    boot(server, recording);
+    recording.setClock(server);
+    server.boot();
     try {
       server.deploy();
       NodeClient node = server.client();
+      boolean hasViews = Released.withViews().contains(release);
+      if (hasViews) {
+        SampleViews.awaitFilled(node);
+      }
       assertEquals(List.of(), recording.differences(node));
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
       if (server.clock().isPresent()) {
@@ -186,6 +180,10 @@ class ReleasedDataIT {
             programs::assertTheOutboxIsSent,
             programs::assertTheAuditContinues);
       }
+      if (hasViews) {
+        SampleViews.assertBillingContinues(node);
+        new ContinuedPrograms(server, saved).assertEveryStatementIsProved();
+      }
     } finally {
       server.kill();
     }
@@ -200,6 +198,11 @@ class ReleasedDataIT {
       SampleData.writeWithKeys(node);
       SampleStreams.assertRetriesAreDuplicates(node);
     }
+    if (Released.withViews().contains(release)) {
+      // From this format on, an id outlives its entry's cut and expiry.
+      SampleStreams.appendOnBothSides(node).expect(200);
+      SampleViews.appendExpiring(node).expect(200);
+    }
     assertEquals(digest, node.digest());
   }
 
@@ -212,8 +215,7 @@ class ReleasedDataIT {
 
   private static void assertTheGroupContinues(NodeClient node) {
     node.call("PUT", SampleStreams.MEMBER, null, null).expect(200);
-    JsonObject page =
-        SampleStreams.send(node, "POST", SampleStreams.MEMBER + "/poll", "{}").expect(200).json();
+    JsonObject page = send(node, "POST", SampleStreams.MEMBER + "/poll", "{}").expect(200).json();
     assertEquals(
         List.of("till-1", "unread"),
         page.getJsonArray("items").getValuesAs(JsonObject.class).stream()

@@ -39,6 +39,7 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,8 +55,17 @@ class ReleasedNodesIT {
   private UpgradeLoad load;
   private int steps;
 
+  static List<Released> older() {
+    return Released.withApi().stream().filter(release -> release != Released.newest()).toList();
+  }
+
+  @Test
+  void theNewestReleaseUpgradesNodeByNode() throws Exception {
+    releasedAndUpgradedNodesWorkInOneCluster(Released.newest());
+  }
+
   @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withApi")
+  @MethodSource("older")
   void releasedAndUpgradedNodesWorkInOneCluster(Released release) throws Exception {
     Path released = ReleasedWar.of(release);
     cluster =
@@ -65,6 +75,11 @@ class ReleasedNodesIT {
                 new Server("n2", withAccounts("payara"), containers).withWar(released),
                 new Server("n3", withAccounts("wildfly"), containers).withWar(released)));
     useEveryNode();
+    Optional<UpgradeBilling> billing =
+        Released.withViews().contains(release)
+            ? Optional.of(new UpgradeBilling(cluster, release))
+            : Optional.empty();
+    billing.ifPresent(UpgradeBilling::billAtEveryNode);
     load = new UpgradeLoad(cluster, release);
     for (Server server : cluster.servers()) {
       String origin = server.client().origin();
@@ -78,6 +93,7 @@ class ReleasedNodesIT {
       load.check();
       assertEquals(origin, server.client().origin(), "the incarnation of " + server);
       useEveryNode();
+      billing.ifPresent(UpgradeBilling::billAtEveryNode);
       assertWhoSigns(server, release);
       if (server != cluster.server(2) && !release.has(UserCell.KIND)) {
         String refusal = putUser(server, "the first password").expect(503).body();

@@ -160,6 +160,7 @@ class ReleasedStreamsApiIT extends ApiTest {
       shapes.call("POST", period + "/statements", null, null).is(201);
       shapes.call("POST", period + "/statements", null, null).is(200);
       shapes.get("/views/@.s/periods");
+      shapes.metrics("parley_view_");
       shapes.get(period);
       shapes.get(period + "/statements");
       shapes.get(period + "/statements/1?by=key,stream");
@@ -198,6 +199,7 @@ class ReleasedStreamsApiIT extends ApiTest {
           () -> shapes.peek("/sinks/@").json(),
           sink -> sink.containsKey("error"));
       shapes.get("/sinks/@");
+      shapes.metrics("parley_sink_");
       shapes.json("POST", "/sinks/@/parked/discard", "{'all':true}").is(200);
     } finally {
       shapes.call("DELETE", "/sinks/@", null, null);

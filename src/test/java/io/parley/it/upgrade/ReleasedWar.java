@@ -1,7 +1,6 @@
 package io.parley.it.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.parley.it.server.Server;
 import io.parley.it.support.Eventually;
@@ -10,50 +9,79 @@ import io.parley.released.Released;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.condition.OS;
 
-/** Builds the WAR of a released commit from the Git history, once for each build folder. */
+/** Builds the WAR of a released commit from the Git history, unless it is in the user's cache. */
 final class ReleasedWar {
+  private static final String WAR = "parley.war";
+  private static final List<String> JARS = List.of("parley-cli.jar", "parley-client.jar");
+
   private ReleasedWar() {}
 
-  /** Returns the WAR. Aborts the test if this checkout does not have the commit. */
   static Path of(Released release) throws IOException, InterruptedException {
-    Path folder = Path.of("target", "released", release.commit()).toAbsolutePath();
-    Path war = folder.resolve("parley.war");
-    if (Files.exists(war)) {
-      return war;
-    }
-    Server.delete(folder);
-    Path log = Files.createDirectories(folder).resolve("build.log");
-    Path archive = folder.resolve("sources.zip");
-    String needs = "building " + release + " needs Git and a clone with that commit: ";
-    try {
-      if (run(Path.of("."), log, "git", "archive", "-o", archive.toString(), release.commit())
-          != 0) {
-        abort(needs + Files.readString(log));
+    return file(release, WAR);
+  }
+
+  /** Returns the WAR, or the jar of the release's command line or client. */
+  static Path file(Released release, String name) throws IOException, InterruptedException {
+    Path file = release.cache().resolve(name);
+    if (Files.notExists(file)) {
+      Path builds = Files.createDirectories(Path.of("target", "released").toAbsolutePath());
+      Path folder = Files.createTempDirectory(builds, release + "-");
+      Path built = build(release, folder);
+      keep(built.resolve(WAR), release.cache());
+      if (Released.withCommandLine().contains(release)) {
+        for (String jar : JARS) {
+          keep(built.resolve(jar), release.cache());
+        }
       }
-    } catch (IOException e) {
-      abort(needs + e.getMessage());
+      Server.delete(folder);
     }
+    return file;
+  }
+
+  /** Returns the build's target folder. */
+  private static Path build(Released release, Path folder)
+      throws IOException, InterruptedException {
+    Path log = folder.resolve("build.log");
+    Path archive = folder.resolve("sources.zip");
+    int status =
+        run(Path.of("."), log, "git", "archive", "-o", archive.toString(), release.commit());
+    assertEquals(
+        0, status, "this test needs a clone with commit " + release + ": " + Files.readString(log));
     Path sources = folder.resolve("sources");
     Folders.unpack(archive, sources);
-    String maven = Path.of(System.getProperty("it.maven.home"), "bin", "mvn").toString();
-    // The linters and the bill of materials change no class, and would take most of the time.
+    // Newer JDKs have warnings that the release did not know.
+    Path pom = sources.resolve("pom.xml");
+    Files.writeString(pom, Files.readString(pom).replace("<arg>-Werror</arg>", ""));
+    String maven = OS.WINDOWS.isCurrentOs() ? "mvn.cmd" : "mvn";
+    // The linters, the Javadoc and the bill of materials change no class, and take much time.
     String[] build = {
-      maven,
+      Path.of(System.getProperty("it.maven.home"), "bin", maven).toString(),
       "-B",
       "-Dmaven.test.skip",
       "-Dcompiler.checks=-proc:none",
       "-Dcyclonedx.skip",
+      "-Dextras.skip",
       "package"
     };
     assertEquals(0, run(sources, log, build), "see " + log);
-    return Files.move(sources.resolve("target/parley.war"), war);
+    return sources.resolve("target");
   }
 
-  /** Returns a jar of the same build. */
-  static Path jar(Released release, String name) throws IOException, InterruptedException {
-    return of(release).resolveSibling("sources/target").resolve(name);
+  /** A file gets its name only when it is complete, because other builds may be using the cache. */
+  private static void keep(Path file, Path cache) throws IOException {
+    Path part = Files.createTempFile(Files.createDirectories(cache), null, ".part");
+    try {
+      Files.write(part, Files.readAllBytes(file), StandardOpenOption.SYNC);
+      Files.move(part, cache.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(part);
+    }
   }
 
   /** Returns the exit code of a program. */

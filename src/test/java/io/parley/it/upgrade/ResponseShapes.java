@@ -222,10 +222,15 @@ final class ResponseShapes {
 
   /** Adds the type of each metric, and the name and labels of each series. */
   void metrics() {
+    metrics("");
+  }
+
+  /** As above, for the metrics whose names begin with a prefix. */
+  void metrics(String prefix) {
     for (String line : get("/metrics").is(200).text().lines().toList()) {
-      if (line.startsWith("# TYPE ")) {
+      if (line.startsWith("# TYPE " + prefix)) {
         seen.add("metric " + line.substring("# TYPE ".length()));
-      } else if (!line.startsWith("#")) {
+      } else if (!line.startsWith("#") && line.startsWith(prefix)) {
         String series = "series " + line.replaceAll("[{ ].*", "");
         seen.add(series);
         LABEL

@@ -2,10 +2,11 @@ package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.support.NodeClient.JSON;
-import static io.parley.it.upgrade.SampleStreams.send;
+import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.gossip.HeadMessage;
+import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
 import io.parley.released.Released;
 import io.parley.replica.Absence;
@@ -13,13 +14,11 @@ import io.parley.replica.ArchiveCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.Owners;
 import io.parley.replica.internal.Provenance;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -33,18 +32,26 @@ final class SampleData {
 
   private final Released release;
   private final NodeClient n1;
+  private final String url;
   private final NodeClient n2;
   private final Optional<SampleStreams> streams;
-  private final JsonObjectBuilder responses = Json.createObjectBuilder();
+  private final Optional<SampleViews> views;
+  private final Responses responses;
   private JsonObject keyed = JsonValue.EMPTY_JSON_OBJECT;
 
   /** The sequence at which n1's numbered entries in the default stream begin. */
   private int first;
 
-  SampleData(Released release, NodeClient n1, NodeClient n2, Path archive) {
+  SampleData(Released release, NodeClient n1, String url, NodeClient n2, Path archive) {
     this.release = release;
     this.n1 = n1;
+    this.url = url;
     this.n2 = n2;
+    this.responses = new Responses(n1);
+    this.views =
+        Released.withViews().contains(release)
+            ? Optional.of(new SampleViews(n1, n2))
+            : Optional.empty();
     this.streams =
         release.has(ArchiveCell.KIND)
             ? Optional.of(new SampleStreams(n1, n2, archive))
@@ -55,6 +62,7 @@ final class SampleData {
   void writeAtBothNodes() {
     eventually("n2 is live", () -> assertEquals("live", n1.peer("n2").getString("state")));
     eventually("n1 is live", () -> assertEquals("live", n2.peer("n1").getString("state")));
+
     streams.ifPresent(SampleStreams::writeWhatIsArchived);
     first = n1.append("{\"id\":\"first\"}").getInt("sequence") + 1;
     for (NodeClient node : List.of(n1, n2)) {
@@ -81,6 +89,9 @@ final class SampleData {
     if (release.has(UserCell.KIND)) {
       clusterUsers();
     }
+    if (release.speaks(Owners.SINCE)) {
+      tenant();
+    }
     if (release.speaks(Absence.SINCE)) {
       resetsAndExpiry();
     }
@@ -93,12 +104,24 @@ final class SampleData {
     streams.ifPresent(SampleStreams::writeWhatStaysLocal);
     checkpoints();
     streams.ifPresent(SampleStreams::writeGroups);
+    views.ifPresent(SampleViews::define);
     streams.ifPresent(SampleStreams::expireAndErase);
+    views.ifPresent(SampleViews::writeAndClose);
     n1.call("PATCH", "/checkpoints/policy", JSON, "{\"retain\":7}").expect(200);
     n1.call("PATCH", "/gossip", JSON, "{\"fanout\":2}").expect(200);
     n1.call("PUT", "/peers/retired", null, null).expect(200);
     n1.call("DELETE", "/peers/retired", null, null).expect(200);
     awaitEqual();
+  }
+
+  /** A restricted user owns the streams that they create. */
+  private void tenant() {
+    String user =
+        "{'password':'%s','roles':['parley-writer'],'rights':{'appendStreams':['tenant.*']}}";
+    send(n1, "PUT", "/users/tenant?scope=cluster", user.formatted(Recording.PASSWORD)).expect(201);
+    String[] login = {Admin.HEADER, Admin.basic("tenant", Recording.PASSWORD)};
+    String entries = url + "/parley/api/v1/streams/tenant.a/entries";
+    eventually("the tenant appends", () -> send(n1, "POST", entries, "{}", login).expect(201));
   }
 
   private void clusterUsers() {
@@ -195,6 +218,7 @@ final class SampleData {
     n1.put("motd", "the last one");
     n1.put("late", "written just before the kill");
     streams.ifPresent(SampleStreams::writeLast);
+    views.ifPresent(SampleViews::writeLast);
     n1.append("{\"id\":\"last\"}");
   }
 
@@ -210,66 +234,57 @@ final class SampleData {
   Recording record() {
     recordLog(n1.feed(null, 2 * ENTRIES).getString("next"));
     for (String name : List.of("visits", "large", "events", "activity", "metered", "reset")) {
-      record("/counters/" + name);
+      responses.record("/counters/" + name);
     }
     for (String name :
         List.of("motd", "late", "empty", "deleted", "buried", "lease", "expired", UNICODE)) {
-      record("/registers/" + name);
+      responses.record("/registers/" + name);
     }
-    List.of("/counters", "/registers", "/checkpoints", "/checkpoints/policy").forEach(this::record);
+    List.of("/counters", "/registers", "/checkpoints", "/checkpoints/policy")
+        .forEach(responses::record);
     for (String node : List.of("n1", "n2")) {
-      record("/checkpoints/submitted/nodes/" + node + "/state");
-      record("/checkpoints/submitted/nodes/" + node + "/proofs/0");
-      record("/checkpoints/automatic/nodes/" + node + "/proofs/0");
+      responses.record("/checkpoints/submitted/nodes/" + node + "/state");
+      responses.record("/checkpoints/submitted/nodes/" + node + "/proofs/0");
+      responses.record("/checkpoints/automatic/nodes/" + node + "/proofs/0");
     }
-    record("/gossip", "fanout");
-    record("/peers/n2", "node");
-    record("/peers/retired", "state");
+    responses.record("/gossip", "fanout");
+    responses.record("/peers/n2", "node");
+    responses.record("/peers/retired", "state");
     if (release == Released.FORMAT_1) {
       // Format 2 hashes cells differently, so digests and the roots of logs change.
-      record("/replica", "origin");
+      responses.record("/replica", "origin");
     } else {
       List.of("/replica", "/maxima", "/users", "/audit?limit=1000", "/events?limit=1000")
-          .forEach(this::record);
+          .forEach(responses::record);
     }
-    streams.ifPresent(sample -> sample.paths().forEach(this::record));
+    streams.ifPresent(sample -> sample.paths().forEach(responses::record));
     if (release.speaks(Definition.SINCE)) {
-      record("/views/sales", "definition", "defined");
-      List.of("/views/dropped", "/streams/books.*", "/streams/dropped.*").forEach(this::record);
+      SampleViews.PATHS.forEach(responses::record);
+      responses.record("/views/sales", "definition", "defined");
+      responses.record(
+          "/views/usage", "definition", "entries", "duplicates", "conflicts", "rejected");
+      List.of("/views/dropped", "/streams/books.*", "/streams/dropped.*")
+          .forEach(responses::record);
     }
     if (release.speaks(Provenance.SINCE)) {
-      List.of("/sites", "/site-templates").forEach(this::record);
+      List.of("/sites", "/site-templates").forEach(responses::record);
     }
     if (release.speaks(HeadMessage.SINCE)) {
-      record("/tlog/keys");
+      responses.record("/tlog/keys");
     }
-    return new Recording(Instant.now(), responses.build(), keyed);
+    return responses.recording(keyed);
   }
 
   private void recordLog(String cursor) {
-    record("/stats", "log");
-    record("/log/entries?limit=1000");
-    record("/log/feed?after=" + cursor, "items", "more");
+    responses.record("/stats", "log");
+    responses.record("/log/entries?limit=1000");
+    responses.record("/log/feed?after=" + cursor, "items", "more");
     for (int sequence : List.of(0, ENTRIES, ENTRIES + 1)) {
-      record("/log/entries/" + n1.origin() + "/" + (first + sequence));
+      responses.record("/log/entries/" + n1.origin() + "/" + (first + sequence));
     }
   }
 
   private JsonObject get(String path) {
     return Recording.summary(n1.call("GET", path, null, null).expect(200));
-  }
-
-  private void record(String path) {
-    responses.add(path, Recording.summary(n1.call("GET", path, null, null)));
-  }
-
-  /** Records only these fields. The others change when a node starts. */
-  private void record(String path, String... fields) {
-    JsonObject whole = get(path);
-    JsonObjectBuilder kept = Json.createObjectBuilder();
-    for (String field : fields) {
-      kept.add(field, whole.getJsonObject("json").get(field));
-    }
-    responses.add(path, Json.createObjectBuilder(whole).add("json", kept));
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.it.upgrade;
 
+import static io.parley.it.upgrade.Calls.download;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.it.server.Nodes;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.h2.Driver;
 import org.jspecify.annotations.NullMarked;
@@ -32,7 +34,7 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
     String classPath =
         String.join(
             File.pathSeparator,
-            ReleasedWar.jar(release, "parley-client.jar").toString(),
+            ReleasedWar.file(release, "parley-client.jar").toString(),
             location(SampleApplication.class),
             location(Driver.class));
     java(
@@ -44,9 +46,23 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
             Admin.file(),
             saved.applicationUrl()));
     String entry = "/log/entries/" + node.origin() + "/" + SampleStreams.ARCHIVED;
-    save(entry + "/receipt?witnesses=1&wait=PT25S", saved.receipt());
-    save("/tlog/policy?quorum=1", saved.policy());
-    save("/tlog/policy?quorum=none", saved.policyWithoutWitnesses());
+    download(node, entry + "/receipt?witnesses=1&wait=PT25S", saved.receipt());
+    download(node, "/tlog/policy?quorum=1", saved.policy());
+    download(node, "/tlog/policy?quorum=none", saved.policyWithoutWitnesses());
+    if (Released.withViews().contains(release)) {
+      for (int number : List.of(1, 2)) {
+        parley(
+            "statement",
+            "usage",
+            SampleViews.MONTH,
+            number,
+            "--key=acme",
+            "--entries",
+            "--witnesses=1",
+            "--receipt=" + saved.customerFile(number),
+            "--url=" + url);
+      }
+    }
   }
 
   void exportAndAudit() throws IOException, InterruptedException {
@@ -71,10 +87,6 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
         saved.auditState(), state.replace(saved.folder().toString(), SavedFiles.FOLDER));
   }
 
-  private void save(String path, Path file) throws IOException {
-    Files.writeString(file, node.call("GET", path, null, null).expect(200).body());
-  }
-
   private static String location(Class<?> type) throws URISyntaxException {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
   }
@@ -82,7 +94,7 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
   private void parley(Object... arguments) throws IOException, InterruptedException {
     java(
         Stream.of(
-                Stream.<Object>of("-jar", ReleasedWar.jar(release, "parley-cli.jar")),
+                Stream.<Object>of("-jar", ReleasedWar.file(release, "parley-cli.jar")),
                 Stream.of(arguments),
                 Stream.<Object>of("--user", Admin.NAME, "--password-file", Admin.file()))
             .flatMap(part -> part));

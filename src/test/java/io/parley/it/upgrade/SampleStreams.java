@@ -1,7 +1,8 @@
 package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
-import static io.parley.it.support.NodeClient.JSON;
+import static io.parley.it.upgrade.Calls.get;
+import static io.parley.it.upgrade.Calls.send;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -51,11 +52,7 @@ final class SampleStreams {
   /** Must come first, because an earlier entry that stays local would block the cut. */
   void writeWhatIsArchived() {
     appendLines(n1, "clicks", 300);
-    split("'n2'", "'n1'");
-    for (NodeClient node : List.of(n1, n2)) {
-      appendLines(node, "history", 10, "Parley-Id", "on-both-sides");
-    }
-    split("", "");
+    whileSplit(n1, n2, () -> List.of(n1, n2).forEach(node -> appendOnBothSides(node).expect(201)));
     // A payload above 8 KiB has its own object, and a capital letter changes the folder's name.
     remember(append(n1, "history", "{'large':'" + "x".repeat(9000) + "'}").expect(201));
     remember(append(n1, "Ledger", "{'sum':12}", "Parley-Key", "forgotten").expect(201));
@@ -66,7 +63,19 @@ final class SampleStreams {
     ARCHIVED_STREAMS.forEach(stream -> setPolicy(stream, "{'archive':{'age':'PT1S'}}"));
   }
 
-  private void split(String fromFirst, String fromSecond) {
+  /** These entries are archived and cut later. */
+  static Answer appendOnBothSides(NodeClient node) {
+    return node.call(
+        "POST", "/streams/history/entries", LINES, lines(10), "Parley-Id", "on-both-sides");
+  }
+
+  static void whileSplit(NodeClient n1, NodeClient n2, Runnable writes) {
+    split(n1, n2, "'n2'", "'n1'");
+    writes.run();
+    split(n1, n2, "", "");
+  }
+
+  private static void split(NodeClient n1, NodeClient n2, String fromFirst, String fromSecond) {
     send(n1, "PATCH", "/gossip", "{'splitFrom':[" + fromFirst + "]}").expect(200);
     send(n2, "PATCH", "/gossip", "{'splitFrom':[" + fromSecond + "]}").expect(200);
   }
@@ -91,7 +100,7 @@ final class SampleStreams {
     for (String stream : ARCHIVED_STREAMS) {
       eventually(
           stream + " is archived",
-          () -> get("/streams/" + stream),
+          () -> get(n1, "/streams/" + stream),
           totals -> totals.getJsonObject("archived").get("entries").equals(totals.get("entries")));
     }
     send(n1, "POST", "/log/erasures", "{'key':'forgotten','reason':'Request 17'}").expect(200);
@@ -99,23 +108,25 @@ final class SampleStreams {
     Path start = archive.resolve(Layout.start(Origin.parse(n1.origin())));
     eventually(
         "a block has expired", () -> assertEquals(Tile.WIDTH + "\n", Files.readString(start)));
-    eventually("clicks is empty", () -> assertEquals(0, get("/streams/clicks").getInt("entries")));
     eventually(
-        "sessions is short", () -> assertEquals(2, get("/streams/sessions").getInt("entries")));
+        "clicks is empty", () -> assertEquals(0, get(n1, "/streams/clicks").getInt("entries")));
+    eventually(
+        "sessions is short", () -> assertEquals(2, get(n1, "/streams/sessions").getInt("entries")));
     eventually(
         "the archive is erased",
-        () -> assertEquals(0, get("/status").getJsonObject("archive").getInt("pendingErasures")));
+        () ->
+            assertEquals(0, get(n1, "/status").getJsonObject("archive").getInt("pendingErasures")));
   }
 
   private void awaitCut(NodeClient writer, int sequence) {
     String log = "{\"origin\":\"%s\",\"firstSequence\":%d}".formatted(writer.origin(), sequence);
-    eventually(log, () -> get("/retention").toString(), retention -> retention.contains(log));
+    eventually(log, () -> get(n1, "/retention").toString(), retention -> retention.contains(log));
   }
 
   /** A wipe would empty the redo log. */
   void awaitWipe() {
     eventually(
-        "the files are wiped", () -> assertFalse(get("/retention").getBoolean("wipePending")));
+        "the files are wiped", () -> assertFalse(get(n1, "/retention").getBoolean("wipePending")));
   }
 
   /** Call it once n1 has all orders. */
@@ -246,21 +257,15 @@ final class SampleStreams {
     send(n1, "PATCH", "/streams/" + stream + "?confirm=true", policy).expect(200);
   }
 
-  private JsonObject get(String path) {
-    return n1.call("GET", path, null, null).expect(200).json();
+  private static void appendLines(NodeClient node, String stream, int count, String... headers) {
+    node.call("POST", "/streams/" + stream + "/entries", LINES, lines(count), headers).expect(201);
   }
 
-  private static void appendLines(NodeClient node, String stream, int count, String... headers) {
-    String lines = IntStream.range(0, count).mapToObj(n -> n + "\n").collect(joining());
-    node.call("POST", "/streams/" + stream + "/entries", LINES, lines, headers).expect(201);
+  private static String lines(int count) {
+    return IntStream.range(0, count).mapToObj(n -> n + "\n").collect(joining());
   }
 
   private static Answer append(NodeClient node, String stream, String json, String... headers) {
     return send(node, "POST", "/streams/" + stream + "/entries", json, headers);
-  }
-
-  /** The JSON has single quotes. */
-  static Answer send(NodeClient node, String method, String path, String json, String... headers) {
-    return node.call(method, path, JSON, json.replace('\'', '"'), headers);
   }
 }

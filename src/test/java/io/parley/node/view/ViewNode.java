@@ -2,7 +2,10 @@ package io.parley.node.view;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.archive.ArchiveReader;
+import io.parley.archive.ObjectStore;
 import io.parley.gossip.GossipStatus;
+import io.parley.head.LogTiles;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
@@ -13,6 +16,7 @@ import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.StoredKeys;
+import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.view.StoredViewRows;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
@@ -22,7 +26,9 @@ import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.LostWrites;
 import io.parley.replica.NewEntry;
+import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Replicas;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.view.ViewDefinition;
@@ -44,9 +50,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A node of a local network with views, whose commits of rows can fail. */
@@ -79,7 +87,13 @@ public final class ViewNode implements Writes {
 
   private long loads;
 
-  private ViewNode(String id, LocalNetwork network, Store own, LogIndex index, SortedRows rows) {
+  private ViewNode(
+      String id,
+      LocalNetwork network,
+      Store own,
+      LogIndex index,
+      SortedRows rows,
+      Function<Writes, ArchiveReader> archive) {
     this.network = network;
     this.rows = rows;
     this.store = proxy(Store.class, (proxy, method, arguments) -> onStore(own, method, arguments));
@@ -93,7 +107,9 @@ public final class ViewNode implements Writes {
                     : call(index, method, arguments));
     StoredKeys unused = proxy(StoredKeys.class, (proxy, method, arguments) -> null);
     Settings settings = Settings.read(name -> Optional.empty(), id);
-    this.data = DataServices.of(settings, this, store, reloading, unused, network::time);
+    this.data =
+        DataServices.of(
+            settings, this, store, reloading, unused, network::time, archive.apply(this));
     restartViews();
     this.local = network.join(id, store, index);
   }
@@ -109,13 +125,35 @@ public final class ViewNode implements Writes {
     List<Changes> history = new ArrayList<>();
     store.afterCommit(((Consumer<Changes>) rows::committed).andThen(history::add));
     dump.forEach(store::write);
-    ViewNode node = new ViewNode(id, network, store, store.index(), rows);
+    ViewNode node = new ViewNode(id, network, store, store.index(), rows, writes -> null);
     node.history = history;
     return node;
   }
 
   public static ViewNode on(JpaStore store, String id, LocalNetwork network) {
-    return new ViewNode(id, network, store, store.index(), new StoredViewRows(store.reads()));
+    return new ViewNode(
+        id, network, store, store.index(), new StoredViewRows(store.reads()), writes -> null);
+  }
+
+  /** As above, with reads that go through to an archive. */
+  static ViewNode on(JpaStore store, ObjectStore archive, String id, LocalNetwork network) {
+    Replica replica = Replica.open(id, store, 1, Replicas.MAX_AHEAD, new Random(1));
+    LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
+    return new ViewNode(
+        id,
+        network,
+        store,
+        store.index(),
+        new StoredViewRows(store.reads()),
+        writes ->
+            new ArchiveReader(
+                archive,
+                replica,
+                store.index(),
+                tiles,
+                writes::state,
+                writes::lostWrites,
+                Runnable::run));
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -219,12 +257,16 @@ public final class ViewNode implements Writes {
   }
 
   public QueryParser parser(String view, String query) {
+    return new QueryParser(views.get(view).definition(), parameters(query));
+  }
+
+  static Map<String, List<String>> parameters(String query) {
     Map<String, List<String>> parameters = new HashMap<>();
     for (String pair : query.split("&", -1)) {
       String[] parts = pair.split("=", 2);
       parameters.put(parts[0], List.of(parts.length > 1 ? parts[1] : ""));
     }
-    return new QueryParser(views.get(view).definition(), parameters);
+    return parameters;
   }
 
   List<Total> totals(String view, String query, int limit) {

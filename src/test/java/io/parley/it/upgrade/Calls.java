@@ -1,0 +1,37 @@
+package io.parley.it.upgrade;
+
+import io.parley.it.support.NodeClient;
+import io.parley.it.support.NodeClient.Answer;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Short forms of the requests that the samples make. */
+@NullMarked
+final class Calls {
+  private Calls() {}
+
+  /** The JSON has single quotes. */
+  static Answer send(NodeClient node, String method, String path, String json, String... headers) {
+    return node.call(method, path, NodeClient.JSON, json.replace('\'', '"'), headers);
+  }
+
+  static JsonObject get(NodeClient node, String path) {
+    return node.call("GET", path, null, null).expect(200).json();
+  }
+
+  static void post(NodeClient node, String path) {
+    node.call("POST", path, null, null).expect(200);
+  }
+
+  static Path download(NodeClient node, String path, Path file) throws IOException {
+    return Files.writeString(file, node.call("GET", path, null, null).expect(200).body());
+  }
+
+  static List<JsonObject> items(JsonObject page) {
+    return page.getJsonArray("items").getValuesAs(JsonObject.class);
+  }
+}
