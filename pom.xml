@@ -112,6 +112,9 @@
     <!-- The profile "run" skips what a cluster does not need: sources, Javadoc, the test jar and the bill of materials. -->
     <extras.skip>false</extras.skip>
 
+    <!-- Tests block in asynchronous tasks. On two cores, JDK 25 would run all of those on one thread. -->
+    <test.jvm>@src/test/jvm.options -Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.jvm>
+
     <skipITs>false</skipITs>
     <!-- Keeps the libraries of the tests quiet. -->
     <maven.test.dependency.excludes>org.slf4j:slf4j-jdk14</maven.test.dependency.excludes>
@@ -747,7 +750,7 @@
           <forkCount>3</forkCount>
           <!-- In this order the long tests begin early, and short ones fill the end. -->
           <runOrder>reversealphabetical</runOrder>
-          <argLine>@src/test/jvm.options</argLine>
+          <argLine>${test.jvm}</argLine>
           <systemPropertyVariables>
             <jqwik.database>${project.build.directory}/.jqwik-database-${surefire.forkNumber}</jqwik.database>
             <!-- parley.sim.seed, which replays one run, needs no line: what -D sets reaches the tests by itself. -->
@@ -1427,7 +1430,7 @@
           <!-- Each suite in a JVM of its own, several at a time, because each waits now and then. Those that take longest come first. -->
           <runOrder>alphabetical</runOrder>
           <forkCount>${it.forks}</forkCount>
-          <argLine>@src/test/jvm.options</argLine>
+          <argLine>${test.jvm}</argLine>
           <reuseForks>false</reuseForks>
           <failIfNoTests>true</failIfNoTests>
           <properties>

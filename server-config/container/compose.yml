@@ -1,5 +1,5 @@
 # Three nodes on one machine, each with a PostgreSQL of its own, so that no database that fails takes all of them away. In this
-# folder, after mvn package -DskipTests in the project's:
+# folder, after mvn verify -DskipTests in the project's:
 #
 #   (umask 077; for name in CLUSTER_SECRET ADMIN_PASSWORD DATABASE_PASSWORD; do echo "$name=$(openssl rand -hex 24)"; done > .env)
 #   docker compose up --build

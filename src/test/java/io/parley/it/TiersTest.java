@@ -50,8 +50,8 @@ class TiersTest {
               }
             });
     Set<String> onBothServers = selectedBy(List.of("PayaraSuite"));
-    // The recorder is a tool, which writes the files of a new release.
-    Set<String> tests = names(test -> !test.runner().endsWith(".DataRecorder"));
+    // The recorders are tools that save a release's data, and another test runs the sample calls.
+    Set<String> tests = names(test -> !test.runner().matches(".*(Recorder|ResponseCheckTest\\$Calls)"));
     assertTrue(tests.size() > 1_000, tests::toString);
     Map<String, List<String>> wrong = new TreeMap<>();
     for (String test : tests) {
