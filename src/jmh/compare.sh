@@ -18,6 +18,8 @@ if [ ! -f "$checkout/built" ]; then
   other_goal=package
   mkdir -p "$checkout"
   git archive "$commit" | tar -x -C "$checkout"
+  # Newer JDKs have warnings that the commit did not know.
+  git show "$commit:pom.xml" | grep -v '<arg>-Werror</arg>' > "$checkout/pom.xml"
 fi
 start_cluster "$checkout" $other_goal "$scratch/other" "$scratch/other.log" 5
 touch "$checkout/built"

@@ -273,7 +273,7 @@ class AppendCsvTest extends FilesFixture {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void aRunAfterEveryByteGivesEachRecordOnce() throws IOException {
     Path file = folder.resolve("t.csv");
     try (OutputStream writer = Files.newOutputStream(file)) {

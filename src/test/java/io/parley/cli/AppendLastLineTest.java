@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NullMarked
 class AppendLastLineTest extends FilesFixture {
   @ParameterizedTest
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   @CsvSource(
       delimiter = '|',
       textBlock =

@@ -173,7 +173,7 @@ class TailCommandTest extends CommandFixture {
 
   @Test
   @Tag(Tier.FULL)
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void aReaderThatLeavesEntriesInThePipeMovesNoCursor() throws Exception {
     piped(numbers(1, 3), "append s").expect(0);
     // The shell's read takes single bytes, so two lines stay in the pipe.

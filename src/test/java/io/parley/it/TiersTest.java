@@ -51,7 +51,8 @@ class TiersTest {
             });
     Set<String> onBothServers = selectedBy(List.of("PayaraSuite"));
     // The recorders are tools that save a release's data, and another test runs the sample calls.
-    Set<String> tests = names(test -> !test.runner().matches(".*(Recorder|ResponseCheckTest\\$Calls)"));
+    Set<String> tests =
+        names(test -> !test.runner().matches(".*(Recorder|ResponseCheckTest\\$Calls)"));
     assertTrue(tests.size() > 1_000, tests::toString);
     Map<String, List<String>> wrong = new TreeMap<>();
     for (String test : tests) {

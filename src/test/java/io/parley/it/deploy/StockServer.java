@@ -29,7 +29,7 @@ import java.util.zip.ZipFile;
  */
 final class StockServer implements AutoCloseable {
   private static final String JVM_OPTIONS =
-      "-XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true";
+      "-XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true -Duser.language=en";
 
   final Path home;
   final int http = Ports.reserved();

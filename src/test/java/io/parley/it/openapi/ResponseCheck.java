@@ -63,7 +63,7 @@ public final class ResponseCheck implements AfterEachCallback, AfterAllCallback 
 
   private static void report() {
     StringBuilder all = new StringBuilder();
-    for (String mismatch : MISMATCHES.keySet()) {
+    for (String mismatch : List.copyOf(MISMATCHES.keySet())) {
       all.append("\n").append(mismatch).append("\n    as in ").append(MISMATCHES.remove(mismatch));
     }
     if (!all.isEmpty()) {

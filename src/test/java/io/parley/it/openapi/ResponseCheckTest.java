@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.parley.it.api.ApiClient;
 import io.parley.it.support.NodeClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -55,7 +56,7 @@ class ResponseCheckTest {
 
     @BeforeEach
     void start() throws IOException {
-      server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       server.createContext(
           "/",
           exchange -> {

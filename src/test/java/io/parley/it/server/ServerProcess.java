@@ -1,5 +1,6 @@
 package io.parley.it.server;
 
+import io.parley.Machine;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.NodeWatch;
 import java.io.IOException;
@@ -60,16 +61,9 @@ public final class ServerProcess {
 
   private void signal(String name) {
     try {
-      Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start();
-      if (!kill.waitFor(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS)
-          || kill.exitValue() != 0) {
-        throw new IllegalStateException("kill -" + name + " " + pid() + " failed");
-      }
+      Machine.signal(pid(), name);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
     }
   }
 
