@@ -112,8 +112,7 @@
     <!-- The profile "run" skips what a cluster does not need: sources, Javadoc, the test jar and the bill of materials. -->
     <extras.skip>false</extras.skip>
 
-    <!-- Tests block in asynchronous tasks. On two cores, JDK 25 would run all of those on one thread. -->
-    <test.jvm>@src/test/jvm.options -Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.jvm>
+    <test.jvm>@src/test/jvm.options</test.jvm>
 
     <skipITs>false</skipITs>
     <!-- Keeps the libraries of the tests quiet. -->
@@ -1467,6 +1466,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>jdk25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <!-- Tests block in asynchronous tasks. On two cores, JDK 25 would run all of those on one thread. -->
+        <test.jvm>@src/test/jvm.options -Djava.util.concurrent.ForkJoinPool.common.parallelism=64</test.jvm>
+      </properties>
+    </profile>
     <profile>
       <!-- Payara 6 supports no JDK after 21. -->
       <id>payara7</id>
