@@ -54,7 +54,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A node of a local network with views, whose commits of rows can fail. */
@@ -93,7 +92,7 @@ public final class ViewNode implements Writes {
       Store own,
       LogIndex index,
       SortedRows rows,
-      Function<Writes, ArchiveReader> archive) {
+      BiFunction<Writes, LogIndex, ArchiveReader> archive) {
     this.network = network;
     this.rows = rows;
     this.store = proxy(Store.class, (proxy, method, arguments) -> onStore(own, method, arguments));
@@ -109,7 +108,13 @@ public final class ViewNode implements Writes {
     Settings settings = Settings.read(name -> Optional.empty(), id);
     this.data =
         DataServices.of(
-            settings, this, store, reloading, unused, network::time, archive.apply(this));
+            settings,
+            this,
+            store,
+            reloading,
+            unused,
+            network::time,
+            archive.apply(this, reloading));
     restartViews();
     this.local = network.join(id, store, index);
   }
@@ -125,14 +130,19 @@ public final class ViewNode implements Writes {
     List<Changes> history = new ArrayList<>();
     store.afterCommit(((Consumer<Changes>) rows::committed).andThen(history::add));
     dump.forEach(store::write);
-    ViewNode node = new ViewNode(id, network, store, store.index(), rows, writes -> null);
+    ViewNode node = new ViewNode(id, network, store, store.index(), rows, (writes, index) -> null);
     node.history = history;
     return node;
   }
 
   public static ViewNode on(JpaStore store, String id, LocalNetwork network) {
     return new ViewNode(
-        id, network, store, store.index(), new StoredViewRows(store.reads()), writes -> null);
+        id,
+        network,
+        store,
+        store.index(),
+        new StoredViewRows(store.reads()),
+        (writes, index) -> null);
   }
 
   /** As above, with reads that go through to an archive. */
@@ -145,15 +155,9 @@ public final class ViewNode implements Writes {
         store,
         store.index(),
         new StoredViewRows(store.reads()),
-        writes ->
+        (writes, index) ->
             new ArchiveReader(
-                archive,
-                replica,
-                store.index(),
-                tiles,
-                writes::state,
-                writes::lostWrites,
-                Runnable::run));
+                archive, replica, index, tiles, writes::state, writes::lostWrites, Runnable::run));
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
