@@ -88,6 +88,8 @@ class ReleasedViewsTest {
       String body = new String(respond(query, node, statements), UTF_8);
       differences.addAll(recording.differences(query.group(), JsonText.object(body)));
     }
+    // Only a server loads the registered peers, so ReleasedDataIT checks whom a period waits for.
+    differences.removeIf(one -> one.matches("/views/\\w+/periods \\S+\\.missing: .*"));
     return differences;
   }
 
