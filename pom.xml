@@ -1491,7 +1491,7 @@
       <!-- The tests that CI runs after the default tier: mvn -Pextended verify -->
       <id>extended</id>
       <properties>
-        <surefire.excludesFile/>
+        <surefire.excludesFile>src/test/no-exclusions.txt</surefire.excludesFile>
         <surefire.includesFile>${extended.tests}</surefire.includesFile>
         <it.suites>${extended.suites}</it.suites>
         <it.suites.excluded>PayaraSuite</it.suites.excluded>
@@ -1502,7 +1502,7 @@
       <!-- Runs every test: mvn -Pfull verify -->
       <id>full</id>
       <properties>
-        <surefire.excludesFile/>
+        <surefire.excludesFile>src/test/no-exclusions.txt</surefire.excludesFile>
         <excludedGroups/>
         <parley.sim.seeds>500</parley.sim.seeds>
         <parley.trials.percent>100</parley.trials.percent>
@@ -1800,7 +1800,7 @@
            mvn -Pcore test, or with -Dtest=GCounterTest for one class. -->
       <id>core</id>
       <properties>
-        <surefire.excludesFile/>
+        <surefire.excludesFile>src/test/no-exclusions.txt</surefire.excludesFile>
         <protoc.skip>true</protoc.skip>
       </properties>
       <build>
@@ -1932,7 +1932,7 @@
       <!-- The simulators with new seeds, and then five minutes of searching for each fuzz test: mvn -Psoak test -->
       <id>soak</id>
       <properties>
-        <surefire.excludesFile/>
+        <surefire.excludesFile>src/test/no-exclusions.txt</surefire.excludesFile>
         <excludedGroups/>
         <!-- How long each simulation draws new seeds. -->
         <parley.sim.budget>PT2M</parley.sim.budget>
