@@ -28,6 +28,7 @@ import java.io.StringReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
@@ -70,9 +71,14 @@ class TracesIT extends ApiTest {
     }
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        boolean seen = file.startsWith(folder.resolve("log")) || isOpen(folder, file);
-        if (seen && secrets.stream().anyMatch(read(file)::contains)) {
-          found.add(file.toString());
+        try {
+          boolean seen = file.startsWith(folder.resolve("log")) || isOpen(folder, file);
+          if (seen && secrets.stream().anyMatch(read(file)::contains)) {
+            found.add(file.toString());
+          }
+        } catch (NoSuchFileException e) {
+          // The running node deletes files such as its redo log, and nobody can read those any
+          // more.
         }
       }
     }
