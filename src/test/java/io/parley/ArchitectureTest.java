@@ -140,7 +140,7 @@ class ArchitectureTest {
   private static final String RUN = "io.parley.run..";
 
   /** The JDK reads neither tar nor xz. */
-  private static final String UNPACKS_POSTGRES = "io.parley.run.PostgresArchive";
+  private static final String UNPACKS_POSTGRES = "io.parley.run.postgres.PostgresArchive";
 
   /** Applications bundle this package in their own WAR. */
   private static final String CLIENT = "io.parley.client..";

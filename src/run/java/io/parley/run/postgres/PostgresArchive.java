@@ -1,4 +1,4 @@
-package io.parley.run;
+package io.parley.run.postgres;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
 /** PostgreSQL's packed programs for one platform. The POM puts this machine's on the class path. */
-final class PostgresArchive {
+public final class PostgresArchive {
   private final URL location;
 
   private PostgresArchive(URL location) {
@@ -23,7 +23,7 @@ final class PostgresArchive {
    *
    * @throws UnsupportedOperationException if there is none
    */
-  static PostgresArchive find() {
+  public static PostgresArchive find() {
     return named(
         name(
             System.getProperty("os.name"),
@@ -57,7 +57,7 @@ final class PostgresArchive {
     return new PostgresArchive(location);
   }
 
-  void unpack(Path folder) throws IOException {
+  public void unpack(Path folder) throws IOException {
     Path to = folder.toRealPath();
     try (InputStream packed = location.openStream()) {
       var tar = new TarArchiveInputStream(new XZInputStream(new BufferedInputStream(packed)));

@@ -1,4 +1,4 @@
-package io.parley.run;
+package io.parley.run.postgres;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
