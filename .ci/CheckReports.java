@@ -44,7 +44,7 @@ class CheckReports {
           if (has(test, "skipped")) {
             skipped++;
             Element skip = (Element) test.getElementsByTagName("skipped").item(0);
-            String reason = skip.getAttribute("message").strip();
+            String reason = reason(skip);
             if (NO_REASON.matcher(reason).matches()) {
               faults.add(name + " was skipped without a reason");
             } else if (skips != null && !isListed(name + ": " + reason, Path.of(skips))) {
@@ -62,6 +62,12 @@ class CheckReports {
     }
     faults.forEach(System.err::println);
     System.exit(faults.isEmpty() ? 0 : 1);
+  }
+
+  /** For a failed assumption, Surefire writes a stack trace in place of the message. */
+  private static String reason(Element skip) {
+    String text = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
+    return text.strip().lines().findFirst().orElse("").replaceFirst("^\\S+Exception: ", "");
   }
 
   private static boolean isListed(String skip, Path list) throws IOException {
