@@ -16,6 +16,29 @@ public interface SiteReports {
    */
   record Sent(String site, long complete, boolean connected, long gap) {}
 
+  /** Why entries of a site never arrived. */
+  enum Cause {
+    /** A hard limit dropped them, they left a gap, or an administrator set them aside. */
+    LOST,
+    /** The site erased them before the upload, or withheld them otherwise. */
+    ERASED
+  }
+
+  /**
+   * Entries of one site that never arrived. The times are in microseconds since the epoch.
+   *
+   * @param count -1 if it is unknown
+   * @param from the site appended none of them before this time
+   * @param to the site appended none of them after this time
+   * @param reported when this cluster learnt of it, by its own clock
+   */
+  record Shortfall(String site, Cause cause, long count, long from, long to, long reported) {}
+
   /** By name. */
   List<Sent> of(ViewDefinition view);
+
+  /** Only those that concern the view's streams. */
+  default List<Shortfall> shortfalls(ViewDefinition view) {
+    return List.of();
+  }
 }
