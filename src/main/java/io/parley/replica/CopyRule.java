@@ -1,12 +1,14 @@
 package io.parley.replica;
 
 import io.parley.replica.IdWindowCell.Window;
+import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.IdentityIndex;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,18 @@ final class CopyRule {
     }
     Window window = windowOf(other);
     return window == null || window.includes(one, other.timestamp());
+  }
+
+  /** The window of an entry with a body. */
+  IdWindow windowOf(Entry entry) {
+    Window window = isNumber(entry.attributes()) ? null : windowOf(entry.stamp());
+    return window == null
+        ? IdWindow.UNLIMITED
+        : new IdWindow(
+            window.retention(),
+            window.unheard().stream()
+                .collect(
+                    Collectors.toMap(IdWindowCell.Unheard::node, IdWindowCell.Unheard::since)));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.ArchivedContents;
 import io.parley.replica.internal.CopyPairs;
+import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.IdentityIndex;
 import io.parley.replica.internal.IdentityRecords;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -196,5 +198,12 @@ public final class Deduplicator {
    */
   public IdentityRecords<EntrySummary> records(WriteBatch batch, Predicate<String> registered) {
     return new IdentityRecorder(index, batch, registered);
+  }
+
+  /**
+   * For Parley's views: the windows of some stored entries. Any thread may use it, for one page.
+   */
+  public Function<Entry, IdWindow> windows() {
+    return new CopyRule(index)::windowOf;
   }
 }

@@ -1,88 +1,219 @@
 package io.parley.statement;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.statement.IdentityBlock.Listed;
 import io.parley.view.Period;
+import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Identified;
 import io.parley.view.index.Key;
 import io.parley.view.index.ViewRow;
+import io.parley.view.index.ViewRow.Status;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Decides which rows of a period belong to its next statement (I25). For one thread. */
+/**
+ * Decides whether a row counts, given the statements so far (I25). What a statement has billed
+ * counts for ever, and {@link Sighting#fate} decides the rest. A row's own status is ignored,
+ * because it also depends on entries beyond the cursor. For one thread.
+ */
 public final class Billing {
   private static final Comparator<ViewRow> LOG_ORDER =
       Comparator.<ViewRow>comparingLong(row -> row.stamp().timestamp())
           .thenComparing(row -> row.stamp().origin());
 
+  /**
+   * What becomes of a row.
+   *
+   * @param fixed whether statements have decided it, so that no other entry can change it
+   * @param elsewhere whether it repeats an entry that another period has billed, and that is gone
+   */
+  public record Verdict(Status status, boolean fixed, boolean elsewhere) {}
+
+  /** What one statement has read of its period. */
+  private record Range(Period period, VersionVector after, VersionVector upTo) {
+    boolean has(ViewRow row) {
+      return period.has(row.reading().time())
+          && row.ref().isCoveredBy(upTo)
+          && !row.ref().isCoveredBy(after);
+    }
+  }
+
   private final ViewDefinition view;
   private final Chain chain;
-  private final VersionVector base;
   private final VersionVector upTo;
-  private final Function<List<Statement>, IdentitySet> identities;
-  private final Period period;
-  private final Map<Period, IdentitySet> billed = new HashMap<>();
+  private final List<Statement> lacking;
+  private final Function<Statement, List<IdentityBlock>> source;
+  private final Map<EntryRef, List<IdentityBlock>> identities = new HashMap<>();
+  private final Map<EntryRef, Range> ranges = new HashMap<>();
+  private @Nullable Period lastPeriod;
 
   /**
-   * @param chain the statements before the next one
-   * @param upTo the cursor of the next one
-   * @param identities reads the identities that some statements list
+   * @param upTo rows beyond it are ignored
+   * @param lacking the statements that may have billed entries which are gone
+   * @param source reads the identities that a statement lists
    */
   public Billing(
       ViewDefinition view,
       Chain chain,
-      Period period,
       VersionVector upTo,
-      Function<List<Statement>, IdentitySet> identities) {
+      List<Statement> lacking,
+      Function<Statement, List<IdentityBlock>> source) {
     this.view = view;
     this.chain = chain;
-    this.base = chain.cursor(period);
     this.upTo = upTo;
-    this.identities = identities;
-    this.period = period;
+    this.lacking = lacking;
+    this.source = source;
   }
 
-  /** What the period's earlier statements have read. */
-  public VersionVector base() {
-    return base;
+  /** Whether a statement of the row's period has read it. */
+  public boolean isRead(ViewRow row) {
+    List<Statement> closed = chain.of(periodOf(row));
+    return !closed.isEmpty() && row.ref().isCoveredBy(range(closed.get(closed.size() - 1)).upTo());
+  }
+
+  /** Whether this statement is the one that has read a row. */
+  public boolean isReadBy(Statement statement, ViewRow row) {
+    return range(statement).has(row);
+  }
+
+  /** Whether the next statement of the row's period reads it. */
+  public boolean isNew(ViewRow row) {
+    return row.ref().isCoveredBy(upTo) && !isRead(row);
   }
 
   /**
-   * Whether the next statement bills a row of the period. The row's status is ignored, because it
-   * also depends on entries beyond the cursor.
-   *
    * @param copies all rows of the view with its identity. May be empty if there is no other
    */
-  public boolean bills(ViewRow row, List<ViewRow> copies) {
-    if (row.reading().rejection() != null
-        || row.ref().isCoveredBy(base)
-        || !row.ref().isCoveredBy(upTo)) {
-      return false;
-    }
+  public Verdict judge(ViewRow row, List<ViewRow> copies) {
+    Status alone = row.reading().rejection() == null ? Status.COUNTED : Status.REJECTED;
     Key identity = row.identity();
-    if (identity == null) {
-      return true;
+    Identified identified = row.identified();
+    if (identity == null || identified == null) {
+      return new Verdict(alone, false, false);
     }
-    for (ViewRow copy : copies) {
-      if (copy.ref().isCoveredBy(upTo)
-          && (LOG_ORDER.compare(copy, row) < 0
-              || isBilled(identity, view.periodAt(copy.reading().time())))) {
-        return false;
+    List<ViewRow> present =
+        copies.isEmpty()
+            ? List.of(row)
+            : copies.stream().filter(this::isCovered).sorted(LOG_ORDER).toList();
+    List<Sighting> others = new ArrayList<>();
+    boolean elsewhere = present.size() == 1;
+    for (Statement statement : mayList(row, present)) {
+      for (Listed listed : IdentityBlock.find(identities(statement), identity)) {
+        ViewRow billed = billedRow(statement, listed, present);
+        if (billed != null && billed.ref().equals(row.ref())) {
+          return new Verdict(Status.COUNTED, true, false);
+        }
+        boolean here = statement.period().equals(periodOf(row));
+        elsewhere &= !here;
+        Sighting sighting = billed == null ? listed.sighting() : billed.sighting();
+        if (sighting != null) {
+          others.add(sighting);
+        } else if (here || view.time() == null) {
+          // An earlier release has listed only the identity, and took any entry with it for a
+          // repeat.
+          others.add(row.sighting());
+        }
       }
     }
-    return !isBilled(identity, period);
+    boolean beaten = identified.status(others) != Status.COUNTED;
+    present.stream()
+        .filter(one -> LOG_ORDER.compare(one, row) < 0)
+        .forEach(one -> others.add(one.sighting()));
+    Status status = identified.status(others);
+    boolean read = isRead(row);
+    if (status == Status.COUNTED) {
+      // The statement has left it out for a rival that is gone now.
+      status = read && alone == Status.COUNTED ? Status.CONFLICT : alone;
+    }
+    return new Verdict(status, read || beaten, beaten && elsewhere && status == Status.DUPLICATE);
   }
 
-  private boolean isBilled(Key identity, Period in) {
-    List<Statement> closed = chain.of(in);
-    return !closed.isEmpty()
-        && billed.computeIfAbsent(in, first -> identities.apply(closed)).has(identity);
+  private boolean isCovered(ViewRow row) {
+    return row.ref().isCoveredBy(upTo);
   }
 
-  /** Whether an earlier statement of the period has billed a row, as far as its status tells. */
-  public boolean wasBilled(ViewRow row) {
-    return row.status() == ViewRow.Status.COUNTED && row.ref().isCoveredBy(base);
+  /** The statements that can list a rival of a row. */
+  private List<Statement> mayList(ViewRow row, List<ViewRow> present) {
+    List<Statement> statements = new ArrayList<>();
+    Set<Period> periods = new HashSet<>();
+    for (ViewRow one : present) {
+      if (periods.add(periodOf(one))) {
+        statements.addAll(chain.of(periodOf(one)));
+      }
+    }
+    for (Statement one : lacking) {
+      if ((view.time() == null || mayBeConcurrent(one, row)) && !periods.contains(one.period())) {
+        statements.add(one);
+      }
+    }
+    return statements;
+  }
+
+  /** An event with another time is a rival only if its node did not have the billed one. */
+  private static boolean mayBeConcurrent(Statement statement, ViewRow row) {
+    long later = row.sighting().appended() - statement.stamp().timestamp();
+    return later <= 0
+        || (!statement.summary().missing().isEmpty()
+            && later <= Objects.requireNonNull(row.identified()).window().retention());
+  }
+
+  /** Null if it is gone. */
+  private @Nullable ViewRow billedRow(Statement statement, Listed listed, List<ViewRow> present) {
+    Sighting sighting = listed.sighting();
+    return present.stream()
+        .filter(one -> isReadBy(statement, one) && one.reading().rejection() == null)
+        .filter(one -> sighting == null || sighting.isSameAppend(one.sighting()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Whether a new row counts by the {@link Heading#FIRST_RULES}, under which an identity counts
+   * only once. Statements that were made by them must recompute by them.
+   */
+  public boolean countsByFirstRules(ViewRow row, List<ViewRow> copies) {
+    Key identity = row.identity();
+    if (row.reading().rejection() != null || identity == null) {
+      return row.reading().rejection() == null;
+    }
+    return !lists(periodOf(row), identity)
+        && copies.stream()
+            .filter(this::isCovered)
+            .noneMatch(copy -> LOG_ORDER.compare(copy, row) < 0 || lists(periodOf(copy), identity));
+  }
+
+  private boolean lists(Period period, Key identity) {
+    return chain.of(period).stream()
+        .anyMatch(one -> !IdentityBlock.find(identities(one), identity).isEmpty());
+  }
+
+  private List<IdentityBlock> identities(Statement statement) {
+    return identities.computeIfAbsent(
+        statement.summary().place().opening(), first -> source.apply(statement));
+  }
+
+  private Range range(Statement statement) {
+    return ranges.computeIfAbsent(
+        statement.summary().place().opening(),
+        first ->
+            new Range(
+                statement.period(), chain.cursorBefore(statement), statement.summary().cursor()));
+  }
+
+  private Period periodOf(ViewRow row) {
+    if (lastPeriod == null || !lastPeriod.has(row.reading().time())) {
+      lastPeriod = view.periodAt(row.reading().time());
+    }
+    return lastPeriod;
   }
 }

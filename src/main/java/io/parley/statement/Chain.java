@@ -1,7 +1,9 @@
 package io.parley.statement;
 
 import io.parley.crdt.VersionVector;
+import io.parley.view.ClosedBounds;
 import io.parley.view.Period;
+import io.parley.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -94,6 +96,27 @@ public final class Chain {
     return closed.isEmpty()
         ? VersionVector.EMPTY
         : closed.get(closed.size() - 1).summary().cursor();
+  }
+
+  /** What the statements of its period had read before one of them. */
+  public VersionVector cursorBefore(Statement one) {
+    return of(one.period()).stream()
+        .filter(other -> other.summary().serial() < one.summary().serial())
+        .reduce((earlier, later) -> later)
+        .map(last -> last.summary().cursor())
+        .orElse(VersionVector.EMPTY);
+  }
+
+  /** The bounds of the closed periods, as far as today's rules for the view's zone give others. */
+  public ClosedBounds bounds(ViewDefinition view) {
+    ViewDefinition known = view.with(ClosedBounds.NONE);
+    for (Statement one : all) {
+      Heading heading = one.heading();
+      if (heading.number() == 1) {
+        known = known.withClosed(one.period().name(), heading.definition().bounds(one.period()));
+      }
+    }
+    return known.closed();
   }
 
   /** The chain as it was when one of its statements was made. */

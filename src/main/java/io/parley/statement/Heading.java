@@ -1,19 +1,40 @@
 package io.parley.statement;
 
-import io.parley.view.EventTime;
+import io.parley.view.ClosedBounds;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import java.time.OffsetDateTime;
 
 /**
  * What a statement is about. Its opening holds only this, so a customer may see it.
  *
- * @param definition without the grace
+ * @param definition without the grace. It knows the period's bounds, whatever the zone's rules say
+ *     now
  * @param number from 1 within the period. Those after the first are supplements
+ * @param rules the earliest that give this statement
  */
-public record Heading(String view, ViewDefinition definition, Period period, int number) {
+public record Heading(
+    String view, ViewDefinition definition, Period period, int number, int rules) {
+  /** An identity counts once in its stream. */
+  public static final int FIRST_RULES = 1;
+
+  /** An id that is reused for another event counts again; see {@link io.parley.view.Sighting}. */
+  public static final int REUSE_RULES = 2;
+
+  /** The first protocol version whose nodes can read statements with the {@link #REUSE_RULES}. */
+  public static final int REUSE_SINCE = 17;
+
+  /**
+   * A member of the definition. Verifiers that know only the first rules refuse it and print its
+   * name, which is why the name is a phrase.
+   */
+  private static final String RULES = "rules of a later release";
+
+  public Heading(String view, ViewDefinition definition, Period period, int number) {
+    this(view, definition, period, number, FIRST_RULES);
+  }
+
   /** The JSON of the opening. */
   public JsonObjectBuilder opening() {
     return Records.object().add("type", Records.OPENING).addAll(json());
@@ -25,23 +46,35 @@ public record Heading(String view, ViewDefinition definition, Period period, int
   }
 
   JsonObjectBuilder json() {
+    ClosedBounds.Bounds bounds = definition.bounds(period);
+    JsonObjectBuilder signed = Records.object(definition.json());
     return title()
-        .add("start", EventTime.format(period.start(), definition.zone()))
-        .add("end", EventTime.format(period.end(), definition.zone()))
-        .add("definition", definition.json());
+        .add("start", bounds.start())
+        .add("end", bounds.end())
+        .add("definition", rules == FIRST_RULES ? signed : signed.add(RULES, rules));
   }
 
   /** Reads an opening or a summary, within {@link Records#read}. */
   public static Heading parse(JsonObject json) {
+    JsonObject signed = Records.member(json, "definition").asJsonObject();
+    long rules = signed.containsKey(RULES) ? Records.number(signed, RULES) : FIRST_RULES;
+    if (rules < FIRST_RULES || rules > REUSE_RULES) {
+      throw new IllegalArgumentException("the statement follows the rules of a later release");
+    }
+    ViewDefinition definition =
+        ViewDefinition.parse(Records.object(signed).remove(RULES).build().toString());
+    if (definition.period() == null) {
+      throw new IllegalArgumentException("the definition of a statement has no period");
+    }
+    String name = Records.name(json, "period");
+    ClosedBounds.Bounds bounds =
+        new ClosedBounds.Bounds(Records.name(json, "start"), Records.name(json, "end"));
     return new Heading(
         Records.name(json, "view"),
-        ViewDefinition.parse(Records.member(json, "definition").toString()),
-        new Period(Records.name(json, "period"), time(json, "start"), time(json, "end")),
-        Math.toIntExact(Records.number(json, "number")));
-  }
-
-  private static long time(JsonObject json, String name) {
-    return EventTime.micros(OffsetDateTime.parse(Records.name(json, name)).toInstant());
+        definition.withClosed(name, bounds),
+        bounds.period(name),
+        Math.toIntExact(Records.number(json, "number")),
+        (int) rules);
   }
 
   @Override

@@ -1,29 +1,18 @@
 package io.parley.statement;
 
 import io.parley.view.index.Key;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;
-import java.nio.LongBuffer;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.function.LongConsumer;
 
-/**
- * Identities, by the first 64 bits of their hashes. A statement lists those that it has billed, so
- * that a repeat is not billed again after the first copy has expired or was erased.
- */
+/** Identities, by the first 64 bits of their hashes. */
 public final class IdentitySet {
-  /** The identities in one entry of a statement. */
-  public static final int BLOCK = 32_768;
-
   /** Open addressing, because boxed numbers would take five times the memory. 0 is a free slot. */
   private long[] slots = new long[16];
 
   private int size;
 
   /** See {@link io.parley.view.index.ViewRow#identity}. */
-  private static long hash(Key identity) {
+  static long hash(Key identity) {
     long bits = ByteBuffer.wrap(identity.bytes()).getLong();
     return bits == 0 ? 1 : bits;
   }
@@ -33,7 +22,21 @@ public final class IdentitySet {
   }
 
   public boolean has(Key identity) {
-    return slots[slotOf(hash(identity))] != 0;
+    return has(hash(identity));
+  }
+
+  private boolean has(long hash) {
+    return slots[slotOf(hash)] != 0;
+  }
+
+  /** Whether it has any of these {@link IdentityBlock#hashes}. */
+  public boolean hasAny(long[] hashes) {
+    return Arrays.stream(hashes).anyMatch(this::has);
+  }
+
+  /** Keeps those of a block that it has. */
+  public IdentityBlock among(IdentityBlock block) {
+    return block.filter(this::has);
   }
 
   public void add(Key identity) {
@@ -58,37 +61,5 @@ public final class IdentitySet {
       slot = (slot + 1) & (slots.length - 1);
     }
     return slot;
-  }
-
-  /** The JSON of an entry that lists them. */
-  public JsonObjectBuilder block(String statement) {
-    ByteBuffer bytes = ByteBuffer.allocate(size * Long.BYTES);
-    Arrays.stream(slots).filter(one -> one != 0).sorted().forEach(bytes::putLong);
-    return Records.of(Records.IDENTITIES, statement)
-        .add("hashes", Base64.getEncoder().encodeToString(bytes.array()));
-  }
-
-  /** Adds those of a {@link #block}. */
-  public void addAll(JsonObject block) {
-    forEach(block, this::add);
-  }
-
-  /** Adds those of a {@link #block} that are also in another set. */
-  public void addCommon(JsonObject block, IdentitySet other) {
-    forEach(
-        block,
-        hash -> {
-          if (other.slots[other.slotOf(hash)] != 0) {
-            add(hash);
-          }
-        });
-  }
-
-  private static void forEach(JsonObject block, LongConsumer action) {
-    LongBuffer hashes =
-        ByteBuffer.wrap(Base64.getDecoder().decode(Records.name(block, "hashes"))).asLongBuffer();
-    while (hashes.hasRemaining()) {
-      action.accept(hashes.get());
-    }
   }
 }

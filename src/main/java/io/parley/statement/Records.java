@@ -33,7 +33,7 @@ public final class Records {
   /** See {@link Heading}. */
   public static final String OPENING = "opening";
 
-  /** See {@link IdentitySet}. */
+  /** See {@link IdentityBlock}. */
   public static final String IDENTITIES = "identities";
 
   /** See {@link Line}. */
@@ -82,6 +82,10 @@ public final class Records {
 
   static JsonObjectBuilder object() {
     return BUILDERS.createObjectBuilder();
+  }
+
+  static JsonObjectBuilder object(JsonObject copied) {
+    return BUILDERS.createObjectBuilder(copied);
   }
 
   static JsonArrayBuilder array() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param serial its place among all statements of the view, from 1
  * @param previous the opening of the statement before it, which may be of another period
  * @param logs how far it has read each log
+ * @param account of the entries that it has read, and no earlier statement of the period
  * @param missing the nodes that had not reported when it was forced
  * @param partial whether entries may have expired before they could be billed
  * @param by who asked for it; null if it was due
@@ -30,6 +31,7 @@ public record Summary(
     @Nullable EntryRef previous,
     List<Log> logs,
     Figures figures,
+    Account account,
     boolean forced,
     List<String> missing,
     boolean partial,
@@ -52,7 +54,7 @@ public record Summary(
    * What all lines add up to.
    *
    * @param keys the number of lines
-   * @param rejected the period's entries that the view cannot read
+   * @param rejected the entries of the period so far that the view cannot read
    * @param repeats those that it leaves out because another period has billed an expired copy
    * @param earliest the least timestamp of a billed entry; the opening's if there is none
    * @param values {@code unique} is null, because keys may share values
@@ -94,6 +96,7 @@ public record Summary(
         .add("keys", figures.keys())
         .add("rejected", figures.rejected())
         .add("repeats", figures.repeats())
+        .add("account", account.json())
         .add("earliest", EventTime.instant(figures.earliest()).toString())
         .add("values", Records.values(heading.definition().values(), figures.values()))
         .add("opened", EventTime.instant(place.opened()).toString())
@@ -126,6 +129,9 @@ public record Summary(
             json.containsKey("repeats") ? Records.number(json, "repeats") : 0,
             time(json, "earliest"),
             Records.values(heading.definition().values(), Records.member(json, "values"))),
+        json.get("account") instanceof JsonObject account
+            ? Account.parse(account)
+            : Account.ofBilled(Records.number(json, "entries"), json.getBoolean("partial", false)),
         json.getBoolean("forced", false),
         Records.strings(json, "missing"),
         json.getBoolean("partial", false),

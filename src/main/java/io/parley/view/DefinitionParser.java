@@ -52,7 +52,8 @@ final class DefinitionParser {
         fields,
         measures(all.get("values"), fields),
         period,
-        grace(all.get("grace"), period));
+        grace(all.get("grace"), period),
+        ClosedBounds.NONE);
   }
 
   private static @Nullable Window period(@Nullable Object value, List<StreamPattern> streams) {

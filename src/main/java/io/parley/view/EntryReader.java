@@ -40,7 +40,10 @@ public final class EntryReader {
    *     wildcard has selected
    */
   public Optional<Reading> read(Entry entry) {
-    if (!readsStatements && StatementStreams.WRITER.equals(entry.attributes().writer())) {
+    boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
+    // An earlier release let users append to the streams of statements.
+    boolean forged = !ofStatement && StatementStreams.includes(entry.stream());
+    if (readsStatements ? forged : ofStatement) {
       return Optional.empty();
     }
     long time = appended(entry);
@@ -51,12 +54,20 @@ public final class EntryReader {
       }
       Pointer timePath = view.time();
       if (timePath != null) {
-        time = at("time", timePath, tree, value -> EventTime.parse(value, view.zone()));
+        time = at("time", timePath, tree, view::readTime);
       }
       return Optional.of(read(entry, tree, time));
     } catch (UnreadableException e) {
       return Optional.of(new Reading(time, null, List.of(), List.of(), e.getMessage()));
     }
+  }
+
+  /** Whether an entry was rejected before its own time was read. */
+  public static boolean isUndated(ViewDefinition view, Reading reading) {
+    String rejection = reading.rejection();
+    return view.time() != null
+        && rejection != null
+        && (rejection.startsWith("time at ") || rejection.startsWith("payload:"));
   }
 
   /** The site that an entry came from; null for the cluster's own entries. */

@@ -1,6 +1,5 @@
 package io.parley.view;
 
-import io.parley.crdt.InvalidInputException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.ParsePosition;
@@ -62,19 +61,6 @@ public final class EventTime {
   }
 
   /**
-   * Reads a bound of a query, in any spelling that an event may have.
-   *
-   * @throws InvalidInputException naming the parameter
-   */
-  public static long bound(String parameter, String text, ZoneId zone) {
-    try {
-      return parse(text, zone);
-    } catch (UnreadableException e) {
-      throw new InvalidInputException(parameter + ": " + e.getMessage(), e);
-    }
-  }
-
-  /**
    * @param zone of a time without an offset
    */
   static long parse(@Nullable Object value, ZoneId zone) throws UnreadableException {
@@ -90,6 +76,12 @@ public final class EventTime {
     } catch (DateTimeException e) {
       throw UnreadableException.of(value, "a date and time that exist");
     }
+  }
+
+  /** Whether a time that {@link #parse} accepts depends on the zone. */
+  static boolean isLocal(@Nullable Object value) throws UnreadableException {
+    String text = String.valueOf(value).strip();
+    return !instant(text, ZoneOffset.UTC).equals(instant(text, ZoneOffset.ofHours(1)));
   }
 
   private static Instant instant(String text, ZoneId zone) throws UnreadableException {

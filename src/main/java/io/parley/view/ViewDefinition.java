@@ -1,5 +1,6 @@
 package io.parley.view;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import jakarta.json.JsonObject;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param key null: the entry's own key
  * @param period what a statement closes; null: the view has no statements
  * @param grace how long after its end a period closes by itself; null: only on request
+ * @param closed comes from the view's statements, and is not in its JSON
  */
 public record ViewDefinition(
     List<StreamPattern> streams,
@@ -28,7 +30,8 @@ public record ViewDefinition(
     List<Field> fields,
     List<Measure> values,
     @Nullable Window period,
-    @Nullable Duration grace) {
+    @Nullable Duration grace,
+    ClosedBounds closed) {
 
   /** Met if the value, or an element of it, is one of these. */
   public record Condition(Pointer path, List<String> anyOf) {}
@@ -57,17 +60,94 @@ public record ViewDefinition(
 
   /** The period that has this time. The view must have periods. */
   public Period periodAt(long at) {
-    return Period.at(at, Objects.requireNonNull(period), zone);
+    return closed.at(at, Objects.requireNonNull(period), zone);
   }
 
   /** As {@link Period#parse}. The view must have periods. */
   public Period periodNamed(String name) {
-    return Period.parse(name, Objects.requireNonNull(period), zone);
+    Window unit = Objects.requireNonNull(period);
+    return closed.adjusted(Period.parse(name, unit, zone), unit, zone);
+  }
+
+  /** The start of the window that has a time. A window that is made of periods has their bounds. */
+  public long start(Window window, long at) {
+    if (!isMadeOfPeriods(window)) {
+      return window.start(at, zone);
+    }
+    return startOf(window.start(middleOf(periodAt(at)), zone));
+  }
+
+  /** The end of the window that has a time; see {@link #start}. */
+  public long end(Window window, long at) {
+    if (!isMadeOfPeriods(window)) {
+      return window.end(at, zone);
+    }
+    // Two closed periods may leave a gap if an earlier release has closed them by different rules.
+    return Math.max(at + 1, startOf(window.end(middleOf(periodAt(at)), zone)));
+  }
+
+  private boolean isMadeOfPeriods(Window window) {
+    return !closed.isEmpty() && window.compareTo(Objects.requireNonNull(period)) >= 0;
+  }
+
+  private static long middleOf(Period of) {
+    return of.start() + (of.end() - of.start()) / 2;
+  }
+
+  private long startOf(long midnight) {
+    Window unit = Objects.requireNonNull(period);
+    return closed.adjusted(Period.at(midnight, unit, zone), unit, zone).start();
+  }
+
+  /** The bounds of a period as text. A closed one keeps its signed text. */
+  public ClosedBounds.Bounds bounds(Period of) {
+    ClosedBounds.Bounds signed = closed.byName().get(of.name());
+    return signed != null && signed.period(of.name()).equals(of)
+        ? signed
+        : new ClosedBounds.Bounds(
+            EventTime.format(of.start(), zone), EventTime.format(of.end(), zone));
+  }
+
+  /** The same view, in which a period has these bounds whatever the zone's rules say. */
+  public ViewDefinition withClosed(String name, ClosedBounds.Bounds bounds) {
+    return bounds(periodNamed(name)).equals(bounds) ? this : with(closed.with(name, bounds));
+  }
+
+  public ViewDefinition with(ClosedBounds bounds) {
+    return new ViewDefinition(
+        streams, where, time, zone, key, fields, values, period, grace, bounds);
+  }
+
+  /** Reads the time of an event, or a bound of a query. */
+  long readTime(@Nullable Object value) throws UnreadableException {
+    long read = EventTime.parse(value, zone);
+    return closed.isEmpty() || !EventTime.isLocal(value)
+        ? read
+        : closed.local(read, Objects.requireNonNull(period), zone);
+  }
+
+  /**
+   * Reads a bound of a query, in any spelling that an event may have.
+   *
+   * @throws InvalidInputException naming the parameter
+   */
+  public long readBound(String parameter, String text) {
+    try {
+      return readTime(text);
+    } catch (UnreadableException e) {
+      throw new InvalidInputException(parameter + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Whether it takes entries from this stream. */
+  public boolean reads(String stream) {
+    return streams.stream().anyMatch(one -> one.matches(stream));
   }
 
   /** All that decides what a statement holds. */
   public ViewDefinition withoutGrace() {
-    return new ViewDefinition(streams, where, time, zone, key, fields, values, period, null);
+    return new ViewDefinition(
+        streams, where, time, zone, key, fields, values, period, null, closed);
   }
 
   /** Whether it reads anything from payloads, which must then be JSON. */

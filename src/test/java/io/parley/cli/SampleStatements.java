@@ -18,14 +18,17 @@ import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.Account;
 import io.parley.statement.Heading;
-import io.parley.statement.IdentitySet;
+import io.parley.statement.IdentityBlock;
 import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.statement.Summary;
 import io.parley.statement.Tally;
 import io.parley.tlog.Receipt;
 import io.parley.view.EntryReader;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.Sums;
 import io.parley.view.index.ViewRow;
@@ -108,7 +111,7 @@ public final class SampleStatements {
   }
 
   private static ViewRow row(Entry entry) {
-    return ViewRow.of(entry, new EntryReader(VIEW).read(entry).orElseThrow());
+    return ViewRow.of(VIEW, entry, new EntryReader(VIEW).read(entry).orElseThrow());
   }
 
   public void close(Entry... billed) {
@@ -123,14 +126,16 @@ public final class SampleStatements {
     Entry opening = own(heading.opening());
     String id = EntryRef.of(opening).toString();
     Tally tally = new Tally(VIEW, null, Integer.MAX_VALUE);
-    IdentitySet identities = new IdentitySet();
+    List<IdentityBlock.Listed> identities = new ArrayList<>();
     for (Entry entry : billed) {
       tally.add(row(entry));
-      Stream.ofNullable(row(entry).identity()).forEach(identities::add);
+      if (row(entry).identity() != null) {
+        identities.add(IdentityBlock.Listed.of(row(entry)));
+      }
     }
     earlier.forEach(entry -> tally.addEarlier(row(entry)));
     ByteArrayOutputStream digests = new ByteArrayOutputStream();
-    Entry block = own(identities.block(id));
+    Entry block = own(IdentityBlock.of(identities).json(id));
     digests.writeBytes(block.digest().bytes());
     lines.clear();
     for (Line line : tally.lines(key -> 0).toList()) {
@@ -160,6 +165,7 @@ public final class SampleStatements {
                     0,
                     Stream.of(billed).mapToLong(Entry::timestamp).min().orElseThrow(),
                     IntStream.range(0, VIEW.values().size()).mapToObj(total::text).toList()),
+                new Account.Builder().add(null, Fates.of(Fate.BILLED, billed.length)).build(),
                 false,
                 List.of(),
                 false,

@@ -7,7 +7,7 @@ import io.parley.node.statement.PeriodStatus;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
-import io.parley.view.EventTime;
+import io.parley.view.ClosedBounds;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
 import jakarta.json.JsonObjectBuilder;
@@ -26,16 +26,21 @@ final class StatementJson {
             .add("billed", status.billed())
             .add("unbilled", status.unbilled())
             .add("rejected", status.rejected());
+    json.add("partial", status.isPartial()).add("account", AccountJson.brief(status.account()));
     status.due().ifPresent(due -> json.add("due", Times.rfc3339(due)));
     return json.add("overdue", status.overdue())
         .add("missing", Json.strings(status.missing()))
         .add("statements", Json.array(status.statements(), StatementJson::statement));
   }
 
+  /** With its account by site. */
+  static JsonObjectBuilder detailed(ViewDefinition view, PeriodStatus status) {
+    return period(view, status).add("account", AccountJson.bySite(status.account()));
+  }
+
   static JsonObjectBuilder bounds(ViewDefinition view, Period period) {
-    return Json.object()
-        .add("start", EventTime.format(period.start(), view.zone()))
-        .add("end", EventTime.format(period.end(), view.zone()));
+    ClosedBounds.Bounds bounds = view.bounds(period);
+    return Json.object().add("start", bounds.start()).add("end", bounds.end());
   }
 
   /** Of a statement that is not superseded. */
@@ -66,6 +71,7 @@ final class StatementJson {
         .add("keys", summary.figures().keys())
         .add("rejected", summary.figures().rejected())
         .add("repeats", summary.figures().repeats())
+        .add("account", AccountJson.brief(summary.account()))
         .add("values", Records.values(view.values(), summary.figures().values()))
         .add("origin", statement.stamp().origin().toString())
         .add("sequence", statement.sequence());
@@ -78,6 +84,7 @@ final class StatementJson {
   /** With what it takes to compute the statement again. */
   static JsonObjectBuilder detailed(Statement statement) {
     return statement(statement)
+        .add("account", AccountJson.bySite(statement.summary().account()))
         .add("definition", statement.heading().definition().json())
         .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
         .add("hash", statement.summary().place().hash().hex());

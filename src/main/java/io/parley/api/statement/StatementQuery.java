@@ -132,7 +132,7 @@ public final class StatementQuery {
   /** Any period, even one without entries. */
   public Supplier<byte[]> period(String name) {
     PeriodStatus status = read(() -> books().status(named(name)));
-    return () -> Json.bytes(StatementJson.period(view.definition(), status));
+    return () -> Json.bytes(StatementJson.detailed(view.definition(), status));
   }
 
   /** A period's statements, without their lines. */
@@ -273,7 +273,9 @@ public final class StatementQuery {
 
   /** The body of the response to a closing. */
   public static byte[] json(Statements.Closed closed) {
-    return Json.bytes(StatementJson.statement(closed.statement()));
+    return Json.bytes(
+        StatementJson.statement(closed.statement())
+            .add("account", AccountJson.bySite(closed.statement().summary().account())));
   }
 
   /** Where a statement is, given the API's base. */

@@ -51,7 +51,7 @@ public final class ViewCsv {
     totals.values().forEach(index -> columns.add(view.values().get(index).name()));
     return table(
         columns,
-        after -> whole(query.totals(totals, after, limit)),
+        after -> whole(query.totals(totals, after, limit).page()),
         (csv, total) -> total(csv, totals, total));
   }
 

@@ -27,9 +27,14 @@ public final class ViewJson {
   private ViewJson() {}
 
   static <T> byte[] page(View.Result<ResultPage<T>> result, Function<T, byte[]> item) {
+    return page(result, item, Json.object());
+  }
+
+  static <T> byte[] page(
+      View.Result<ResultPage<T>> result, Function<T, byte[]> item, JsonObjectBuilder notes) {
     String next = result.value().next();
     JsonObjectBuilder end = next == null ? Json.object() : Json.object().add("next", next);
-    end.add("more", next != null);
+    end.add("more", next != null).addAll(notes);
     return EntryJson.page(
         result.value().items(), item, result.partial() ? end.add("partial", true) : end);
   }

@@ -16,6 +16,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
+import io.parley.view.index.Counts;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.QueryParser;
@@ -43,13 +44,16 @@ public final class ViewQuery {
   /** A row with its entry. */
   record Found(ViewRow row, Entry entry) {}
 
+  /** A page of totals, and what it lacks. */
+  record Totals(View.Result<ResultPage<Total>> page, Omissions omissions) {}
+
+  private final Views views;
   private final ViewType type;
   private final Statements statements;
   private final View view;
   private final WholeLog log;
   private final EntryFilter rights;
   private final Map<String, List<String>> parameters;
-  private final QueryParser parser;
 
   /**
    * @param rights selects the streams that the caller may read
@@ -63,12 +67,12 @@ public final class ViewQuery {
       String name,
       Map<String, List<String>> parameters) {
     this.type = new ViewType(views, statements, rights);
+    this.views = views;
     this.statements = statements;
     this.view = type.get(name);
     this.log = log;
     this.rights = rights;
     this.parameters = parameters;
-    this.parser = new QueryParser(view.definition(), parameters);
   }
 
   /** The JSON of a page of totals. */
@@ -89,9 +93,13 @@ public final class ViewQuery {
   /** Waits for the view and queries it. The result makes the JSON, which takes the most memory. */
   Supplier<byte[]> readTotals() {
     TotalsQuery query = totalsQuery();
-    View.Result<ResultPage<Total>> totals =
-        totals(query, parameter("after"), totalsLimit(DEFAULT_TOTALS));
-    return () -> ViewJson.page(totals, total -> ViewJson.total(definition(), query, total));
+    Totals totals = totals(query, parameter("after"), totalsLimit(DEFAULT_TOTALS));
+    ViewDefinition definition = definition();
+    return () ->
+        ViewJson.page(
+            totals.page(),
+            total -> ViewJson.total(definition, query, total),
+            totals.omissions().json());
   }
 
   /** As {@link #readTotals}. The result also reads the entries. */
@@ -113,7 +121,14 @@ public final class ViewQuery {
   }
 
   TotalsQuery totalsQuery() {
-    return parser.totals(rights);
+    return parser().totals(rights);
+  }
+
+  private QueryParser parser() {
+    // A date means the start of its period, which a statement may have fixed.
+    return new QueryParser(
+        view.hasPeriods() ? type.caughtUp(() -> statements.books(view)).definition() : definition(),
+        parameters);
   }
 
   int totalsLimit(int byDefault) {
@@ -128,14 +143,42 @@ public final class ViewQuery {
     return parameters.getOrDefault(name, List.of()).stream().findFirst().orElse(null);
   }
 
-  View.Result<ResultPage<Total>> totals(TotalsQuery query, @Nullable String after, int limit) {
-    if (!view.hasPeriods()) {
-      return read(reader -> fittingPage(max -> reader.totals(query, after, max), limit));
-    }
-    ClosedTotals closed = type.caughtUp(() -> statements.totals(view, query));
-    View.Result<ResultPage<Total>> page =
-        read(reader -> fittingPage(max -> closed.page(reader, after, max), limit));
-    return new View.Result<>(page.value(), page.partial() || closed.isPartial());
+  Totals totals(TotalsQuery query, @Nullable String after, int limit) {
+    record Read(ResultPage<Total> page, Counts omitted, boolean expired) {}
+    Selection selection = query.selection();
+    ClosedTotals closed =
+        view.hasPeriods() ? type.caughtUp(() -> statements.totals(view, query)) : null;
+    View.Result<Read> read =
+        closed == null
+            ? read(
+                rows ->
+                    new Read(
+                        fittingPage(max -> rows.totals(query, after, max), limit),
+                        rows.omitted(selection),
+                        mayHaveExpired(selection)))
+            : type.caughtUp(
+                () ->
+                    closed.read(
+                        allowsPartial(),
+                        rows ->
+                            new Read(
+                                fittingPage(max -> closed.page(rows, after, max), limit),
+                                rows.omitted(selection),
+                                closed.isPartial() || closed.lacksUnbilled(rows))));
+    Read value = read.value();
+    return new Totals(
+        new View.Result<>(value.page(), read.partial() || (closed != null && closed.isPartial())),
+        new Omissions(
+            value.omitted().rejected(),
+            value.omitted().conflicts(),
+            value.expired(),
+            closed != null && closed.includesErased()));
+  }
+
+  /** An event is not appended before its own time, so older expiries have taken none of these. */
+  private boolean mayHaveExpired(Selection selection) {
+    return views.removals().expiries().latestOf(definition(), selection.streams())
+        >= Math.max(1, selection.from());
   }
 
   private static ResultPage<Total> fittingPage(IntFunction<ResultPage<Total>> pages, int limit) {
@@ -159,17 +202,17 @@ public final class ViewQuery {
     if (order != null && !order.equals("desc")) {
       throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));
     }
-    Selection selection = parser.selection(rights);
+    Selection selection = parser().selection(rights);
     return read(reader -> reader.search(selection, after, limit));
   }
 
   View.Result<ResultPage<ViewRow>> listed(@Nullable String after, int limit) {
-    Selection selection = parser.selection(rights);
+    Selection selection = parser().selection(rights);
     return read(reader -> reader.rejected(selection, after, limit));
   }
 
   private <T> View.Result<T> read(Function<ViewReader, T> query) {
-    return type.caughtUp(() -> view.read(allowsPartial(), query));
+    return type.caughtUp(() -> statements.read(view, allowsPartial(), query));
   }
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */

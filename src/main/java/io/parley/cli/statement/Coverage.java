@@ -5,7 +5,6 @@ import io.parley.cli.support.Units;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
-import io.parley.statement.IdentitySet;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
 import io.parley.view.index.Key;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
 /** The parts of the logs that one statement has read, and what the source lacks of them. */
 final class Coverage {
   private final Summary summary;
-  private final IdentitySet listed;
+  private final StoredStatement stored;
   private final Map<Origin, SignedLog> logs;
   private final Map<Origin, Summary.Log> read = new HashMap<>();
   private final Map<Origin, Summary.Log> readBefore = new HashMap<>();
@@ -29,7 +28,7 @@ final class Coverage {
   private final VersionVector upTo;
   private final Set<Origin> misplaced = new TreeSet<>();
   private final Map<Gap, Long> gaps = new EnumMap<>(Gap.class);
-  private final IdentitySet goneIdentities = new IdentitySet();
+  private final Map<Key, Integer> goneIdentities = new HashMap<>();
   private long billable;
   private long billableUnseen;
 
@@ -38,7 +37,7 @@ final class Coverage {
    */
   Coverage(StoredStatement stored, List<Statement> earlier, Map<Origin, SignedLog> logs) {
     this.summary = stored.statement.summary();
-    this.listed = stored.identities;
+    this.stored = stored;
     this.logs = logs;
     this.upTo = summary.cursor();
     Summary last = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1).summary();
@@ -70,10 +69,11 @@ final class Coverage {
     gaps.merge(why, 1L, Long::sum);
     Key identity = row.identity();
     if (time >= summary.figures().earliest()
-        && (identity == null || (listed.has(identity) && !goneIdentities.has(identity)))) {
+        && (identity == null
+            || stored.listed(identity) > goneIdentities.getOrDefault(identity, 0))) {
       billable++;
       if (identity != null) {
-        goneIdentities.add(identity);
+        goneIdentities.merge(identity, 1, Integer::sum);
       }
     }
   }

@@ -15,6 +15,7 @@ import io.parley.view.Measure;
 import io.parley.view.Reading;
 import io.parley.view.index.Key;
 import io.parley.view.index.ViewRow;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,12 +44,15 @@ final class EntryCheck {
     Entry entry = receipts.verify(member, receipt).entry();
     String place = entry.origin() + "/" + entry.sequence();
     try {
-      ViewRow row = ViewRow.of(entry, read(entry));
+      ViewRow row = ViewRow.of(heading.definition(), entry, read(entry));
       requireNew(
           places, new Key(Hash.sha256(place.getBytes(UTF_8)).bytes()), "is in the file twice");
       Key identity = row.identity();
       if (identity != null) {
-        requireNew(identities, identity, "has the identity of another entry in the file");
+        requireNew(
+            identities,
+            heading.rules() == Heading.FIRST_RULES ? identity : eventOf(identity, row),
+            "has the identity of another entry in the file");
       }
       tally.add(row);
     } catch (VerificationException e) {
@@ -59,6 +63,15 @@ final class EntryCheck {
           "entryReceipts: the file has more than the %s of the signed line"
               .formatted(Units.entries(line.entries())));
     }
+  }
+
+  /** An id that was reused is in the file once for each event. */
+  private static Key eventOf(Key identity, ViewRow row) {
+    return new Key(
+        Hash.sha256(
+                identity.bytes(),
+                ByteBuffer.allocate(Long.BYTES).putLong(row.sighting().event()).array())
+            .bytes());
   }
 
   private Reading read(Entry entry) {

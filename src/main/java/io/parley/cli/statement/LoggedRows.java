@@ -61,7 +61,7 @@ final class LoggedRows {
                 observer.accept(header);
                 cuts.putIfAbsent(log.origin(), new Cut(header.sequence(), header.timestamp()));
                 Key identity =
-                    filter.matchesStream(header.stream()) ? unread(header).identity() : null;
+                    filter.matchesStream(header.stream()) ? ViewRow.identityOf(header) : null;
                 if (identity != null) {
                   (seen.has(identity) ? repeated : seen).add(identity);
                 }
@@ -70,8 +70,9 @@ final class LoggedRows {
     }
   }
 
-  private static ViewRow unread(Entry header) {
-    return ViewRow.of(header, new Reading(header.timestamp(), null, List.of(), List.of(), null));
+  private ViewRow unread(Entry header) {
+    return ViewRow.of(
+        view, header, new Reading(header.timestamp(), null, List.of(), List.of(), null));
   }
 
   /** A log may be cut further while it is read. */
@@ -95,7 +96,10 @@ final class LoggedRows {
           ViewRow row =
               gap != null
                   ? unread(entry)
-                  : reader.read(entry).map(reading -> ViewRow.of(entry, reading)).orElse(null);
+                  : reader
+                      .read(entry)
+                      .map(reading -> ViewRow.of(view, entry, reading))
+                      .orElse(null);
           if (row == null) {
             return;
           }

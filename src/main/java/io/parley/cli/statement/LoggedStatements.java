@@ -6,7 +6,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Chain;
-import io.parley.statement.IdentitySet;
+import io.parley.statement.IdentityBlock;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
@@ -82,7 +82,7 @@ final class LoggedStatements {
         && log.rootAt(read.size()).filter(root -> !root.equals(read.root())).isPresent();
   }
 
-  /** Anyone who may append to the stream can put other entries there. */
+  /** An earlier release let users append to the stream. */
   static boolean isOwn(Entry entry) {
     return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
   }
@@ -121,13 +121,11 @@ final class LoggedStatements {
             <= from;
   }
 
-  /** Those that some statements list as billed. */
-  IdentitySet identities(List<Statement> statements) {
-    IdentitySet identities = new IdentitySet();
-    for (Statement statement : statements) {
-      boolean whole = new StoredStatement(statement, identities).read(this);
-      lacksIdentities |= !whole;
-    }
-    return identities;
+  /** Those that a statement lists as billed. */
+  List<IdentityBlock> identities(Statement statement) {
+    StoredStatement stored = new StoredStatement(statement);
+    boolean whole = stored.read(this);
+    lacksIdentities |= !whole;
+    return stored.identities;
   }
 }

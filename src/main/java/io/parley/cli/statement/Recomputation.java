@@ -9,11 +9,13 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.statement.Billing;
 import io.parley.statement.Heading;
-import io.parley.statement.IdentitySet;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
 import io.parley.tlog.VerificationException;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
 import io.parley.view.Measure;
+import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewRow;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,14 +126,20 @@ public final class Recomputation {
     if (!statement.intact()) {
       throw new VerificationException(heading + " is not in the log of its opening");
     }
-    StoredStatement stored = new StoredStatement(statement, new IdentitySet());
+    StoredStatement stored = new StoredStatement(statement);
     if (!stored.read(statements)) {
       throw new CommandException(
           Exit.UNAVAILABLE,
           "%s cannot be recomputed, because the source lacks its first entries; try the archive or another node"
               .formatted(heading));
     }
-    return new Recount(stored, new Coverage(stored, earlier, logs), statements);
+    return new Recount(
+        stored, definition(heading), new Coverage(stored, earlier, logs), statements);
+  }
+
+  /** With the bounds of all closed periods, whatever rules this machine has for the zone. */
+  private ViewDefinition definition(Heading heading) {
+    return heading.definition().with(statements.chain().bounds(heading.definition()));
   }
 
   /** Also counts what lies beyond the last cursor, since a short one leaves entries out too. */
@@ -140,16 +148,20 @@ public final class Recomputation {
     LoggedRows rows =
         new LoggedRows(
             logs.values(),
-            heading.definition(),
+            definition(heading),
             header -> {
               ends.put(header.origin(), header.version());
               recounts.forEach(recount -> recount.coverage.header(header));
             });
-    Billing next = Recount.billing(statements, statements.chain(), heading, VersionVector.of(ends));
+    Billing next =
+        Recount.billing(
+            statements, statements.chain(), definition(heading), VersionVector.of(ends));
     rows.forEach(
         (row, copies) -> {
           recounts.forEach(recount -> recount.add(row, copies, rows));
-          if (heading.period().has(row.reading().time()) && next.bills(row, copies.present())) {
+          if (heading.period().has(row.reading().time())
+              && next.isNew(row)
+              && next.judge(row, copies.present()).status() == ViewRow.Status.COUNTED) {
             unbilled++;
           }
         },
@@ -178,6 +190,25 @@ public final class Recomputation {
     }
     if (!summary.missing().isEmpty()) {
       findings.note("it was closed without waiting for " + String.join(", ", summary.missing()));
+    }
+    if (!statement.heading().definition().closed().isEmpty()) {
+      findings.note(
+          "its bounds differ from this machine's rules for the zone %s, so times without an offset may read differently"
+              .formatted(statement.heading().definition().zone()));
+    }
+    if (statement.heading().rules() != Heading.FIRST_RULES) {
+      findings.note(
+          "it bills ids that were reused for other events. No log proves that the nodes had forgotten them");
+    }
+    Fates fates = summary.account().total();
+    for (Fate fate : List.of(Fate.CONFLICT, Fate.ERASED, Fate.LOST)) {
+      if (fates.count(fate) > 0) {
+        findings.note(
+            "it has left out %s as %s"
+                .formatted(
+                    Units.entries(fates.count(fate)),
+                    fate == Fate.CONFLICT ? "in conflict" : fate.label()));
+      }
     }
     if (summary.partial()) {
       findings.note("it says that entries may have expired before it was made");

@@ -3,6 +3,7 @@ package io.parley.cli.statement;
 import io.parley.cli.statement.LoggedRows.Copies;
 import io.parley.cli.support.Units;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.IdWindow;
 import io.parley.statement.Billing;
 import io.parley.statement.Chain;
 import io.parley.statement.Heading;
@@ -10,9 +11,11 @@ import io.parley.statement.Line;
 import io.parley.statement.Summary;
 import io.parley.statement.Tally;
 import io.parley.view.EventTime;
+import io.parley.view.ViewDefinition;
 import io.parley.view.index.Key;
 import io.parley.view.index.Sums;
 import io.parley.view.index.ViewRow;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,31 +50,43 @@ final class Recount {
   private long rejectedAtMost;
   private long earlierEntries;
 
-  Recount(StoredStatement stored, Coverage coverage, LoggedStatements statements) {
+  Recount(
+      StoredStatement stored, ViewDefinition view, Coverage coverage, LoggedStatements statements) {
     this.stored = stored;
     this.coverage = coverage;
     this.summary = stored.statement.summary();
     this.heading = summary.heading();
     this.statements = statements;
     this.billing =
-        billing(statements, statements.chain().before(stored.statement), heading, summary.cursor());
+        billing(statements, statements.chain().before(stored.statement), view, summary.cursor());
   }
 
   static Billing billing(
-      LoggedStatements statements, Chain before, Heading heading, VersionVector upTo) {
-    return new Billing(
-        heading.definition(), before, heading.period(), upTo, statements::identities);
+      LoggedStatements statements, Chain before, ViewDefinition view, VersionVector upTo) {
+    return new Billing(view, before, upTo, List.of(), statements::identities);
+  }
+
+  /** No log says how long a node remembered ids, so the statement tells a reuse from a conflict. */
+  private boolean counts(ViewRow row, Copies copies) {
+    if (heading.rules() == Heading.FIRST_RULES) {
+      return billing.countsByFirstRules(row, copies.present());
+    }
+    boolean listed = row.identity() != null && stored.lists(row);
+    return billing.judge(listed ? row.within(IdWindow.EMPTY) : row, copies.present()).status()
+        == ViewRow.Status.COUNTED;
   }
 
   private Verdict judge(ViewRow row, Copies copies, LoggedRows rows) {
-    if (!heading.period().has(row.reading().time()) || !billing.bills(row, copies.present())) {
+    if (!heading.period().has(row.reading().time())
+        || !billing.isNew(row)
+        || !counts(row, copies)) {
       return Verdict.NOT_BILLED;
     }
     Key identity = row.identity();
     if (identity == null) {
       return Verdict.BILLED;
     }
-    boolean listed = stored.identities.has(identity);
+    boolean listed = stored.lists(row);
     if (copies.gone().stream()
         .filter(coverage::covers)
         .anyMatch(copy -> !listed || copy.stamp().timestamp() <= row.stamp().timestamp())) {
@@ -111,7 +126,7 @@ final class Recount {
     Key identity = row.identity();
     if (identity != null) {
       identities++;
-      unlisted += stored.identities.has(identity) ? 0 : 1;
+      unlisted += stored.lists(row) ? 0 : 1;
     }
   }
 
@@ -165,7 +180,7 @@ final class Recount {
           "it does not list the identities of %s that it should bill"
               .formatted(Units.entries(left)));
     }
-    long surplus = stored.identities.size() - (identities - unlisted) - coverage.billable();
+    long surplus = stored.listed() - (identities - unlisted) - coverage.billable();
     if (surplus > 0) {
       findings.differs("it lists %s identities that none of its entries has".formatted(surplus));
     }

@@ -4,12 +4,14 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.statement.Heading;
-import io.parley.statement.IdentitySet;
+import io.parley.statement.IdentityBlock;
 import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
 import io.parley.statement.Tally;
+import io.parley.view.index.Key;
+import io.parley.view.index.ViewRow;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ final class StoredStatement {
   private record Part(Kind kind, Hash digest) {}
 
   final Statement statement;
-  final IdentitySet identities;
+  final List<IdentityBlock> identities = new ArrayList<>();
 
   /** By {@link Tally#keyOf key}. */
   final SortedMap<String, Line> lines = new TreeMap<>();
@@ -40,10 +42,9 @@ final class StoredStatement {
   private final List<Part> parts = new ArrayList<>();
   private final List<String> faults = new ArrayList<>();
 
-  /** Adds the identities that it lists to a set. */
-  StoredStatement(Statement statement, IdentitySet identities) {
+  StoredStatement(Statement statement) {
     this.statement = statement;
-    this.identities = identities;
+
     this.summary = statement.summary();
   }
 
@@ -75,7 +76,7 @@ final class StoredStatement {
       return false;
     }
     if (Records.is(json, Records.IDENTITIES, summary.id())) {
-      identities.addAll(json);
+      identities.add(IdentityBlock.parse(json));
       return true;
     }
     if (!Records.is(json, Records.LINE, summary.id())) {
@@ -91,6 +92,23 @@ final class StoredStatement {
               .formatted(Values.quoted(line.key())));
     }
     return true;
+  }
+
+  /** How many entries with an identity it lists. */
+  long listed() {
+    return identities.stream().mapToLong(block -> block.hashes().length).sum();
+  }
+
+  /** How many events with this identity it lists. */
+  int listed(Key identity) {
+    return IdentityBlock.find(identities, identity).size();
+  }
+
+  /** Whether it lists a row that has an identity and a body, or an equal copy of it. */
+  boolean lists(ViewRow row) {
+    return IdentityBlock.find(identities, Objects.requireNonNull(row.identity())).stream()
+        .map(IdentityBlock.Listed::sighting)
+        .anyMatch(one -> one == null || one.isSameAppend(row.sighting()));
   }
 
   private long count(Kind kind) {

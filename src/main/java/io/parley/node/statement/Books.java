@@ -3,12 +3,12 @@ package io.parley.node.statement;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.statement.Chain;
-import io.parley.statement.IdentitySet;
 import io.parley.statement.Line;
 import io.parley.statement.Statement;
+import io.parley.statement.Unbilled;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
-import io.parley.view.index.Key;
+import io.parley.view.index.PeriodRows;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
@@ -35,7 +35,7 @@ public final class Books {
   }
 
   public ViewDefinition definition() {
-    return ledger.definition;
+    return ledger.definition();
   }
 
   public Chain chain() {
@@ -79,37 +79,26 @@ public final class Books {
           Unbilled.Pass pass =
               ledger
                   .unbilled(rows, chain, period, ledger.view.cursor())
-                  .tally(after, limit, row -> {});
+                  .tally(after, limit, (row, rules) -> {});
           return new ResultPage<>(pass.lines().toList(), pass.tally().next());
         });
   }
 
   /** The entries of a key that a statement has billed and that still exist, the newest first. */
   public void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
-    String obstacle = Catalog.obstacle(chain, ledger.definition);
+    String obstacle = Catalog.obstacle(chain, ledger.definition());
     if (obstacle != null) {
       throw new InvalidInputException("entries: they cannot be found, because " + obstacle);
     }
-    IdentitySet listed = reader.identities(List.of(statement));
     read(
         rows -> {
-          ledger
-              .unbilled(
-                  rows, chain.before(statement), statement.period(), statement.summary().cursor())
-              .forEachOf(
-                  key,
-                  row -> {
-                    Key identity = row.identity();
-                    if (identity == null || listed.has(identity)) {
-                      action.accept(row);
-                    }
-                  });
+          ledger.history(chain).forEachBilled(new PeriodRows(rows), statement, key, action);
           return true;
         });
   }
 
   private <T> T read(Function<ViewReader, T> query) {
-    return ledger.view.read(false, query).value();
+    return ledger.read(chain, false, query).value();
   }
 
   private long now() {

@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -165,7 +164,7 @@ final class Catalog {
         : new Found(Summary.parse(json), null);
   }
 
-  /** Anyone who may append to the stream can put other entries there. */
+  /** An earlier release let users append to the stream. */
   static boolean isOwn(Entry entry) {
     return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
   }
@@ -221,13 +220,19 @@ final class Catalog {
         .toList();
   }
 
+  /** Whether its statements were made with this definition. */
+  static boolean fits(Chain chain, ViewDefinition definition) {
+    return chain.last().stream()
+        .allMatch(
+            last -> last.heading().definition().json().equals(definition.withoutGrace().json()));
+  }
+
   /** Why no statement can follow a chain; null if one can. */
   static @Nullable String obstacle(Chain chain, ViewDefinition definition) {
-    ViewDefinition used = chain.last().map(last -> last.heading().definition()).orElse(null);
-    if (used != null && !Objects.equals(used.json(), definition.withoutGrace().json())) {
+    if (!fits(chain, definition)) {
       return "its statements were made with another definition, of which only the grace can change."
           + " Keep that definition, or use another name for the new one: "
-          + used.json();
+          + chain.last().orElseThrow().heading().definition().json();
     }
     return chain.all().stream()
         .filter(one -> !one.intact())

@@ -1,12 +1,18 @@
 package io.parley.node.statement;
 
+import io.parley.node.view.Overruns;
+import io.parley.node.view.SiteReports;
+import io.parley.node.view.View;
 import io.parley.statement.Chain;
+import io.parley.statement.ErasedGroups;
 import io.parley.statement.Line;
 import io.parley.statement.Statement;
+import io.parley.view.Fate;
 import io.parley.view.Measure;
 import io.parley.view.Period;
 import io.parley.view.Window;
 import io.parley.view.index.Cell;
+import io.parley.view.index.PeriodRows;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
@@ -17,7 +23,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,22 +35,33 @@ public final class ClosedTotals {
   private final Chain chain;
   private final StatementReader reader;
   private final TotalsQuery query;
+  private final Selection selection;
   private final NavigableMap<Long, Long> served = new TreeMap<>();
+
+  /** Whether the entries that a period has lost can be among the selected ones. */
+  private final boolean selectsLosses;
+
   private boolean partial;
+  private boolean includesErased;
 
   ClosedTotals(Ledger ledger, Chain chain, StatementReader reader, TotalsQuery query) {
     this.ledger = ledger;
     this.chain = chain;
     this.reader = reader;
     this.query = query;
-    Selection selection = query.selection();
-    Predicate<Statement> expired = ledger.expired();
-    boolean usable = Catalog.obstacle(chain, ledger.definition) == null;
+    this.selection = query.selection();
+    long expired = ledger.expiredUpTo(selection.streams());
+    this.selectsLosses = expired > 0 || hasSiteLosses() || ledger.expiredUpTo(stream -> true) == 0;
+    boolean usable = Catalog.obstacle(chain, ledger.definition()) == null;
     for (List<Statement> closed : chain.byPeriod().values()) {
       Period period = closed.get(0).period();
-      if (period.start() < selection.to() && period.end() > selection.from()) {
-        partial |= closed.stream().anyMatch(one -> one.summary().partial());
-        if (closed.stream().anyMatch(expired)) {
+      if (overlaps(period)) {
+        partial |= selectsLosses && closed.stream().anyMatch(one -> one.summary().partial());
+        if (closed.stream()
+            .anyMatch(
+                one ->
+                    one.summary().figures().entries() > 0
+                        && one.summary().figures().earliest() <= expired)) {
           boolean whole = usable && isWhole(period);
           partial |= !whole || asksForUnique();
           if (whole) {
@@ -55,24 +72,39 @@ public final class ClosedTotals {
     }
   }
 
+  private boolean hasSiteLosses() {
+    return ledger.shortfalls().stream()
+        .anyMatch(
+            one -> one.cause() == SiteReports.Cause.LOST && selection.matchesSite(one.site()));
+  }
+
+  private boolean overlaps(Period period) {
+    return period.start() < selection.to() && period.end() > selection.from();
+  }
+
   private boolean isWhole(Period period) {
     Window window = query.window();
-    return query.selection().from() <= period.start()
-        && period.end() <= query.selection().to()
-        && (window == null || period.end() <= window.end(period.start(), ledger.definition.zone()));
+    return selection.from() <= period.start()
+        && period.end() <= selection.to()
+        && (window == null || period.end() <= ledger.definition().end(window, period.start()));
   }
 
   private boolean asksForUnique() {
     return query.values().stream()
-        .anyMatch(index -> ledger.definition.values().get(index).kind() == Measure.Kind.UNIQUE);
+        .anyMatch(index -> ledger.definition().values().get(index).kind() == Measure.Kind.UNIQUE);
   }
 
-  /** As {@link ViewReader#totals}. */
+  /** As {@link View#read}, with rows that follow the statements. */
+  public <T> View.Result<T> read(boolean allowsPartial, Function<ViewReader, T> action) {
+    return ledger.read(chain, allowsPartial, action);
+  }
+
+  /** As {@link ViewReader#totals}. Call it within {@link #read}. */
   public ResultPage<Total> page(ViewReader rows, @Nullable String after, int limit) {
     return rows.totals(
         query,
         new ViewReader.ClosedPeriods(
-            served, (start, cells, unbilled) -> read(rows, start, cells, unbilled)),
+            served, (start, cells, unbilled) -> readPeriod(rows, start, cells, unbilled)),
         after,
         limit);
   }
@@ -82,26 +114,64 @@ public final class ClosedTotals {
     return partial;
   }
 
-  private void read(ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> unbilled) {
-    Period period = ledger.definition.periodAt(start);
-    String key = query.selection().key();
-    for (Statement statement : chain.of(period)) {
-      if (key == null) {
-        reader.forEachLine(statement, line -> add(line, cells));
-      } else {
-        reader.line(statement, key).ifPresent(one -> add(one.line(), cells));
-      }
-    }
-    ledger.unbilled(rows, chain, period, ledger.view.cursor()).forEach(unbilled);
+  /** Whether the pages so far have figures of erased entries, which a statement cannot give up. */
+  public boolean includesErased() {
+    return includesErased;
   }
 
-  private void add(Line line, Consumer<Cell> cells) {
+  /** Whether selected entries may have expired, or got lost at a site, before they were billed. */
+  public boolean lacksUnbilled(ViewReader rows) {
+    boolean overrun =
+        Overruns.since(ledger.views, ledger.view.name(), 0) > 0 || ledger.expiredBefore(chain) > 0;
+    if (!hasSiteLosses() && !(overrun && ledger.expiredUpTo(selection.streams()) > 0)) {
+      return false;
+    }
+    List<PeriodStatus> periods =
+        ledger.review(rows, ledger.view.cursor(), chain, 0, List.of()).periods();
+    // A period that has lost all its entries unread is not among them.
+    Period first = ledger.definition().periodAt(selection.from());
+    return periods.stream().anyMatch(one -> overlaps(one.period()) && one.isPartial())
+        || (chain.of(first).isEmpty()
+            && ledger.unseen(rows, chain).of(first, List.of(), false).total().mayHave(Fate.LOST));
+  }
+
+  private void readPeriod(
+      ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> unbilled) {
+    Period period = ledger.definition().periodAt(start);
+    String key = selection.key();
+    for (Statement statement : chain.of(period)) {
+      ErasedGroups erased =
+          new ErasedGroups(
+              statement, chain, new PeriodRows(rows), ledger.views.removals().erasures());
+      if (key == null) {
+        reader.forEachLine(statement, line -> add(line, erased, cells));
+      } else {
+        reader.line(statement, key).ifPresent(one -> add(one.line(), erased, cells));
+      }
+    }
+    ledger
+        .unbilled(rows, chain, period, ledger.view.cursor())
+        .forEach((row, rules) -> unbilled.accept(row));
+  }
+
+  private void add(Line line, ErasedGroups erased, Consumer<Cell> cells) {
     boolean needsFields =
-        query.selection().needsFields() || query.by().stream().anyMatch(index -> index >= 0);
-    if (line.detail() == Line.Detail.NONE || (needsFields && line.detail() != Line.Detail.FIELDS)) {
+        selection.needsFields() || query.by().stream().anyMatch(index -> index >= 0);
+    if (line.detail() == Line.Detail.NONE) {
       partial = true;
-    } else {
-      line.groups().forEach(cells);
+    }
+    for (Cell group : line.groups()) {
+      if (!selection.streams().test(group.stream()) || erased.hasAll(group)) {
+        continue;
+      }
+      if (needsFields && line.detail() != Line.Detail.FIELDS) {
+        partial = true;
+      } else {
+        includesErased |=
+            erased.mayHaveSome(line, group)
+                && selection.matches(group.stream(), group.site(), group.key(), group.fields());
+        cells.accept(group);
+      }
     }
   }
 }

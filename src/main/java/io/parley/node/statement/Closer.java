@@ -90,11 +90,11 @@ final class Closer {
   }
 
   private void requireClosable(Ledger ledger, Chain chain, Reports reports) {
-    String obstacle = Catalog.obstacle(chain, ledger.definition);
+    String obstacle = Catalog.obstacle(chain, ledger.definition());
     if (obstacle != null) {
       throw new MergeConflictException("view \"%s\": %s".formatted(order.view(), obstacle));
     }
-    if (!ledger.definition.periodAt(order.period().start()).equals(order.period())) {
+    if (!ledger.definition().periodAt(order.period().start()).equals(order.period())) {
       throw new ReplicationException(
           "view \"%s\": it has changed; try again".formatted(order.view()));
     }
@@ -109,7 +109,12 @@ final class Closer {
         && ledger
             .view
             .reach(parts.writer().state().version())
-            .map(rows -> ledger.status(rows, chain, order.period(), now, List.of()).unbilled() == 0)
+            .map(
+                rows ->
+                    !ledger
+                        .status(rows, chain, order.period(), now, List.of())
+                        .pending()
+                        .needsStatement())
             .orElse(false);
   }
 
@@ -125,7 +130,7 @@ final class Closer {
     if (now < period.end() && !order.force()) {
       throw new ClosingRefusedException(
           "Period %s ends at %s. Close it after that, or force it and get the rest in a supplement"
-              .formatted(period.name(), EventTime.format(period.end(), ledger.definition.zone())),
+              .formatted(period.name(), EventTime.format(period.end(), ledger.definition().zone())),
           List.of());
     }
     List<SiteReports.Sent> sent = ledger.sites();
@@ -180,7 +185,7 @@ final class Closer {
       return false;
     }
     written =
-        new Closing(parts.writer(), parts.views(), ledger, chain, order)
+        new Closing(parts, ledger, chain, order)
             .run(
                 target.state(), rows, without, () -> parts.log().local().generation() == generation)
             .orElse(null);

@@ -1,18 +1,19 @@
 package io.parley.node.statement;
 
 import io.parley.node.error.MergeConflictException;
-import io.parley.node.view.Views;
+import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.Writes;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.Account;
 import io.parley.statement.Chain;
 import io.parley.statement.Heading;
+import io.parley.statement.IdentityBlock;
 import io.parley.statement.Line;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
+import io.parley.statement.Unbilled;
+import io.parley.view.Fate;
 import io.parley.view.Period;
-import io.parley.view.ViewDefinition;
-import io.parley.view.index.Key;
 import io.parley.view.index.Sums;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
@@ -33,33 +34,32 @@ final class Closing {
   record Order(String view, Period period, boolean force, @Nullable String by) {}
 
   private final Writes writer;
-  private final Views views;
   private final Ledger ledger;
   private final Chain chain;
   private final Order order;
-  private final Heading heading;
   private final List<Statement> earlier;
+  private final Forgotten forgotten;
+  private final List<IdentityBlock.Listed> identities = new ArrayList<>();
+  private int rules = Heading.FIRST_RULES;
   private @Nullable StatementWriter output;
   private long earliest = Long.MAX_VALUE;
 
-  /** The timestamp up to which the view's statements have themselves expired. */
-  private final long forgotten;
+  /** Whether the opening that was written names rules that have turned out too early. */
+  private boolean abandoned;
 
-  Closing(Writes writer, Views views, Ledger ledger, Chain chain, Order order) {
-    this.writer = writer;
-    this.views = views;
+  Closing(Statements.Parts parts, Ledger ledger, Chain chain, Order order) {
+    this.writer = parts.writer();
     this.ledger = ledger;
     this.chain = chain;
     this.order = order;
     this.earlier = chain.of(order.period());
+    this.forgotten = new Forgotten(ledger, parts.store(), chain, order.force());
+  }
+
+  private Heading heading() {
     int number = earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1;
-    this.heading =
-        new Heading(order.view(), ledger.definition.withoutGrace(), order.period(), number);
-    String stream = StatementStreams.of(order.view());
-    this.forgotten =
-        earlier.isEmpty()
-            ? views.removals().expiries().latest(one -> one.name().equals(stream))
-            : 0;
+    return new Heading(
+        order.view(), ledger.definition().withoutGrace(), order.period(), number, rules);
   }
 
   /**
@@ -72,36 +72,45 @@ final class Closing {
    */
   Optional<String> run(
       ReplicaState state, ViewReader rows, List<String> missing, BooleanSupplier unchanged) {
-    ViewDefinition view = ledger.definition;
     Period period = order.period();
     Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
-    Sums total = new Sums(view.values());
-    long keys = 0;
-    long repeats;
-    String after = null;
-    do {
-      Unbilled.Pass pass =
-          unbilled.tally(after, Integer.MAX_VALUE, after == null ? this::note : row -> {});
-      for (Iterator<Line> lines = pass.lines().iterator(); lines.hasNext(); keys++) {
-        output().finishIdentities();
-        output().add(lines.next());
-      }
-      pass.tally().addTo(total);
-      repeats = pass.repeats();
-      after = pass.tally().next();
-    } while (after != null);
-    if (keys == 0 && !earlier.isEmpty()) {
+    Unbilled.Pass pass = unbilled.tally(null, Integer.MAX_VALUE, this::note);
+    if (abandoned) {
+      abandoned = false;
+      output = null;
+      identities.clear();
+      earliest = Long.MAX_VALUE;
+      pass = unbilled.tally(null, Integer.MAX_VALUE, this::note);
+    }
+    Unbilled.Found found = pass.found();
+    Account account =
+        found
+            .account()
+            .plus(
+                ledger
+                    .unseen(rows, chain)
+                    .of(period, earlier, found.account().total().count(Fate.UNBILLED) > 0));
+    if (!earlier.isEmpty() && !account.needsStatement()) {
       return Optional.empty();
     }
+    writeIdentities();
+    Sums total = new Sums(ledger.definition().values());
+    long keys = writeLines(pass, total);
+    while (pass.tally().next() != null) {
+      pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, (row, needed) -> {});
+      keys += writeLines(pass, total);
+    }
+    if (total.count() != account.total().count(Fate.UNBILLED)) {
+      throw new ReplicationException(
+          "Entries were removed while %s was written; try again".formatted(heading()));
+    }
     List<@Nullable String> values = new ArrayList<>();
-    for (int i = 0; i < view.values().size(); i++) {
+    for (int i = 0; i < ledger.definition().values().size(); i++) {
       values.add(total.text(i));
     }
-    long rejected =
-        unbilled.rows().spans(period).stream().mapToLong(span -> span.counts().rejected()).sum();
     Summary summary =
         new Summary(
-            heading,
+            heading(),
             output().place(),
             chain.last().map(last -> last.summary().serial()).orElse(0L) + 1,
             chain.last().map(last -> last.summary().place().opening()).orElse(null),
@@ -109,36 +118,63 @@ final class Closing {
             new Summary.Figures(
                 total.count(),
                 keys,
-                rejected,
-                repeats,
+                PeriodStatus.rejected(earlier, account),
+                found.repeats(),
                 Math.min(earliest, output().opened()),
                 values),
+            account.billed(),
             order.force(),
             missing,
-            isPartial(),
+            account.total().mayHave(Fate.LOST),
             order.by());
     output().finish(summary, () -> rows.isCurrent() && unchanged.getAsBoolean());
     return Optional.of(summary.id());
   }
 
-  private void note(ViewRow row) {
-    if (row.stamp().timestamp() <= forgotten) {
+  private void note(ViewRow row, int needed) {
+    if (earlier.isEmpty() && forgotten.mayHold(row)) {
       throw new MergeConflictException(
           "view \"%s\": statements that may hold entries of %s have expired, so closing could bill"
                   .formatted(order.view(), order.period().name())
               + " those again. Keep statements for longer than their entries");
     }
+    abandoned |= needed > rules && output != null;
+    rules = Math.max(rules, needed);
     earliest = Math.min(earliest, row.stamp().timestamp());
-    Key identity = row.identity();
-    if (identity != null) {
-      output().add(identity);
+    if (row.identity() != null && !abandoned) {
+      identities.add(IdentityBlock.Listed.of(row));
+      if (identities.size() == IdentityBlock.SIZE) {
+        writeIdentities();
+      }
     }
+  }
+
+  private void writeIdentities() {
+    if (!identities.isEmpty()) {
+      output().add(IdentityBlock.of(identities));
+      identities.clear();
+    }
+  }
+
+  /** Returns their number. */
+  private long writeLines(Unbilled.Pass pass, Sums total) {
+    long keys = 0;
+    for (Iterator<Line> lines = pass.lines().iterator(); lines.hasNext(); keys++) {
+      output().add(lines.next());
+    }
+    pass.tally().addTo(total);
+    return keys;
   }
 
   /** Opens the statement when it has something to write. */
   private StatementWriter output() {
     if (output == null) {
-      output = new StatementWriter(writer, heading, chain.all().isEmpty());
+      if (rules >= Heading.REUSE_RULES && writer.status().protocol() < Heading.REUSE_SINCE) {
+        throw new ReplicationException(
+            "%s would bill an id that was reused, which an older node cannot read. Upgrade all nodes first"
+                .formatted(heading()));
+      }
+      output = new StatementWriter(writer, heading(), chain.all().isEmpty(), forgotten::opened);
     }
     return output;
   }
@@ -149,24 +185,5 @@ final class Closing {
         .map(
             one -> new Summary.Log(one.origin(), one.version(), one.log().size(), one.log().root()))
         .toList();
-  }
-
-  /**
-   * Retention did not wait before the view was defined, and a hard limit never does, here or at a
-   * site.
-   */
-  private boolean isPartial() {
-    long defined = ledger.view.stored().time();
-    long since =
-        chain.all().isEmpty()
-            ? defined
-            : Math.min(defined, chain.all().get(0).summary().place().opened());
-    return (earlier.isEmpty()
-            && ledger.sites().stream()
-                .anyMatch(one -> one.gap() >= Math.max(1, order.period().start())))
-        || Overruns.affect(views, order.view(), order.period(), earlier)
-        || (earlier.isEmpty()
-            && ledger.expiredUpTo(cell -> cell.timestamp() < since)
-                >= Math.max(1, order.period().start()));
   }
 }

@@ -9,6 +9,7 @@ import io.parley.node.writer.Reports;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.statement.Chain;
+import io.parley.statement.RowsChangedException;
 import io.parley.statement.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,12 +154,14 @@ final class ClosingWork {
       return;
     }
     try {
+      ledger.keepBounds(chain);
       VersionVector read = ledger.view.cursor();
       ledger
           .view
           .reached(read)
           .ifPresent(
               rows -> {
+                ledger.follow(rows, chain, true);
                 Ledger.Review review = ledger.review(rows, read, chain, now, reports.unreachable());
                 if (rows.isCurrent()) {
                   ledger.reviewed = review;
@@ -166,12 +169,14 @@ final class ClosingWork {
                   orderDue(view, review, reports, now);
                 }
               });
-      String obstacle = Catalog.obstacle(chain, ledger.definition);
+      String obstacle = Catalog.obstacle(chain, ledger.definition());
       if (obstacle != null) {
         problems.put(view, obstacle);
       } else if (now >= nextTry.getOrDefault(view, 0L)) {
         problems.remove(view);
       }
+    } catch (ViewBehindException | RowsChangedException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The periods will be reviewed again", e);
     } catch (RuntimeException e) {
       failed(view, e);
       nextReview.put(ledger, now + RETRY);
@@ -211,7 +216,10 @@ final class ClosingWork {
       if (ledger == null) {
         throw new UnknownNameException("view \"%s\": it has no period any more".formatted(view));
       }
-      more = closer.step(ledger, chains.getOrDefault(view, Chain.EMPTY), reports);
+      more =
+          closer.step(ledger, ledger.keepBounds(chains.getOrDefault(view, Chain.EMPTY)), reports);
+    } catch (RowsChangedException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The period will be read again", e);
     } catch (RuntimeException e) {
       closer.result.completeExceptionally(e);
       if (closer.order.by() == null && !(e instanceof ClosingRefusedException)) {

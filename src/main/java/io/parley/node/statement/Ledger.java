@@ -1,33 +1,39 @@
 package io.parley.node.statement;
 
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.view.SiteReports;
+import io.parley.node.view.SiteReports.Shortfall;
 import io.parley.node.view.View;
+import io.parley.node.view.ViewBehindException;
 import io.parley.node.view.Views;
-import io.parley.replica.ExpiryCell;
-import io.parley.replica.internal.StatementStreams;
-import io.parley.statement.Billing;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.statement.Account;
 import io.parley.statement.Chain;
+import io.parley.statement.History;
+import io.parley.statement.RowsChangedException;
 import io.parley.statement.Statement;
+import io.parley.statement.Unbilled;
+import io.parley.view.ClosedBounds;
+import io.parley.view.Fate;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
-import io.parley.view.index.Counts;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.PeriodRows.Span;
+import io.parley.view.index.RemovalSet.Expiries;
 import io.parley.view.index.ViewReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Compares the rows of one view with its statements. Thread-safe. */
@@ -41,48 +47,60 @@ final class Ledger {
   /**
    * All periods that have rows or statements, the latest first.
    *
-   * @param billed no entry up to this needs a further statement, or one that is not final yet
+   * @param read how far the rows were complete
+   * @param needed by a further statement, or by one that is not final yet
    * @param work about how many rows were read
    */
-  record Review(List<PeriodStatus> periods, VersionVector billed, long work) {}
+  record Review(List<PeriodStatus> periods, VersionVector read, Needed needed, long work) {
+    static final Review NONE = new Review(List.of(), VersionVector.EMPTY, new Needed(), 0);
+
+    boolean needs(Entry entry) {
+      return !EntryRef.of(entry).isCoveredBy(read) || needed.has(entry);
+    }
+  }
 
   /**
-   * The unbilled rows of a closed period, and what they were found from.
+   * The entries of a period that no statement has read, and what they were found from.
    *
-   * @param first by origin, the least version
-   * @param earliest the least timestamp
+   * @param earliest the least timestamp of an unbilled one
    */
   private record Late(
-      String statement, List<Span> spans, long count, Map<Origin, Long> first, long earliest) {
-
-    /** Removals change the counts all the time, and can leave nothing new to bill. */
-    boolean holdsFor(String last, List<Span> now) {
-      return statement.equals(last)
-          && (count > 0 ? spans.equals(now) : ends(spans).covers(ends(now)));
+      String statement, List<Span> spans, Account account, Needed needed, long earliest) {
+    long count() {
+      return account.total().count(Fate.UNBILLED);
     }
 
-    private static VersionVector ends(List<Span> spans) {
-      return VersionVector.of(spans.stream().collect(Collectors.toMap(Span::origin, Span::last)));
+    /** Removals change the spans all the time, and can leave nothing new to read. */
+    boolean holdsFor(String last, List<Span> now) {
+      return statement.equals(last)
+          && (account.equals(Account.EMPTY)
+              ? PeriodRows.ends(spans).covers(PeriodRows.ends(now))
+              : spans.equals(now));
     }
   }
 
   final View view;
-  final ViewDefinition definition;
-  private final Views views;
+  final Views views;
   private final StatementReader reader;
-  private final SiteReports sites;
+  private final Supplier<SiteReports> sites;
+  private final Reconciler reconciler;
   private final Map<Period, Late> late = new ConcurrentHashMap<>();
   private volatile long generation;
 
   /** As of the last review in the background. */
-  volatile Review reviewed = new Review(List.of(), VersionVector.EMPTY, 0);
+  volatile Review reviewed = Review.NONE;
 
-  Ledger(View view, Views views, StatementReader reader, SiteReports sites) {
+  Ledger(View view, Views views, StatementReader reader, Supplier<SiteReports> sites) {
     this.sites = sites;
     this.view = view;
-    this.definition = view.definition();
     this.views = views;
     this.reader = reader;
+    this.reconciler = new Reconciler(view, reader);
+  }
+
+  /** With the bounds of the closed periods, as of the last call of {@link #keepBounds}. */
+  ViewDefinition definition() {
+    return view.definition();
   }
 
   /** Forgets what it has found if versions may name other entries now. */
@@ -90,46 +108,87 @@ final class Ledger {
     if (generation != current) {
       generation = current;
       late.clear();
-      reviewed = new Review(List.of(), VersionVector.EMPTY, 0);
+      reviewed = Review.NONE;
     }
   }
 
+  /** Call it with each chain before the view is read, because that may have to be built again. */
+  Chain keepBounds(Chain chain) {
+    view.keep(Catalog.fits(chain, definition()) ? chain.bounds(definition()) : ClosedBounds.NONE);
+    return chain;
+  }
+
+  /** Lets the rows follow the final statements; see {@link Reconciler#follow}. */
+  void follow(ViewReader rows, Chain chain, boolean background) {
+    if (Catalog.obstacle(chain, definition()) == null) {
+      VersionVector upTo = view.cursor();
+      reconciler.follow(rows, history(chain.sealed()), upTo, background);
+    }
+  }
+
+  /** As {@link View#read}, with rows that follow the final statements. */
+  <T> View.Result<T> read(Chain chain, boolean partial, Function<ViewReader, T> query) {
+    try {
+      return view.read(
+          partial,
+          rows -> {
+            follow(rows, chain, false);
+            return query.apply(rows);
+          });
+    } catch (RowsChangedException e) {
+      throw new ViewBehindException("view \"%s\": %s".formatted(view.name(), e.getMessage()));
+    }
+  }
+
+  History history(Chain chain) {
+    long gone = Math.max(expiredUpTo(stream -> true), views.removals().erasures().latest);
+    List<Statement> lacking =
+        chain.all().stream()
+            .filter(
+                one ->
+                    one.summary().figures().entries() > 0
+                        && one.summary().figures().earliest() <= gone)
+            .toList();
+    return new History(definition(), chain, lacking, reader);
+  }
+
   Unbilled unbilled(ViewReader rows, Chain chain, Period period, VersionVector upTo) {
-    Billing billing = new Billing(definition, chain, period, upTo, reader::identities);
-    // Without a time of its own, a repeat is in the period of its append.
-    List<Statement> elsewhere =
-        definition.time() != null
-            ? List.of()
-            : chain.all().stream()
-                .filter(one -> !one.period().equals(period))
-                .filter(expired())
-                .toList();
-    return new Unbilled(
-        definition, period, chain.of(period), elsewhere, billing, new PeriodRows(rows), reader);
+    return new Unbilled(history(chain), new PeriodRows(rows), period, upTo);
   }
 
   /** The sites that feed the view. */
   List<SiteReports.Sent> sites() {
-    return sites.of(definition);
+    return sites.get().of(definition());
   }
 
-  /** Tests whether a statement's entries may have expired. */
-  Predicate<Statement> expired() {
-    long latest = expiredUpTo(cell -> true);
-    return one -> one.summary().figures().earliest() <= latest;
+  List<Shortfall> shortfalls() {
+    return sites.get().shortfalls(definition());
   }
 
-  /** The greatest timestamp of an entry of the view's streams that these records have expired. */
-  long expiredUpTo(Predicate<ExpiryCell> records) {
+  /**
+   * The greatest timestamp of an expired entry in those of the view's streams that are selected.
+   */
+  long expiredUpTo(Predicate<String> streams) {
+    return views.removals().expiries().latestOf(definition(), streams);
+  }
+
+  Unseen unseen(ViewReader rows, Chain chain) {
+    return new Unseen(
+        views, view, new PeriodRows(rows).state(), shortfalls(), expiredBefore(chain));
+  }
+
+  /** An earlier release has not recorded what had expired when it defined the view. */
+  long expiredBefore(Chain chain) {
+    long defined = view.stored().time();
+    long since =
+        chain.all().isEmpty()
+            ? defined
+            : Math.min(defined, chain.all().get(0).summary().place().opened());
+    ViewDefinition definition = definition();
     return views
         .removals()
         .expiries()
-        .latest(
-            records.and(
-                cell ->
-                    !StatementStreams.includes(cell.name())
-                        && definition.streams().stream()
-                            .anyMatch(one -> one.matches(cell.name()))));
+        .latest(cell -> cell.timestamp() < since && Expiries.isOf(definition, cell));
   }
 
   /**
@@ -143,25 +202,23 @@ final class Ledger {
     chain.byPeriod().keySet().forEach(start -> spans.put(start, new ArrayList<>()));
     all.forEach(span -> spans.computeIfAbsent(span.period(), start -> new ArrayList<>()).add(span));
     List<PeriodStatus> periods = new ArrayList<>();
-    Map<Origin, Long> billed = new HashMap<>(read.asMap());
+    Needed needed = new Needed();
     Chain sealed = chain.sealed();
-    List<SiteReports.Sent> sent = sites();
-    long work = (long) all.size() + sent.size();
+    Circumstances around = new Circumstances(now, unreachable, sites(), unseen(rows, chain));
+    long work = (long) all.size() + around.sent().size();
     for (Map.Entry<Long, List<Span>> one : spans.entrySet()) {
       List<Statement> closed = chain.byPeriod().getOrDefault(one.getKey(), List.of());
-      Period period = closed.isEmpty() ? definition.periodAt(one.getKey()) : closed.get(0).period();
+      Period period =
+          closed.isEmpty() ? definition().periodAt(one.getKey()) : closed.get(0).period();
       Late found = late(rows, chain, period, one.getValue());
-      periods.add(status(period, closed, one.getValue(), found, now, unreachable, sent));
+      periods.add(status(period, closed, one.getValue(), found, around));
       work += closed.isEmpty() ? 0 : found.count();
-      Map<Origin, Long> first =
+      needed.add(
           sealed.of(period).size() == closed.size()
-              ? found.first()
-              : firstBeyond(sealed.cursor(period), one.getValue());
-      first.forEach(
-          (origin, version) ->
-              billed.computeIfPresent(origin, (same, upTo) -> Math.min(upTo, version - 1)));
+              ? found.needed()
+              : Needed.beyond(sealed.cursor(period), one.getValue()));
     }
-    return new Review(periods, VersionVector.of(billed), work);
+    return new Review(periods, read, needed, work);
   }
 
   /** Of any period, even one without rows. */
@@ -173,33 +230,24 @@ final class Ledger {
         chain.of(period),
         spans,
         late(rows, chain, period, spans),
-        now,
-        unreachable,
-        sites());
-  }
-
-  /** No statement needs a rejected entry, whose time may only be that of its append. */
-  private static Map<Origin, Long> firstBeyond(VersionVector cursor, List<Span> spans) {
-    return spans.stream()
-        .filter(span -> span.last() > cursor.get(span.origin()))
-        .filter(span -> !span.counts().equals(new Counts(0, 0, 0, span.counts().rejected())))
-        .collect(
-            Collectors.toMap(
-                Span::origin, span -> Math.max(span.first(), cursor.get(span.origin()) + 1)));
+        new Circumstances(now, unreachable, sites(), unseen(rows, chain)));
   }
 
   private Late late(ViewReader rows, Chain chain, Period period, List<Span> spans) {
-    List<Statement> closed = chain.of(period);
-    if (closed.isEmpty()) {
+    if (chain.of(period).isEmpty()) {
+      Account.Builder account = new Account.Builder();
+      spans.forEach(span -> account.add(span.site(), span.fates()));
       return new Late(
           "",
           spans,
-          spans.stream().mapToLong(span -> span.counts().entries()).sum(),
-          firstBeyond(VersionVector.EMPTY, spans),
+          account.build(),
+          Needed.beyond(VersionVector.EMPTY, spans),
           spans.stream().mapToLong(Span::earliest).min().orElse(0));
     }
-    if (firstBeyond(chain.cursor(period), spans).isEmpty()) {
-      return new Late("", spans, 0, Map.of(), 0);
+    Needed needed = new Needed();
+    VersionVector ends = PeriodRows.ends(spans);
+    if (chain.cursor(period).covers(ends)) {
+      return new Late("", spans, Account.EMPTY, needed, 0);
     }
     // A statement of another period can hold a copy.
     String last = chain.last().orElseThrow().id();
@@ -207,31 +255,29 @@ final class Ledger {
     if (known != null && known.holdsFor(last, spans)) {
       return known;
     }
-    Map<Origin, Long> first = new HashMap<>();
-    long[] count = {0};
     long[] earliest = {Long.MAX_VALUE};
-    unbilled(rows, chain, period, view.cursor().merge(Late.ends(spans)))
-        .forEach(
-            row -> {
-              count[0]++;
-              earliest[0] = Math.min(earliest[0], row.stamp().timestamp());
-              first.merge(row.stamp().origin(), row.stamp().version(), Math::min);
-            });
-    Late found = new Late(last, spans, count[0], first, earliest[0]);
+    Unbilled.Found found =
+        unbilled(rows, chain, period, view.cursor().merge(ends))
+            .forEach(
+                (row, rules) -> {
+                  earliest[0] = Math.min(earliest[0], row.stamp().timestamp());
+                  needed.add(row.stamp().origin(), row.stream(), row.stamp().version());
+                });
+    Late read = new Late(last, spans, found.account(), needed, earliest[0]);
     if (rows.isCurrent()) {
-      late.put(period, found);
+      late.put(period, read);
     }
-    return found;
+    return read;
   }
 
+  /** What is the same for all periods. */
+  private record Circumstances(
+      long now, List<String> unreachable, List<SiteReports.Sent> sent, Unseen unseen) {}
+
   private PeriodStatus status(
-      Period period,
-      List<Statement> closed,
-      List<Span> spans,
-      Late found,
-      long now,
-      List<String> unreachable,
-      List<SiteReports.Sent> sent) {
+      Period period, List<Statement> closed, List<Span> spans, Late found, Circumstances around) {
+    ViewDefinition definition = definition();
+    long now = around.now();
     Duration grace = definition.grace();
     long delay = grace == null ? 0 : TimeUnit.MICROSECONDS.convert(grace);
     OptionalLong due = OptionalLong.empty();
@@ -255,14 +301,13 @@ final class Ledger {
         period,
         state,
         closed,
-        found.count(),
-        spans.stream().mapToLong(span -> span.counts().rejected()).sum(),
+        found.account().plus(around.unseen().of(period, closed, found.count() > 0)),
         due,
         due.isPresent() && now - OVERDUE > due.getAsLong(),
         waits
             ? Stream.concat(
-                    unreachable.stream(),
-                    needsStatement ? Missing.sites(sent, period).stream() : Stream.empty())
+                    around.unreachable().stream(),
+                    needsStatement ? Missing.sites(around.sent(), period).stream() : Stream.empty())
                 .toList()
             : List.of());
   }

@@ -22,6 +22,10 @@ final class Missing {
         .toList();
   }
 
+  static String name(String site) {
+    return SITE + site;
+  }
+
   /** For a message. */
   static String text(List<String> missing) {
     List<String> nodes = missing.stream().filter(one -> !one.startsWith(SITE)).toList();

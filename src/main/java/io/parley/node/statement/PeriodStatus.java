@@ -1,6 +1,8 @@
 package io.parley.node.statement;
 
+import io.parley.statement.Account;
 import io.parley.statement.Statement;
+import io.parley.view.Fate;
 import io.parley.view.Period;
 import java.util.List;
 import java.util.OptionalLong;
@@ -9,8 +11,7 @@ import java.util.OptionalLong;
  * Where a period stands at this node.
  *
  * @param statements by number
- * @param unbilled the counted entries that are in none of them
- * @param rejected the period's entries that the view cannot read
+ * @param pending the entries that none of them has read
  * @param due when its next statement is made without a request, in microseconds since the epoch
  * @param missing the unreachable nodes, and the sites, that a statement, or its becoming final,
  *     waits for
@@ -19,8 +20,7 @@ public record PeriodStatus(
     Period period,
     State state,
     List<Statement> statements,
-    long unbilled,
-    long rejected,
+    Account pending,
     OptionalLong due,
     boolean overdue,
     List<String> missing) {
@@ -32,6 +32,36 @@ public record PeriodStatus(
     /** It waits for nodes, for a request, or for its statement to be written. */
     WAITING,
     CLOSED
+  }
+
+  /** Of all its entries. */
+  public Account account() {
+    Account.Builder all = new Account.Builder().add(pending);
+    statements.forEach(one -> all.add(one.summary().account()));
+    return all.build();
+  }
+
+  /** The counted entries that are in no statement. */
+  public long unbilled() {
+    return pending.total().count(Fate.UNBILLED);
+  }
+
+  /** The period's entries that the view cannot read, as far as they are known. */
+  public long rejected() {
+    return rejected(statements, pending);
+  }
+
+  static long rejected(List<Statement> statements, Account pending) {
+    return pending.total().count(Fate.REJECTED)
+        + (statements.isEmpty()
+            ? 0
+            : statements.get(statements.size() - 1).summary().figures().rejected());
+  }
+
+  /** Whether entries may have been lost before they could be billed. */
+  public boolean isPartial() {
+    return pending.total().mayHave(Fate.LOST)
+        || statements.stream().anyMatch(one -> one.summary().partial());
   }
 
   /** The entries in its statements. */

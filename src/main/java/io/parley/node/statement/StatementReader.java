@@ -1,5 +1,6 @@
 package io.parley.node.statement;
 
+import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
@@ -8,21 +9,26 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.History;
+import io.parley.statement.IdentityBlock;
 import io.parley.statement.IdentitySet;
 import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
-import jakarta.json.JsonObject;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Reads the entries of statements from the log and the archive. It may block. Thread-safe. */
-public final class StatementReader {
+public final class StatementReader implements History.Source {
   private static final int PAGE = 1024;
 
   /** A line, and the entry that holds it. */
@@ -35,6 +41,12 @@ public final class StatementReader {
    * @param next continues after them; empty at the end
    */
   public record Lines(List<StoredLine> items, int removed, OptionalLong next) {}
+
+  /** The hashes of the {@link IdentityBlock} at a version. */
+  private record Hashes(long version, long[] hashes) {}
+
+  /** By the digest of a statement's entries. A view without time looks up each new row in them. */
+  private final Map<Hash, SoftReference<List<Hashes>>> hashes = new ConcurrentHashMap<>();
 
   private final Catalog catalog;
   private final WholeLog log;
@@ -111,38 +123,57 @@ public final class StatementReader {
     return Optional.ofNullable(statement.seal()).flatMap(catalog::entry);
   }
 
-  /** Those that some statements have billed. */
-  IdentitySet identities(List<Statement> statements) {
-    IdentitySet identities = new IdentitySet();
-    forEachBlock(statements, identities::addAll);
-    return identities;
+  @Override
+  public long entriesOf(Statement statement, String key) {
+    return line(statement, key).map(one -> one.line().entries()).orElse(0L);
   }
 
-  /** The same among some candidates, so that memory does not grow with the statements. */
-  IdentitySet identitiesAmong(IdentitySet candidates, List<Statement> statements) {
-    IdentitySet identities = new IdentitySet();
-    if (candidates.size() > 0) {
-      forEachBlock(statements, block -> identities.addCommon(block, candidates));
-    }
-    return identities;
-  }
-
-  private void forEachBlock(List<Statement> statements, Consumer<JsonObject> action) {
-    for (Statement statement : statements) {
-      Summary.Place place = statement.summary().place();
-      read(
+  @Override
+  public List<IdentityBlock> identitiesAmong(Statement statement, IdentitySet candidates) {
+    Summary.Place place = statement.summary().place();
+    List<IdentityBlock> found = new ArrayList<>();
+    List<Hashes> known =
+        Optional.ofNullable(hashes.get(place.hash())).map(SoftReference::get).orElse(null);
+    if (known != null) {
+      known.stream()
+          .filter(one -> candidates.hasAny(one.hashes()))
+          .forEach(
+              one ->
+                  forEachBlock(
+                      statement,
+                      one.version() - 1,
+                      one.version(),
+                      (version, block) -> found.add(candidates.among(block))));
+    } else if (candidates.size() > 0) {
+      List<Hashes> all = new ArrayList<>();
+      forEachBlock(
           statement,
           place.opening().version(),
           place.linesAfter(),
-          entry -> {
-            if (Catalog.isOwn(entry)) {
-              Optional.of(Records.read(entry.payload(), json -> json))
-                  .filter(json -> Records.is(json, Records.IDENTITIES, statement.id()))
-                  .ifPresent(action);
-            }
-            return true;
+          (version, block) -> {
+            all.add(new Hashes(version, block.hashes()));
+            found.add(candidates.among(block));
           });
+      hashes.put(place.hash(), new SoftReference<>(all));
     }
+    found.removeIf(block -> block.hashes().length == 0);
+    return found;
+  }
+
+  private void forEachBlock(
+      Statement statement, long after, long upTo, BiConsumer<Long, IdentityBlock> action) {
+    read(
+        statement,
+        after,
+        upTo,
+        entry -> {
+          if (Catalog.isOwn(entry)) {
+            Optional.of(Records.read(entry.payload(), json -> json))
+                .filter(json -> Records.is(json, Records.IDENTITIES, statement.id()))
+                .ifPresent(json -> action.accept(entry.version(), IdentityBlock.parse(json)));
+          }
+          return true;
+        });
   }
 
   /** Gives entries to an action until it returns false, and returns the last version passed. */

@@ -16,17 +16,17 @@ import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.PolicyRule;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Heading;
-import io.parley.statement.IdentitySet;
+import io.parley.statement.IdentityBlock;
 import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.statement.Summary;
-import io.parley.view.index.Key;
 import jakarta.json.JsonObjectBuilder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +46,17 @@ final class StatementWriter {
   private final MessageDigest hash = sha256();
   private final List<NewEntry> pending = new ArrayList<>();
   private int pendingBytes;
-  private IdentitySet identities = new IdentitySet();
+
   private long linesAfter;
 
   /**
    * Writes the opening.
    *
    * @param first whether the view has no statement yet
+   * @param opened runs in the commit of the opening
    */
-  StatementWriter(Writes writer, Heading heading, boolean first) {
+  StatementWriter(
+      Writes writer, Heading heading, boolean first, BiConsumer<WriteBatch, Entry> opened) {
     this.writer = writer;
     this.heading = heading;
     NewEntry entry = entry(heading.view(), null, heading.opening());
@@ -65,7 +67,9 @@ final class StatementWriter {
               if (first) {
                 exemptFromRetention(batch, entry.stream());
               }
-              return batch.append(entry);
+              Entry written = batch.append(entry);
+              opened.accept(batch, written);
+              return written;
             });
     this.id = EntryRef.of(opening).toString();
     this.linesAfter = opening.version();
@@ -112,20 +116,10 @@ final class StatementWriter {
   }
 
   /** Call it before any line is added. */
-  void add(Key identity) {
-    identities.add(identity);
-    if (identities.size() == IdentitySet.BLOCK) {
-      finishIdentities();
-    }
-  }
-
-  void finishIdentities() {
-    if (identities.size() > 0) {
-      pending.add(entry(heading.view(), null, identities.block(id)));
-      pendingBytes += COMMIT_BYTES;
-      identities = new IdentitySet();
-      linesAfter = flush().get(0).version();
-    }
+  void add(IdentityBlock identities) {
+    pending.add(entry(heading.view(), null, identities.json(id)));
+    pendingBytes += COMMIT_BYTES;
+    linesAfter = flush().get(0).version();
   }
 
   void add(Line line) {

@@ -5,21 +5,24 @@ import io.parley.head.LogTiles;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
+import io.parley.node.view.Overruns;
 import io.parley.node.view.SiteReports;
 import io.parley.node.view.View;
+import io.parley.node.view.ViewBehindException;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryRef;
 import io.parley.replica.Store;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.StatementHolds;
+import io.parley.statement.Chain;
 import io.parley.statement.Statement;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.ViewReader;
 import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -62,6 +67,8 @@ public final class Statements implements StatementHolds {
    */
   public record Closed(Statement statement, boolean created) {}
 
+  private static final long FAR_AHEAD = TimeUnit.DAYS.toMicros(366);
+
   private final Parts parts;
   private final Catalog catalog;
   private final StatementReader reader;
@@ -88,7 +95,7 @@ public final class Statements implements StatementHolds {
         Ledger ledger =
             known != null && known.view.equals(view)
                 ? known
-                : new Ledger(view, parts.views(), reader, of -> sites.of(of));
+                : new Ledger(view, parts.views(), reader, () -> sites);
         ledger.reloaded(parts.log().local().generation());
         next.put(view.name(), ledger);
       }
@@ -118,13 +125,30 @@ public final class Statements implements StatementHolds {
    * @throws io.parley.node.view.ViewBehindException if its statements cannot be found in time
    */
   public Books books(View view) {
-    return new Books(parts, ledger(view), catalog.chain(view.name()), reader);
+    Ledger ledger = ledger(view);
+    return new Books(parts, ledger, chain(ledger), reader);
+  }
+
+  private Chain chain(Ledger ledger) {
+    return ledger.keepBounds(catalog.chain(ledger.view.name()));
+  }
+
+  /**
+   * As {@link View#read}, for any view. One with periods first learns what its statements have
+   * billed.
+   */
+  public <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query) {
+    if (!view.hasPeriods()) {
+      return view.read(partial, query);
+    }
+    Ledger ledger = ledger(view);
+    return ledger.read(chain(ledger), partial, query);
   }
 
   /** For a view with a period. It may block and fail as {@link #books} does. */
   public ClosedTotals totals(View view, TotalsQuery query) {
     Ledger ledger = ledger(view);
-    return new ClosedTotals(ledger, catalog.chain(view.name()), reader, query);
+    return new ClosedTotals(ledger, chain(ledger), reader, query);
   }
 
   /**
@@ -161,7 +185,13 @@ public final class Statements implements StatementHolds {
    *     statement can follow the view's others, or a {@link ReplicationException}
    */
   public CompletableFuture<Closed> close(View view, String period, boolean force, String by) {
-    Period named = ledger(view).definition.periodNamed(period);
+    Ledger ledger = ledger(view);
+    try {
+      chain(ledger);
+    } catch (ViewBehindException | ReplicationException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    Period named = ledger.definition().periodNamed(period);
     CompletableFuture<Closed> result = work.order(new Closing.Order(view.name(), named, force, by));
     onOrder.run();
     return result;
@@ -201,9 +231,7 @@ public final class Statements implements StatementHolds {
       ledgers()
           .forEach(
               (name, ledger) -> {
-                if (!EntryRef.of(entry).isCoveredBy(ledger.reviewed.billed())
-                    && ledger.definition.streams().stream()
-                        .anyMatch(one -> one.matches(entry.stream()))) {
+                if (ledger.reviewed.needs(entry) && ledger.definition().reads(entry.stream())) {
                   holding.add(name);
                 }
               });
@@ -230,6 +258,17 @@ public final class Statements implements StatementHolds {
       if (problem != null) {
         warnings.add("view \"%s\": its periods cannot be closed: %s".formatted(view, problem));
       }
+      reviewed(view).stream()
+          .filter(
+              one ->
+                  one.unbilled() > 0 && one.period().start() - FAR_AHEAD > parts.time().getAsLong())
+          .findFirst()
+          .ifPresent(
+              one ->
+                  warnings.add(
+                      ("view \"%s\": period %s is over a year ahead, but has entries. Later entries of their"
+                              + " streams cannot expire until you erase them or force its closing")
+                          .formatted(view, one.period().name())));
       reviewed(view).stream()
           .filter(PeriodStatus::overdue)
           .reduce((later, earlier) -> earlier)

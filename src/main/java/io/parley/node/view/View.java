@@ -4,10 +4,12 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.internal.Definition;
+import io.parley.view.ClosedBounds;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.Counts;
 import io.parley.view.index.Indexer;
 import io.parley.view.index.RemovalSet;
+import io.parley.view.index.Ruling;
 import io.parley.view.index.ViewReader;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,11 +37,9 @@ public final class View {
    */
   public record Result<T>(T value, boolean partial) {}
 
-  private record Served(ViewDefinition definition, Indexer indexer) {}
-
   private final Definition stored;
   private final Indexer.Source source;
-  private final @Nullable Served served;
+  private final @Nullable Indexer served;
   private final Lock stepping = new ReentrantLock(true);
   private volatile @Nullable String problem;
 
@@ -49,10 +49,10 @@ public final class View {
   View(Definition stored, Indexer.Source source) {
     this.stored = stored;
     this.source = source;
-    Served readable = null;
+    Indexer readable = null;
     try {
       ViewDefinition definition = ViewDefinition.parse(stored.json());
-      readable = new Served(definition, new Indexer(name(), stored.time(), definition, source));
+      readable = new Indexer(name(), stored.time(), definition, source);
     } catch (InvalidInputException e) {
       problem = "This node cannot read the definition, and may need an upgrade: " + e.getMessage();
     }
@@ -78,7 +78,7 @@ public final class View {
     return served().definition();
   }
 
-  private Served served() {
+  private Indexer served() {
     if (served == null) {
       throw new ReplicationException(about(problem));
     }
@@ -96,7 +96,7 @@ public final class View {
    * @throws ViewBehindException if the view does not reach the end of the log in time
    */
   public <T> Result<T> read(boolean partial, Function<ViewReader, T> query) {
-    Indexer indexer = served().indexer();
+    Indexer indexer = served();
     VersionVector target = source.state().get().version();
     RemovalSet.Erasures erasures = source.removals().get().erasures();
     boolean complete =
@@ -120,17 +120,38 @@ public final class View {
 
   /** Works on the view for a few seconds. Empty unless it has then read the log this far. */
   public Optional<ViewReader> reach(VersionVector target) {
-    return catchUp(target, CATCH_UP) ? served().indexer().reader(target) : Optional.empty();
+    return catchUp(target, CATCH_UP) ? served().reader(target) : Optional.empty();
+  }
+
+  /** As {@link Indexer#keep}. */
+  public void keep(ClosedBounds bounds) {
+    served().keep(bounds);
+  }
+
+  /**
+   * Commits what a statement has decided about rows that were read.
+   *
+   * @throws ViewBehindException if those rows are no longer the current ones
+   */
+  public void apply(ViewReader readFrom, Ruling ruling) {
+    stepping.lock();
+    try {
+      if (!served().apply(readFrom, ruling)) {
+        throw new ViewBehindException(about("it is being read again; try again in a moment"));
+      }
+    } finally {
+      stepping.unlock();
+    }
   }
 
   /** How far the log is read. */
   public VersionVector cursor() {
-    return served().indexer().cursor();
+    return served().cursor();
   }
 
   /** Without any work. Empty unless the view has been filled, and has read the log this far. */
   public Optional<ViewReader> reached(VersionVector cursor) {
-    Indexer indexer = served().indexer();
+    Indexer indexer = served();
     return indexer.reader(cursor).filter(reader -> indexer.isFilled());
   }
 
@@ -173,7 +194,7 @@ public final class View {
       return Indexer.Step.WAITING;
     }
     try {
-      Indexer.Step step = served.indexer().step(target);
+      Indexer.Step step = served.step(target);
       problem = null;
       return step;
     } catch (RuntimeException e) {
@@ -201,13 +222,13 @@ public final class View {
   /** Ends its work, because its definition was replaced or deleted. */
   void retire() {
     if (served != null) {
-      served.indexer().retire();
+      served.retire();
     }
   }
 
   /** Whether the view has no row that these erasures cover. */
   boolean hasApplied(RemovalSet.Erasures erasures) {
-    return served == null || served.indexer().hasApplied(erasures);
+    return served == null || served.hasApplied(erasures);
   }
 
   Optional<String> warning() {
@@ -222,17 +243,15 @@ public final class View {
   public ViewStatus status(Predicate<String> streams) {
     VersionVector log = source.state().get().version();
     long all = VersionVector.EMPTY.lacks(log);
-    long lag = served == null ? all : served.indexer().cursor().lacks(log);
+    long lag = served == null ? all : served.cursor().lacks(log);
     String failure = problem;
     ViewStatus.State working =
-        served != null && served.indexer().isFilled()
-            ? ViewStatus.State.READY
-            : ViewStatus.State.FILLING;
+        served != null && served.isFilled() ? ViewStatus.State.READY : ViewStatus.State.FILLING;
     return new ViewStatus(
         failure == null ? working : ViewStatus.State.FAILING,
         lag,
         all == 0 ? 1 : 1 - (double) lag / all,
-        served == null ? Counts.NONE : served.indexer().counts(streams),
+        served == null ? Counts.NONE : served.counts(streams),
         failure);
   }
 }

@@ -4,7 +4,7 @@ package io.parley.node.view;
 public final class ViewBehindException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  ViewBehindException(String message) {
+  public ViewBehindException(String message) {
     super(message);
   }
 }

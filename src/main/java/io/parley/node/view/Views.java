@@ -111,11 +111,28 @@ public final class Views {
 
   /** Creates or replaces a view. A changed one is built again. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
-    return definitions.putting(KIND, name, definition.json().toString(), ViewLimits.VIEWS);
+    return noting(
+        name,
+        definition,
+        definitions.putting(KIND, name, definition.json().toString(), ViewLimits.VIEWS));
   }
 
   public Write<Definition> deleting(String name) {
-    return definitions.deleting(KIND, name);
+    return noting(name, null, definitions.deleting(KIND, name));
+  }
+
+  /**
+   * Retention waits only for a view that is defined, so its statements must know of other times.
+   */
+  private <T> Write<T> noting(String name, @Nullable ViewDefinition next, Write<T> write) {
+    return new Write<>(
+        batch -> {
+          ViewDefinition before = Overruns.withPeriods(batch, name);
+          T result = write.operation().stage(batch);
+          Overruns.redefined(batch, name, before, next, expiries.get());
+          return result;
+        },
+        write.bytes());
   }
 
   /** By name. It may read the store. */

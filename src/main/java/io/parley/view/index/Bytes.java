@@ -3,11 +3,14 @@ package io.parley.view.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +75,12 @@ final class Bytes {
     Writer origin(Origin origin) {
       byte[] node = origin.node().getBytes(UTF_8);
       return raw(node, node.length).natural(0).fixed(origin.incarnation() ^ Long.MIN_VALUE);
+    }
+
+    Writer vector(VersionVector vector) {
+      natural(vector.size());
+      vector.asMap().forEach((origin, version) -> origin(origin).natural(version));
+      return this;
     }
 
     byte[] toBytes() {
@@ -151,6 +160,14 @@ final class Bytes {
         lists.add(texts);
       }
       return lists;
+    }
+
+    VersionVector vector() {
+      Map<Origin, Long> versions = new HashMap<>();
+      for (int left = count(); left > 0; left--) {
+        versions.put(origin(), natural());
+      }
+      return VersionVector.of(versions);
     }
 
     Origin origin() {

@@ -1,43 +1,35 @@
 package io.parley.view.index;
 
-import io.parley.merkle.Hash;
-import io.parley.replica.Entry;
+import io.parley.view.Sighting;
 import io.parley.view.index.ViewRow.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A view's entries with one identity. The first in log order counts, whichever arrived first. */
+/** A view's entries with one identity. The log's order decides, unless a statement has decided. */
 final class Copies {
-  private static final int CONTENT_HASH = 8;
+  private static final Status[] STATUSES = Status.values();
 
-  private record Copy(Key position, Key content) {}
+  /**
+   * @param pinned the status that a statement has given it
+   */
+  private record Copy(Key position, Identified identified, @Nullable Status pinned) {}
 
   private final List<Copy> copies = new ArrayList<>(1);
 
   Copies(byte @Nullable [] stored) {
     for (var in = new Bytes.Reader(stored == null ? new byte[0] : stored); in.hasMore(); ) {
-      copies.add(new Copy(in.key(), in.key()));
+      int pinned = in.count();
+      copies.add(
+          new Copy(in.key(), Identified.read(in), pinned == 0 ? null : STATUSES[pinned - 1]));
     }
   }
 
-  /** A hash of what the log compares to tell a duplicate from a conflict. */
-  static Key contentOf(Entry entry) {
-    Bytes.Writer out = new Bytes.Writer().text(entry.attributes().key());
-    Hash fingerprint = entry.attributes().fingerprint();
-    return (fingerprint != null
-            ? out.text(null).bytes(fingerprint.bytes())
-            : out.text(entry.mediaType()).bytes(entry.payload()))
-        .toHash(CONTENT_HASH);
-  }
-
-  void add(Key position, Key content) {
-    copies.add(new Copy(position, content));
+  void add(Key position, Identified identified) {
+    copies.add(new Copy(position, identified, null));
     copies.sort((one, other) -> inLogOrder(one.position().bytes(), other.position().bytes()));
   }
 
@@ -50,26 +42,48 @@ final class Copies {
     copies.removeIf(copy -> copy.position().equals(position));
   }
 
+  /** Fixes the status of a copy, whichever others come or go. */
+  void pin(Key position, Status status) {
+    copies.replaceAll(
+        copy ->
+            copy.position().equals(position)
+                ? new Copy(position, copy.identified(), status)
+                : copy);
+  }
+
   /** In the log's order. */
   List<Key> positions() {
     return copies.stream().map(Copy::position).toList();
   }
 
+  boolean hasContentOf(Sighting other) {
+    return copies.stream()
+        .anyMatch(one -> one.identified().sighting().content() == other.content());
+  }
+
   /** By position. */
   Map<Key, Status> statuses() {
     Map<Key, Status> statuses = new HashMap<>();
-    Set<Key> seen = new HashSet<>();
+    List<Sighting> earlier = new ArrayList<>();
     for (Copy copy : copies) {
-      Status ifNew = seen.isEmpty() ? Status.COUNTED : Status.CONFLICT;
-      statuses.put(copy.position(), seen.add(copy.content()) ? ifNew : Status.DUPLICATE);
+      Status pinned = copy.pinned();
+      statuses.put(copy.position(), pinned == null ? copy.identified().status(earlier) : pinned);
+      earlier.add(copy.identified().sighting());
     }
     return statuses;
   }
 
   /** Null if there is none. */
+  @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
   byte @Nullable [] encode() {
     Bytes.Writer out = new Bytes.Writer();
-    copies.forEach(copy -> out.bytes(copy.position().bytes()).bytes(copy.content().bytes()));
+    for (Copy copy : copies) {
+      Status pinned = copy.pinned();
+      copy.identified()
+          .write(
+              out.natural(pinned == null ? 0 : pinned.ordinal() + 1)
+                  .bytes(copy.position().bytes()));
+    }
     return copies.isEmpty() ? null : out.toBytes();
   }
 }

@@ -52,11 +52,12 @@ public final class Directory {
   /**
    * A view's build, which is a new one unless the stored one has this fingerprint.
    *
+   * @param fresh whether to begin a new one in any case
    * @param retired asked under the lock, so that a view cannot take its successor's place
    * @return null if the view is retired, or the store was reloaded meanwhile
    */
   synchronized @Nullable Keys open(
-      String name, Key fingerprint, long readIn, BooleanSupplier retired) {
+      String name, Key fingerprint, boolean fresh, long readIn, BooleanSupplier retired) {
     if (retired.getAsBoolean()) {
       return null;
     }
@@ -67,7 +68,7 @@ public final class Directory {
     if (stored != null) {
       Bytes.Reader in = new Bytes.Reader(stored);
       keys = new Keys(in.natural());
-      if (!in.key().equals(fingerprint)) {
+      if (fresh || !in.key().equals(fingerprint)) {
         giveUp(keys, draft);
         keys = null;
       }

@@ -2,32 +2,30 @@ package io.parley.view.index;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
-import io.parley.view.EntryReader;
-import io.parley.view.Reading;
+import io.parley.view.ClosedBounds;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.RemovalSet.Erasures;
-import io.parley.view.index.SortedRows.Row;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one view's rows equal to a function of the entries that have a body, here or in the
- * archive. The order in which entries and records arrive therefore leaves no trace (I24).
+ * archive, and of its final statements. The order in which they arrive therefore changes no total
+ * (I24).
  *
- * <p>Only one thread at a time may call {@link #step}. The other methods are thread-safe.
+ * <p>Only one thread at a time may call {@link #step} and {@link #apply}. The other methods are
+ * thread-safe.
  */
 public final class Indexer {
   /** The writer commits a step, so this limits how long appends wait for it. */
@@ -61,35 +59,22 @@ public final class Indexer {
     WAITING
   }
 
-  /** What is known of the stored rows. It is read again after any failure. */
-  private static final class Build {
-    final Keys keys;
-    final long generation;
-    final long narrowed;
-    final PendingRemovals removals;
-    final Map<Part, Counts> counts = new ConcurrentHashMap<>();
-    volatile VersionVector cursor = VersionVector.EMPTY;
-    VersionVector storedCursor = VersionVector.EMPTY;
-
-    Build(Keys keys, long generation, long narrowed, PendingRemovals removals) {
-      this.keys = keys;
-      this.generation = generation;
-      this.narrowed = narrowed;
-      this.removals = removals;
-    }
-  }
-
   private final String name;
   private final long defined;
   private final ViewDefinition view;
   private final EntryFilter filter;
-  private final EntryReader reader;
+
   private final Source source;
   private volatile @Nullable Build build;
   private volatile Erasures applied = Erasures.NONE;
   private volatile @Nullable Keys filled;
+
+  /** Null until the statements have been read. A build keeps the bounds that it has until then. */
+  private volatile @Nullable ClosedBounds bounds;
+
   private volatile boolean retired;
   private boolean doubtful;
+  private boolean outdated;
 
   /**
    * @param defined the time of the definition
@@ -99,7 +84,7 @@ public final class Indexer {
     this.defined = defined;
     this.view = view;
     this.filter = view.filter();
-    this.reader = new EntryReader(view);
+
     this.source = source;
   }
 
@@ -107,21 +92,22 @@ public final class Indexer {
   public Step step(VersionVector target) {
     long generation = source.log().generation();
     RemovalSet removals = source.removals().get();
+    Build.Basis basis =
+        new Build.Basis(
+            generation, removals.erasures().narrowed, view.zone().getRules().hashCode());
     Build now = build;
-    boolean known =
-        now != null
-            && !doubtful
-            && now.generation == generation
-            && now.narrowed == removals.erasures().narrowed
-            && !retired
-            && source.directory().isOpen(now.keys);
+    boolean known = now != null && !doubtful && now.basis.equals(basis) && isServing(now);
     doubtful = true;
     if (now == null || !known) {
-      now = load(generation, removals.erasures());
+      now = load(basis, removals.erasures(), outdated);
+      if (now != null && !hasBounds(now)) {
+        now = load(basis, removals.erasures(), true);
+      }
       if (now == null) {
         return retired ? Step.WAITING : Step.MORE;
       }
       build = now;
+      outdated = false;
     }
     now.removals.take(removals, now.counts.keySet());
     if (!now.removals.isEmpty()) {
@@ -133,56 +119,40 @@ public final class Indexer {
     return add(now, removals, target);
   }
 
-  private @Nullable Build load(long generation, Erasures erasures) {
-    SortedRows rows = source.rows();
+  private boolean isServing(Build now) {
+    return !retired && hasBounds(now) && source.directory().isOpen(now.keys);
+  }
+
+  private boolean hasBounds(Build now) {
+    ClosedBounds wanted = bounds;
+    return wanted == null || wanted.equals(now.view.closed());
+  }
+
+  private @Nullable Build load(Build.Basis basis, Erasures erasures, boolean fresh) {
     Key fingerprint =
         new Bytes.Writer()
             .natural(Keys.FORMAT)
             .text(view.json().toString())
             .fixed(defined)
-            .fixed(view.zone().getRules().hashCode())
-            .natural(rows.rewrites())
+            .fixed(basis.zoneRules())
+            .natural(source.rows().rewrites())
             .fixed(erasures.narrowed)
             .toHash(Keys.LONG_HASH);
-    Keys keys = source.directory().open(name, fingerprint, generation, () -> retired);
-    if (keys == null) {
-      return null;
-    }
-    boolean allApplied =
-        rows.get(keys.erasures()).filter(hash -> Arrays.equals(hash, hashOf(erasures))).isPresent();
-    PendingRemovals removals =
-        new PendingRemovals(rows, keys, allApplied ? erasures : Erasures.NONE);
-    Build loaded = new Build(keys, generation, erasures.narrowed, removals);
-    for (Row row : rows.range(keys.counts(), keys.counts().end(), Integer.MAX_VALUE)) {
-      loaded.counts.put(Part.read(suffix(row, keys.counts())), Counts.decode(row.content()));
-    }
-    Map<Origin, Long> cursor = new HashMap<>();
-    for (Row row : rows.range(keys.cursors(), keys.cursors().end(), Integer.MAX_VALUE)) {
-      cursor.put(suffix(row, keys.cursors()).origin(), new Bytes.Reader(row.content()).natural());
-    }
-    loaded.storedCursor = VersionVector.of(cursor);
-    loaded.cursor = loaded.storedCursor;
-    return loaded;
-  }
-
-  private static Bytes.Reader suffix(Row row, Key prefix) {
-    return new Bytes.Reader(row.key().without(prefix).bytes());
-  }
-
-  private static byte[] hashOf(Erasures erasures) {
-    return new Bytes.Writer().fixed(erasures.hash).toBytes();
+    Keys keys =
+        source.directory().open(name, fingerprint, fresh, basis.generation(), () -> retired);
+    return keys == null ? null : new Build(keys, basis, definition(), source.rows(), erasures);
   }
 
   private Step remove(Build now) {
     Draft draft = new Draft(source.rows());
-    RowWriter writer = new RowWriter(view, now.keys, draft);
+    RowWriter writer = new RowWriter(now.view, now.keys, draft);
     boolean erasing = now.removals.isErasing();
-    Set<Key> positions = now.removals.next(now.counts.keySet(), STEP_ROWS);
-    writer.remove(positions);
-    if (erasing && !positions.isEmpty()) {
+    Map<Key, Optional<ErasureCell>> removed = now.removals.next(now.counts.keySet(), STEP_ROWS);
+    writer.remove(removed);
+    if (erasing && !removed.isEmpty()) {
       draft.erases();
     }
-    commit(now, draft, writer, now.cursor);
+    commit(now, draft, writer, now.cursor, now.state);
     return Step.MORE;
   }
 
@@ -193,7 +163,10 @@ public final class Indexer {
     // A resolved fork can leave the log shorter than the target.
     VersionVector end = target.minimum(state.version());
     Map<Origin, Long> passed = new HashMap<>();
-    List<RowWriter.Added> added = new ArrayList<>();
+    Intake intake = new Intake(now, removals, new Deduplicator(source.log()).windows());
+    if (!now.cursor.covers(start)) {
+      intake.passCut();
+    }
     boolean waiting = false;
     int rowsLeft = STEP_ROWS;
     long bytesLeft = STEP_BYTES;
@@ -216,25 +189,20 @@ public final class Indexer {
         }
         passed.put(origin, entry.version());
         bytesLeft -= entry.weight();
-        Reading reading =
-            entry.hasBody() && !removals.covers(entry) ? reader.read(entry).orElse(null) : null;
-        if (reading != null) {
-          added.add(RowWriter.Added.of(entry, reading));
-          rowsLeft -= RowWriter.rowsOf(reading);
-        }
+        rowsLeft -= filter.matches(entry) ? intake.take(entry) : 0;
         if (rowsLeft <= 0) {
           break;
         }
       }
     }
     VersionVector cursor = start.merge(VersionVector.of(passed));
-    if (added.isEmpty() && now.storedCursor.lacks(cursor) < UNSTORED_VERSIONS) {
+    if (intake.isEmpty() && now.storedCursor.lacks(cursor) < UNSTORED_VERSIONS) {
       now.cursor = cursor;
     } else {
       Draft draft = new Draft(source.rows());
-      RowWriter writer = new RowWriter(view, now.keys, draft);
-      writer.add(added);
-      commit(now, draft, writer, cursor);
+      RowWriter writer = new RowWriter(now.view, now.keys, draft);
+      intake.writeTo(writer);
+      commit(now, draft, writer, cursor, intake.state());
     }
     if (now.cursor.covers(end)) {
       filled = now.keys;
@@ -243,27 +211,61 @@ public final class Indexer {
     return waiting && passed.isEmpty() ? Step.WAITING : Step.MORE;
   }
 
-  private void commit(Build now, Draft draft, RowWriter writer, VersionVector cursor) {
-    doubtful = true;
-    Keys keys = now.keys;
-    Map<Part, Counts> counts = writer.finish(now.counts);
-    Map<Origin, Long> moved = cursor.above(now.storedCursor);
-    draft.load(moved.keySet().stream().map(keys::cursor).toList());
-    moved.forEach(
-        (origin, version) ->
-            draft.put(keys.cursor(origin), new Bytes.Writer().natural(version).toBytes()));
-    byte[] erasures = hashOf(now.removals.taken().erasures());
-    if (now.removals.isEmpty() && !Arrays.equals(erasures, draft.get(keys.erasures()))) {
-      draft.put(keys.erasures(), erasures);
+  /** Makes at most one commit. Returns false if the ruling has not taken effect. */
+  public boolean apply(ViewReader readFrom, Ruling ruling) {
+    Build now = readFrom.build;
+    if (doubtful || !now.equals(build) || now.basis.generation() != source.log().generation()) {
+      return false;
     }
+    Draft draft = new Draft(source.rows());
+    RowWriter writer = new RowWriter(now.view, now.keys, draft);
+    PeriodState state = now.state;
+    if (ruling instanceof Ruling.Pin pin) {
+      writer.pin(pin.rows());
+    } else if (ruling instanceof Ruling.Forget forget) {
+      writer.periods.forget(forget.period(), forget.traces());
+    } else if (ruling instanceof Ruling.Settle settle) {
+      writer.periods.settle(settle.period(), settle.cursor());
+      state = state.following(settle.statement(), settle.serial(), settle.compared());
+    } else if (ruling instanceof Ruling.Compared compared) {
+      // The next commit stores it. Until then, a restart only repeats the comparison.
+      now.state = state.following(state.statement(), state.serial(), compared.upTo());
+      return true;
+    } else {
+      outdated = true;
+      doubtful = true;
+      return false;
+    }
+    commit(now, draft, writer, now.cursor, state);
+    return !doubtful;
+  }
+
+  private void commit(
+      Build now, Draft draft, RowWriter writer, VersionVector cursor, PeriodState state) {
+    doubtful = true;
+    Map<Part, Counts> counts = writer.finish(now.counts);
+    now.store(draft, cursor, state);
     RowChanges changes = draft.changes();
-    if (changes.isEmpty() || source.directory().commit(keys, changes, now.generation)) {
+    if (changes.isEmpty() || source.directory().commit(now.keys, changes, now.basis.generation())) {
+      now.state = state;
       now.counts.putAll(counts);
       now.counts.values().removeIf(Counts.NONE::equals);
       now.cursor = cursor;
       now.storedCursor = cursor;
       doubtful = false;
     }
+  }
+
+  /** Makes periods keep these bounds. The view is built again if it has used others. */
+  public void keep(ClosedBounds closed) {
+    bounds = closed;
+  }
+
+  /** With the bounds of its closed periods, as far as they are known. */
+  public ViewDefinition definition() {
+    ClosedBounds wanted = bounds;
+    Build now = build;
+    return wanted != null ? view.with(wanted) : now == null ? view : now.view;
   }
 
   /** Ends its work, because its definition was replaced or deleted. */
@@ -285,12 +287,7 @@ public final class Indexer {
   /** The counts of the selected streams. It costs no query. */
   public Counts counts(Predicate<String> streams) {
     Build now = build;
-    return now == null
-        ? Counts.NONE
-        : now.counts.entrySet().stream()
-            .filter(part -> streams.test(part.getKey().stream()))
-            .map(Map.Entry::getValue)
-            .reduce(Counts.NONE, Counts::plus);
+    return now == null ? Counts.NONE : now.counts(streams);
   }
 
   /** Whether the current build has ever reached the end of the log since the node's start. */
@@ -303,6 +300,7 @@ public final class Indexer {
   public Optional<ViewReader> reader(VersionVector reached) {
     return Optional.ofNullable(build)
         .filter(now -> now.cursor.covers(reached.minimum(source.state().get().version())))
-        .map(now -> new ViewReader(view, now.keys, source.rows(), source.directory()));
+        .filter(this::hasBounds)
+        .map(now -> new ViewReader(now, source.rows(), source.directory()));
   }
 }

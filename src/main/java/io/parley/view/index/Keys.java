@@ -19,7 +19,7 @@ record Keys(long build) {
    * Views that were built with another format are built again. Raise it when the encoding changes,
    * or what is read from an entry.
    */
-  static final int FORMAT = 3;
+  static final int FORMAT = 4;
 
   private static final int SHORT_HASH = 8;
   static final int LONG_HASH = 16;
@@ -90,7 +90,7 @@ record Keys(long build) {
     return start('X').toKey();
   }
 
-  /** Followed by a period's start and an origin: the {@link PeriodRows.Span}. */
+  /** Followed by a period's start, a part and a site: the {@link PeriodRows.Span}. */
   Key spans() {
     return start('Q').toKey();
   }
@@ -99,8 +99,34 @@ record Keys(long build) {
     return start('Q').fixed(period).toKey();
   }
 
-  Key span(long period, Origin origin) {
-    return start('Q').fixed(period).origin(origin).toKey();
+  Key span(long period, Part part, @Nullable String site) {
+    return part.write(start('Q').fixed(period)).text(site).toKey();
+  }
+
+  /** Has the {@link PeriodState}. */
+  Key periodState() {
+    return start('Y').toKey();
+  }
+
+  /** Has the cursor of a period's last statement that the rows follow. */
+  Key settled(long period) {
+    return start('Z').fixed(period).toKey();
+  }
+
+  /**
+   * Followed by an origin and a version: the {@link Trace} of an entry that no statement had read.
+   */
+  Key traces(long period) {
+    return start('O').fixed(period).toKey();
+  }
+
+  /** As {@link #traces}, for erased entries that a statement may have billed. */
+  Key erasedTraces(long period) {
+    return start('W').fixed(period).toKey();
+  }
+
+  static Key of(Stamp stamp) {
+    return new Bytes.Writer().origin(stamp.origin()).fixed(stamp.version()).toKey();
   }
 
   /** Has the position of an entry, so that a period's entries can be read from a cursor on. */

@@ -8,9 +8,10 @@ import io.parley.view.index.RemovalSet.Expiries;
 import io.parley.view.index.SortedRows.Row;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -75,13 +76,14 @@ final class PendingRemovals {
     return !erasures.isEmpty();
   }
 
-  /** The positions of the next entries to remove, which have about {@code max} stored rows. */
-  Set<Key> next(Set<Part> parts, int max) {
-    Set<Key> found = new LinkedHashSet<>();
+  /** The next entries for {@link RowWriter#remove}, which have about {@code max} stored rows. */
+  Map<Key, Optional<ErasureCell>> next(Set<Part> parts, int max) {
+    Map<Key, Optional<ErasureCell>> found = new LinkedHashMap<>();
     for (int left = max; left > 0 && !isEmpty(); left -= QUERY_ROWS) {
+      Optional<ErasureCell> erasure = Optional.ofNullable(erasures.peekFirst());
       List<ViewRow> covered = isErasing() ? erase(parts) : expire();
       for (ViewRow row : covered) {
-        found.add(row.position());
+        found.putIfAbsent(row.position(), erasure);
         left -= RowWriter.rowsOf(row.reading());
       }
     }

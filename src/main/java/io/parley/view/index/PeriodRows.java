@@ -1,7 +1,11 @@
 package io.parley.view.index;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
 import io.parley.view.Period;
 import io.parley.view.index.SortedRows.Row;
 import java.util.ArrayList;
@@ -10,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +23,11 @@ public final class PeriodRows {
   private static final int CHUNK = 2048;
 
   /**
-   * One origin's rows in one period. A removal does not narrow the bounds.
+   * The rows of one origin, stream and site in one period. A removal does not narrow the bounds.
    *
    * @param period its start
+   * @param present the rows by their statuses, whether a statement has read them or not
+   * @param gone the {@link Trace}s
    * @param first the least version
    * @param last the greatest version
    * @param earliest the least timestamp
@@ -29,23 +36,41 @@ public final class PeriodRows {
   public record Span(
       long period,
       Origin origin,
-      Counts counts,
+      String stream,
+      @Nullable String site,
+      Fates present,
+      Fates gone,
       long first,
       long last,
       long earliest,
       long latest) {
-    static Span of(long period, ViewRow row, boolean added) {
-      long version = row.stamp().version();
-      long timestamp = row.stamp().timestamp();
-      Counts counts = Counts.of(row.status(), added ? 1 : -1);
-      return new Span(period, row.stamp().origin(), counts, version, version, timestamp, timestamp);
+    static Span of(
+        long period, Stamp stamp, String stream, @Nullable String site, Fates present, Fates gone) {
+      return new Span(
+          period,
+          stamp.origin(),
+          stream,
+          site,
+          present,
+          gone,
+          stamp.version(),
+          stamp.version(),
+          stamp.timestamp(),
+          stamp.timestamp());
+    }
+
+    public Fates fates() {
+      return present.plus(gone);
     }
 
     Span plus(Span other) {
       return new Span(
           period,
           origin,
-          counts.plus(other.counts),
+          stream,
+          site,
+          present.plus(other.present),
+          gone.plus(other.gone),
           Math.min(first, other.first),
           Math.max(last, other.last),
           Math.min(earliest, other.earliest),
@@ -53,15 +78,11 @@ public final class PeriodRows {
     }
 
     byte[] encode() {
-      return new Bytes.Writer()
-          .fixed(period)
-          .origin(origin)
-          .bytes(counts.encode())
-          .natural(first)
-          .natural(last)
-          .fixed(earliest)
-          .fixed(latest)
-          .toBytes();
+      Bytes.Writer out = new Bytes.Writer().fixed(period).origin(origin).text(stream).text(site);
+      for (Fates fates : List.of(present, gone)) {
+        Stream.of(Fate.values()).forEach(fate -> out.natural(fates.count(fate)));
+      }
+      return out.natural(first).natural(last).fixed(earliest).fixed(latest).toBytes();
     }
 
     static Span decode(byte[] bytes) {
@@ -69,20 +90,43 @@ public final class PeriodRows {
       return new Span(
           in.fixed(),
           in.origin(),
-          Counts.decode(in.key().bytes()),
+          in.name(),
+          in.text(),
+          readFates(in),
+          readFates(in),
           in.natural(),
           in.natural(),
           in.fixed(),
           in.fixed());
     }
+
+    private static Fates readFates(Bytes.Reader in) {
+      Fates fates = Fates.NONE;
+      for (Fate fate : Fate.values()) {
+        long count = in.natural();
+        fates = count == 0 ? fates : fates.plus(Fates.of(fate, count));
+      }
+      return fates;
+    }
   }
 
+  private final Build build;
   private final Keys keys;
   private final SortedRows rows;
 
   public PeriodRows(ViewReader reader) {
+    this.build = reader.build;
     this.keys = reader.keys;
     this.rows = reader.rows;
+  }
+
+  public PeriodState state() {
+    return build.state;
+  }
+
+  /** Whether any row of the view has lost against another with its identity. */
+  public boolean hasRivals() {
+    return build.counts.values().stream().anyMatch(one -> one.duplicates() + one.conflicts() > 0);
   }
 
   /** Of all periods, the earliest first. */
@@ -126,14 +170,55 @@ public final class PeriodRows {
     }
   }
 
-  /** Reads the rows of a span that follow a version, in chunks. */
-  public void forEachAfter(Span span, long version, Consumer<List<ViewRow>> action) {
-    if (version < span.last()) {
-      chunks(
-          keys.inPeriod(span.period(), span.origin(), version + 1),
-          keys.inPeriod(span.period(), span.origin(), span.last() + 1),
-          chunk -> action.accept(at(chunk.stream().map(row -> new Key(row.content())))));
+  /** Reads the rows of a period that a cursor does not cover, in chunks. */
+  public void forEachAfter(Period period, VersionVector cursor, Consumer<List<ViewRow>> action) {
+    ends(spans(period))
+        .above(cursor)
+        .forEach(
+            (origin, last) ->
+                listed(
+                    keys.inPeriod(period.start(), origin, cursor.get(origin) + 1),
+                    keys.inPeriod(period.start(), origin, last + 1),
+                    action));
+  }
+
+  /** The greatest versions in some spans. */
+  public static VersionVector ends(List<Span> spans) {
+    return VersionVector.of(
+        spans.stream().collect(Collectors.toMap(Span::origin, Span::last, Math::max)));
+  }
+
+  /** Reads the rows of all periods between two cursors, in chunks. */
+  public void forEachBetween(
+      VersionVector after, VersionVector upTo, Consumer<List<ViewRow>> action) {
+    for (Part part : build.counts.keySet()) {
+      long from = after.get(part.origin());
+      long to = upTo.get(part.origin());
+      if (from < to) {
+        listed(keys.ref(part, from + 1), keys.ref(part, to + 1), action);
+      }
     }
+  }
+
+  private void listed(Key from, Key to, Consumer<List<ViewRow>> action) {
+    chunks(from, to, chunk -> action.accept(at(chunk.stream().map(row -> new Key(row.content())))));
+  }
+
+  /** Reads the traces of the entries that were gone before a statement had read them, in chunks. */
+  public void forEachTrace(Period period, Consumer<List<Trace>> action) {
+    traces(keys.traces(period.start()), action);
+  }
+
+  /** Reads the traces of counted entries that were erased, unless by their key in the view. */
+  public void forEachErased(Period period, Consumer<List<Trace>> action) {
+    traces(keys.erasedTraces(period.start()), action);
+  }
+
+  private void traces(Key prefix, Consumer<List<Trace>> action) {
+    chunks(
+        prefix,
+        prefix.end(),
+        chunk -> action.accept(chunk.stream().map(row -> Trace.decode(row.content())).toList()));
   }
 
   private List<ViewRow> at(Stream<Key> positions) {
@@ -148,13 +233,12 @@ public final class PeriodRows {
 
   /** All copies of those rows that have any, by identity. */
   public Map<Key, List<ViewRow>> copies(List<ViewRow> some) {
-    List<Key> identities =
-        some.stream()
-            .filter(ViewRow::copied)
-            .flatMap(row -> Stream.ofNullable(row.identity()))
-            .distinct()
-            .map(keys::identity)
-            .toList();
+    return withIdentities(
+        some.stream().filter(ViewRow::copied).flatMap(row -> Stream.ofNullable(row.identity())));
+  }
+
+  Map<Key, List<ViewRow>> withIdentities(Stream<Key> wanted) {
+    List<Key> identities = wanted.distinct().map(keys::identity).toList();
     Map<Key, List<ViewRow>> copies = new HashMap<>();
     for (ViewRow copy :
         at(

@@ -1,11 +1,16 @@
 package io.parley.view.index;
 
+import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Removals;
 import io.parley.replica.Stamp;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.view.ViewDefinition;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -30,11 +35,15 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
     private final Map<String, List<ErasureCell>> byName;
     final long hash;
 
+    /** The time of the latest one; 0 if there is none. */
+    public final long latest;
+
     /** A hash of the narrowed ones, each of which can bring bodies back. */
     final long narrowed;
 
     public Erasures(List<ErasureCell> all) {
       this.all = all;
+      this.latest = all.stream().mapToLong(one -> one.absence().time()).max().orElse(0);
       this.stamps = all.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
       this.byName = all.stream().collect(Collectors.groupingBy(ErasureCell::name));
       this.hash = stamps.stream().mapToLong(Erasures::hash).sum();
@@ -59,6 +68,22 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
     /** Whether one of them covers an entry, although its body is still here. */
     public boolean covers(Entry entry) {
       return candidates(entry).stream().anyMatch(one -> one.covers(entry));
+    }
+
+    /** Whether a key was erased in a stream at this time or later. */
+    public boolean coversKey(String key, String stream, long since) {
+      if (latest < since) {
+        return false;
+      }
+      Hash target = ErasureCell.hashOf(key);
+      int partition = new EntryAttributes(key, null, null).partition();
+      return byName.getOrDefault(ErasureCell.nameOf(partition), List.of()).stream()
+          .anyMatch(
+              one ->
+                  one.target().equals(target)
+                      && one.absence().time() >= since
+                      && (one.stream() == null || stream.equals(one.stream()))
+                      && !Patterns.anyCovers(one.except(), stream));
     }
 
     public boolean has(ErasureCell erasure) {
@@ -92,6 +117,16 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
             cell,
             (one, other) -> one.replaces(other) ? one : other);
       }
+    }
+
+    /** As {@link #latest}, for those of a view's streams that are selected. */
+    public long latestOf(ViewDefinition view, Predicate<String> streams) {
+      return latest(cell -> isOf(view, cell) && streams.test(cell.name()));
+    }
+
+    /** Whether a record has expired entries that a view may have counted. */
+    public static boolean isOf(ViewDefinition view, ExpiryCell cell) {
+      return !StatementStreams.includes(cell.name()) && view.reads(cell.name());
     }
 
     /** The greatest timestamp of an entry that the selected records may have expired; or 0. */

@@ -1,39 +1,24 @@
 package io.parley.view.index;
 
-import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
-import io.parley.view.Period;
+import io.parley.view.Fate;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
-import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.index.ViewRow.Status;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Adds and removes rows in one commit, together with their postings, copies, sums and counts. */
 final class RowWriter {
   private static final byte[] POSTING = new byte[0];
-
-  /**
-   * A new row.
-   *
-   * @param content see {@link Copies#contentOf}; empty without an identity
-   */
-  record Added(ViewRow row, Key content) {
-    static Added of(Entry entry, Reading reading) {
-      ViewRow row = ViewRow.of(entry, reading);
-      return new Added(row, row.identity() == null ? new Key(POSTING) : Copies.contentOf(entry));
-    }
-  }
 
   private record Summand(Key key, Cell empty, ViewRow row, boolean added) {}
 
@@ -42,13 +27,13 @@ final class RowWriter {
   private final Draft draft;
   private final List<Summand> summands = new ArrayList<>();
   private final Map<Part, Counts> counted = new HashMap<>();
-  private final Map<Key, Span> spans = new HashMap<>();
-  private @Nullable Period lastPeriod;
+  final PeriodWriter periods;
 
   RowWriter(ViewDefinition view, Keys keys, Draft draft) {
     this.view = view;
     this.keys = keys;
     this.draft = draft;
+    this.periods = new PeriodWriter(view, keys, draft);
   }
 
   /** At most about how many stored rows change with one entry. */
@@ -56,15 +41,15 @@ final class RowWriter {
     return 7 + reading.fields().stream().mapToInt(List::size).sum();
   }
 
-  void add(List<Added> added) {
-    draft.load(identities(added.stream().map(Added::row)));
-    for (Added one : added) {
-      Key position = one.row().position();
+  void add(List<ViewRow> added) {
+    draft.load(identities(added.stream()));
+    for (ViewRow one : added) {
+      Key position = one.position();
       Map<Key, Status> statuses =
-          changeCopies(one.row(), copies -> copies.add(position, one.content()));
-      ViewRow row =
-          one.row().with(statuses.getOrDefault(position, Status.COUNTED), statuses.size() > 1);
-      inPeriod(row).forEach(key -> draft.insert(key, position.bytes()));
+          changeCopies(
+              one, copies -> copies.add(position, Objects.requireNonNull(one.identified())));
+      ViewRow row = one.with(statuses.getOrDefault(position, Status.COUNTED), statuses.size() > 1);
+      periods.listing(row).forEach(key -> draft.insert(key, position.bytes()));
       draft.insert(keys.rows().plus(position), row.encode());
       draft.insert(keys.ref(row.part(), row.stamp().version()), position.bytes());
       terms(row).forEach(term -> draft.insert(term.plus(position), POSTING));
@@ -72,20 +57,42 @@ final class RowWriter {
     }
   }
 
-  /** Removes the rows at these positions. */
-  void remove(Collection<Key> positions) {
+  /** Removes rows by their positions, each with its erasure, or without one if it has expired. */
+  void remove(Map<Key, Optional<ErasureCell>> removed) {
+    Set<Key> positions = removed.keySet();
     draft.load(positions.stream().map(keys.rows()::plus).toList());
     draft.load(identities(positions.stream().map(this::row)));
-    for (Key position : positions) {
+    for (Map.Entry<Key, Optional<ErasureCell>> one : removed.entrySet()) {
+      Key position = one.getKey();
       // An earlier removal may have changed its status.
       ViewRow row = row(position);
       draft.delete(keys.rows().plus(position));
       draft.delete(keys.ref(row.part(), row.stamp().version()));
-      inPeriod(row).forEach(draft::delete);
+      periods.listing(row).forEach(draft::delete);
       terms(row).forEach(term -> draft.delete(term.plus(position)));
       count(row, false);
       changeCopies(row, copies -> copies.remove(position));
+      one.getValue()
+          .ifPresentOrElse(
+              erasure -> periods.erased(row, erasure), () -> periods.gone(row, expired(row)));
     }
+  }
+
+  /** The fate of a row that has expired before a statement has read it. */
+  private Fate expired(ViewRow row) {
+    Key identity = row.identity();
+    if (row.copied()
+        && identity != null
+        && new Copies(draft.get(keys.identity(identity))).hasContentOf(row.sighting())) {
+      return Fate.REPEATED;
+    }
+    return row.status() == Status.COUNTED ? Fate.LOST : row.status().fate();
+  }
+
+  /** See {@link Ruling.Pin}. A row may have been removed meanwhile. */
+  void pin(List<ViewRow> rows) {
+    draft.load(identities(rows.stream()));
+    rows.forEach(row -> changeCopies(row, copies -> copies.pin(row.position(), row.status())));
   }
 
   private ViewRow row(Key position) {
@@ -125,20 +132,6 @@ final class RowWriter {
     return after;
   }
 
-  /** None in a view without periods. */
-  private List<Key> inPeriod(ViewRow row) {
-    return view.period() == null
-        ? List.of()
-        : List.of(keys.inPeriod(periodOf(row), row.stamp().origin(), row.stamp().version()));
-  }
-
-  private long periodOf(ViewRow row) {
-    if (lastPeriod == null || !lastPeriod.has(row.reading().time())) {
-      lastPeriod = view.periodAt(row.reading().time());
-    }
-    return lastPeriod.start();
-  }
-
   /** The prefixes of a row's postings, which do not depend on its status. */
   private Set<Key> terms(ViewRow row) {
     Set<Key> terms = new HashSet<>();
@@ -161,10 +154,7 @@ final class RowWriter {
   /** Adds or removes all that depends on a row's status. */
   private void count(ViewRow row, boolean added) {
     counted.merge(row.part(), Counts.of(row.status(), added ? 1 : -1), Counts::plus);
-    if (view.period() != null) {
-      Span span = Span.of(periodOf(row), row, added);
-      spans.merge(keys.span(span.period(), span.origin()), span, Span::plus);
-    }
+    periods.count(row, added);
     if (row.status().isListed()) {
       Key posting = keys.listed().plus(row.position());
       if (added) {
@@ -198,13 +188,7 @@ final class RowWriter {
       }
     }
     cells.forEach((key, cell) -> draft.put(key, cell.sums().count() == 0 ? null : cell.encode()));
-    draft.load(spans.keySet());
-    spans.forEach(
-        (key, change) -> {
-          byte[] content = draft.get(key);
-          Span span = content == null ? change : change.plus(Span.decode(content));
-          draft.put(key, span.counts().equals(Counts.NONE) ? null : span.encode());
-        });
+    periods.finish();
     counted.replaceAll((part, change) -> before.getOrDefault(part, Counts.NONE).plus(change));
     draft.load(counted.keySet().stream().map(keys::counts).toList());
     counted.forEach(

@@ -107,8 +107,8 @@ final class Totals {
       if (totals.size() == limit || work > MAX_WORK) {
         return new ResultPage<>(totals, place.token());
       }
-      long start = window == null ? selection.from() : window.start(first.getAsLong(), zone);
-      long end = window == null ? selection.to() : window.end(start, zone);
+      long start = window == null ? selection.from() : reader.view.start(window, first.getAsLong());
+      long end = window == null ? selection.to() : reader.view.end(window, start);
       long from = Math.max(start, selection.from());
       Groups groups =
           new Groups(

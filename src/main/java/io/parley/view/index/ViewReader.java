@@ -1,7 +1,10 @@
 package io.parley.view.index;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
+import io.parley.view.EntryReader;
+import io.parley.view.EventTime;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ViewReader {
   private static final int MAX_CHUNK = 1024;
+
+  private static final int MAX_OMITTED = 10_000;
 
   /** A page of a search ends after this many rows, even if few of them match (I8). */
   private static final int MAX_EXAMINED = 65_536;
@@ -42,14 +48,16 @@ public final class ViewReader {
     }
   }
 
+  final Build build;
   final ViewDefinition view;
   final Keys keys;
   final SortedRows rows;
   private final Directory directory;
 
-  ViewReader(ViewDefinition view, Keys keys, SortedRows rows, Directory directory) {
-    this.view = view;
-    this.keys = keys;
+  ViewReader(Build build, SortedRows rows, Directory directory) {
+    this.build = build;
+    this.view = build.view;
+    this.keys = build.keys;
     this.rows = rows;
     this.directory = directory;
   }
@@ -86,6 +94,40 @@ public final class ViewReader {
         row -> row.status().isListed() && selection.streams().test(row.stream()),
         after,
         limit);
+  }
+
+  /**
+   * Counts the rejected entries and conflicts that totals may lack. Only streams and times select
+   * them, and a rejected entry without a readable time may be of any time. If there are too many to
+   * read, it counts those of all times.
+   */
+  public Counts omitted(Selection selection) {
+    Counts all = build.counts(selection.streams());
+    Counts everywhere = build.counts(stream -> true);
+    if (all.rejected() + all.conflicts() == 0
+        || everywhere.rejected() + everywhere.conflicts() > MAX_OMITTED
+        || (selection.from() == EventTime.MIN && selection.to() == EventTime.MAX)) {
+      return new Counts(0, 0, all.conflicts(), all.rejected());
+    }
+    return rejected(Selection.ALL, null, MAX_OMITTED).items().stream()
+        .filter(row -> selection.streams().test(row.stream()))
+        .filter(
+            row ->
+                EntryReader.isUndated(view, row.reading())
+                    || (selection.from() <= row.reading().time()
+                        && row.reading().time() < selection.to()))
+        .map(row -> Counts.of(row.status(), 1))
+        .reduce(Counts.NONE, Counts::plus);
+  }
+
+  /** The rows with an entry's identity and stream, in any order. The entry needs no body. */
+  public List<ViewRow> copies(Entry entry) {
+    Key identity = ViewRow.identityOf(entry);
+    return identity == null
+        ? List.of()
+        : new PeriodRows(this)
+            .withIdentities(Stream.of(identity))
+            .getOrDefault(identity, List.of());
   }
 
   static boolean counts(Selection selection, ViewRow row) {

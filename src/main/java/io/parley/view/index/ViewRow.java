@@ -7,9 +7,14 @@ import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
+import io.parley.replica.internal.IdWindow;
 import io.parley.view.EntryReader;
+import io.parley.view.Fate;
 import io.parley.view.Reading;
+import io.parley.view.Sighting;
+import io.parley.view.ViewDefinition;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param digest the entry's, by which an erasure names it
  * @param entryKey the entry's own key, which need not be the view's
  * @param identity a hash of the entry's identity and stream
+ * @param identified null without an identity or a body
  * @param copied whether the view has another entry with that identity
  */
 public record ViewRow(
@@ -29,6 +35,7 @@ public record ViewRow(
     Hash digest,
     @Nullable String entryKey,
     @Nullable Key identity,
+    @Nullable Identified identified,
     Status status,
     boolean copied,
     Reading reading) {
@@ -36,12 +43,22 @@ public record ViewRow(
   /** Only counted entries are in totals and searches. */
   public enum Status {
     COUNTED,
-    /** An earlier entry has its identity and its content. */
+    /** An earlier or a billed entry has its identity and its content. */
     DUPLICATE,
-    /** An earlier entry has its identity, with other content. */
+    /** An earlier or a billed entry is its {@link Sighting rival}, with other content. */
     CONFLICT,
     /** See {@link Reading#rejection}. */
     REJECTED;
+
+    /** As long as no statement has read the row. */
+    public Fate fate() {
+      return switch (this) {
+        case COUNTED -> Fate.UNBILLED;
+        case DUPLICATE -> Fate.REPEATED;
+        case CONFLICT -> Fate.CONFLICT;
+        case REJECTED -> Fate.REJECTED;
+      };
+    }
 
     boolean isListed() {
       return this == CONFLICT || this == REJECTED;
@@ -50,36 +67,70 @@ public record ViewRow(
 
   private static final Status[] STATUSES = Status.values();
 
-  /** The row of an entry that has no earlier copy. */
-  public static ViewRow of(Entry entry, Reading reading) {
-    Hash identity = entry.header().identity();
-    // Users who share no stream may use one source's numbers independently.
-    Key inStream =
-        identity == null
-            ? null
-            : new Bytes.Writer()
-                .bytes(identity.bytes())
-                .text(entry.stream())
-                .toHash(Keys.LONG_HASH);
+  /** The row of an entry that has no earlier copy. It is for a reader that knows no id window. */
+  public static ViewRow of(ViewDefinition view, Entry entry, Reading reading) {
+    return of(view, entry, reading, any -> IdWindow.UNLIMITED);
+  }
+
+  static ViewRow of(
+      ViewDefinition view, Entry entry, Reading reading, Function<Entry, IdWindow> windows) {
+    Key identity = identityOf(entry);
+    String site = EntryReader.site(entry);
     return new ViewRow(
             entry.stamp(),
             entry.sequence(),
             entry.stream(),
-            EntryReader.site(entry),
+            site,
             entry.digest(),
             entry.attributes().key(),
-            inStream,
+            identity,
+            identity == null || !entry.hasBody()
+                ? null
+                : new Identified(
+                    Sighting.of(view, entry, reading), windows.apply(entry), site != null),
             Status.COUNTED,
             false,
             reading)
         .with(Status.COUNTED, false);
   }
 
+  /** See {@link #identity}. The entry needs no body. */
+  public static @Nullable Key identityOf(Entry entry) {
+    Hash identity = entry.header().identity();
+    // Users who share no stream may use one source's numbers independently.
+    return identity == null
+        ? null
+        : new Bytes.Writer().bytes(identity.bytes()).text(entry.stream()).toHash(Keys.LONG_HASH);
+  }
+
+  /** The row must have an identity and a body. */
+  public Sighting sighting() {
+    return Objects.requireNonNull(identified).sighting();
+  }
+
+  /** The same row, as if its node had had another window. */
+  public ViewRow within(IdWindow window) {
+    Identified other =
+        identified == null ? null : new Identified(sighting(), window, identified.ofSite());
+    return new ViewRow(
+        stamp, sequence, stream, site, digest, entryKey, identity, other, status, copied, reading);
+  }
+
   /** The first copy of an identity is counted, unless it is rejected. */
-  ViewRow with(Status next, boolean hasCopies) {
+  public ViewRow with(Status next, boolean hasCopies) {
     Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
     return new ViewRow(
-        stamp, sequence, stream, site, digest, entryKey, identity, actual, hasCopies, reading);
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        entryKey,
+        identity,
+        identified,
+        actual,
+        hasCopies,
+        reading);
   }
 
   public EntryRef ref() {
@@ -118,11 +169,14 @@ public record ViewRow(
             .text(site)
             .bytes(digest.bytes())
             .text(entryKey)
-            .bytes(identity == null ? null : identity.bytes())
-            .natural(status.ordinal())
-            .natural(copied ? 1 : 0)
-            .fixed(reading.time())
-            .natural(sameKey ? 1 : 0);
+            .bytes(identity == null ? null : identity.bytes());
+    if (identified != null) {
+      identified.write(out);
+    }
+    out.natural(status.ordinal())
+        .natural(copied ? 1 : 0)
+        .fixed(reading.time())
+        .natural(sameKey ? 1 : 0);
     if (!sameKey) {
       out.text(reading.key());
     }
@@ -146,6 +200,7 @@ public record ViewRow(
         digest,
         entryKey,
         identity == null ? null : new Key(identity),
+        identity == null ? null : Identified.read(in),
         STATUSES[in.count()],
         in.count() == 1,
         new Reading(

@@ -128,10 +128,8 @@ public final class QueryParser {
     // In a query, an offset's plus sign that is not encoded arrives as a space.
     return text == null
         ? otherwise
-        : EventTime.bound(
-            parameter,
-            text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) (?=\\d\\d:\\d\\d$)", "+"),
-            view.zone());
+        : view.readBound(
+            parameter, text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) (?=\\d\\d:\\d\\d$)", "+"));
   }
 
   /** An empty value counts as absent. */

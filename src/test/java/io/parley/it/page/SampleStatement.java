@@ -101,7 +101,7 @@ final class SampleStatement {
     Heading heading = new Heading("usage", VIEW, VIEW.periodNamed("2027-01"), number);
     Tally tally = new Tally(VIEW, null, 1);
     billed.forEach(
-        one -> tally.add(ViewRow.of(one, new EntryReader(VIEW).read(one).orElseThrow())));
+        one -> tally.add(ViewRow.of(VIEW, one, new EntryReader(VIEW).read(one).orElseThrow())));
     JsonObject totals = tally.lines(key -> 0).findFirst().orElseThrow().json(VIEW).build();
     JsonObject about = heading.opening().build();
     Entry opening = write(writer, heading.opening());

@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
-import io.parley.view.EventTime;
+import io.parley.view.ViewDefinition;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -163,7 +162,9 @@ class StatementFileTest {
 
   private static String atTheServer(String time, String zone) {
     try {
-      return Long.toString(EventTime.bound("time", time, ZoneId.of(zone)));
+      return Long.toString(
+          ViewDefinition.parse("{\"streams\":\"a\",\"zone\":\"" + zone + "\"}")
+              .readBound("time", time));
     } catch (InvalidInputException e) {
       return "rejected";
     }

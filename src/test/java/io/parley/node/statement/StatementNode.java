@@ -93,7 +93,7 @@ final class StatementNode {
     String next = null;
     do {
       String after = next;
-      var page = node.views.get(VIEW).read(false, rows -> totals.page(rows, after, limit)).value();
+      var page = totals.read(false, rows -> totals.page(rows, after, limit)).value();
       all.addAll(page.items());
       next = page.next();
     } while (next != null);

@@ -1,0 +1,72 @@
+package io.parley.node.statement;
+
+import io.parley.node.view.Overruns;
+import io.parley.node.view.SiteReports;
+import io.parley.node.view.SiteReports.Shortfall;
+import io.parley.node.view.View;
+import io.parley.node.view.Views;
+import io.parley.statement.Account;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
+import io.parley.view.Period;
+import io.parley.view.index.PeriodState;
+import java.util.List;
+
+/**
+ * Accounts for the entries that a view has never read, because they were gone before it could, or
+ * have never left a site. Their times are unknown, so any entry that was appended since a period
+ * began may be one of it.
+ *
+ * @param expiredBefore the greatest timestamp of an entry that expired before the view was defined
+ */
+record Unseen(
+    Views views, View view, PeriodState state, List<Shortfall> shortfalls, long expiredBefore) {
+
+  /**
+   * What the period's next statement may lack.
+   *
+   * @param closed the period's statements so far
+   * @param late whether the period has unbilled entries, which shows that it is still being loaded
+   */
+  Account of(Period period, List<Statement> closed, boolean late) {
+    Summary last = closed.isEmpty() ? null : closed.get(closed.size() - 1).summary();
+    long opened = last == null ? 0 : last.place().opened();
+    List<String> missing = last == null ? List.of() : last.missing();
+    boolean open = last == null || late || opened < period.end();
+    long start = Math.max(1, period.start());
+    Account.Builder account = new Account.Builder();
+    if (open || !missing.isEmpty()) {
+      if (state.unreadErased() >= Math.max(start, opened)) {
+        account.addAnywhere(Fates.unknown(Fate.ERASED));
+      }
+      if (state.unreadExpired() >= Math.max(start, opened)) {
+        account.addAnywhere(
+            Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
+      }
+      long unbilled =
+          Math.max(Overruns.since(views, view.name(), opened), last == null ? expiredBefore : 0);
+      if (Math.min(unbilled, state.unreadExpired()) >= start) {
+        account.addAnywhere(Fates.unknown(Fate.LOST));
+      }
+    }
+    boolean dated = view.definition().time() != null;
+    for (Shortfall one : shortfalls) {
+      if (one.reported() > opened
+          && one.to() >= period.start()
+          && (dated || one.from() < period.end())
+          && (open || missing.contains(Missing.name(one.site())))) {
+        Fate fate = one.cause() == SiteReports.Cause.LOST ? Fate.LOST : Fate.ERASED;
+        boolean exact =
+            !dated
+                && last == null
+                && one.count() >= 0
+                && period.has(one.from())
+                && period.has(one.to());
+        account.add(one.site(), exact ? Fates.of(fate, one.count()) : Fates.unknown(fate));
+      }
+    }
+    return account.build();
+  }
+}

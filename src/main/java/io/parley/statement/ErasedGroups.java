@@ -1,0 +1,64 @@
+package io.parley.statement;
+
+import io.parley.crdt.VersionVector;
+import io.parley.view.index.Cell;
+import io.parley.view.index.PeriodRows;
+import io.parley.view.index.RemovalSet.Erasures;
+import io.parley.view.index.Trace;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Finds the groups of a statement's lines whose entries were erased after they had been billed. */
+public final class ErasedGroups {
+  private final Erasures erasures;
+  private final long opened;
+
+  /** By {@link Trace#group}. */
+  private final Map<Integer, Long> counts = new HashMap<>();
+
+  /**
+   * Whether entries may have been erased that have left no trace here, and that no key explains.
+   */
+  private final boolean untraced;
+
+  public ErasedGroups(Statement statement, Chain chain, PeriodRows rows, Erasures erasures) {
+    Summary summary = statement.summary();
+    this.erasures = erasures;
+    this.opened = summary.place().opened();
+    VersionVector after = chain.cursorBefore(statement);
+    VersionVector upTo = summary.cursor();
+    rows.forEachErased(
+        statement.period(),
+        chunk ->
+            chunk.stream()
+                .filter(
+                    one ->
+                        one.erased() >= opened
+                            && one.ref().isCoveredBy(upTo)
+                            && !one.ref().isCoveredBy(after))
+                .forEach(one -> counts.merge(one.group(), 1L, Long::sum)));
+    boolean ownKeys = summary.heading().definition().key() == null;
+    this.untraced =
+        Math.max(rows.state().unreadErased(), rows.state().unreadExpired())
+                >= summary.figures().earliest()
+            && erasures.all().stream()
+                .anyMatch(
+                    one -> one.absence().time() >= opened && (one.entry() != null || !ownKeys));
+  }
+
+  /** Whether all entries of a group were erased. */
+  public boolean hasAll(Cell group) {
+    String key = group.key();
+    return (key != null && erasures.coversKey(key, group.stream(), opened))
+        || count(group) >= group.sums().count();
+  }
+
+  /** Whether the group's figures may include an erased entry. */
+  public boolean mayHaveSome(Line line, Cell group) {
+    return untraced || (line.detail() == Line.Detail.FIELDS ? count(group) > 0 : !counts.isEmpty());
+  }
+
+  private long count(Cell group) {
+    return counts.isEmpty() ? 0 : counts.getOrDefault(Trace.groupOf(group), 0L);
+  }
+}

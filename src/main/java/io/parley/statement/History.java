@@ -1,0 +1,90 @@
+package io.parley.statement;
+
+import io.parley.crdt.VersionVector;
+import io.parley.view.Period;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.Key;
+import io.parley.view.index.PeriodRows;
+import io.parley.view.index.ViewRow;
+import io.parley.view.index.ViewRow.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A view's statements, and what it takes to compare rows with them.
+ *
+ * @param lacking the statements that may have billed entries which are gone
+ */
+public record History(ViewDefinition view, Chain chain, List<Statement> lacking, Source source) {
+  /** Port: reads the entries of statements. */
+  public interface Source {
+    /** What a statement lists of some identities. */
+    List<IdentityBlock> identitiesAmong(Statement statement, IdentitySet candidates);
+
+    /** How many entries of a {@link Tally#keyOf key} a statement has billed. */
+    long entriesOf(Statement statement, String key);
+  }
+
+  /** Some rows, which can be read more than once. */
+  @FunctionalInterface
+  public interface Chunks {
+    void forEach(Consumer<List<ViewRow>> action);
+  }
+
+  /**
+   * Can judge only these rows and their copies, so that memory does not grow with the statements.
+   */
+  public Billing billing(Chunks rows, VersionVector upTo) {
+    AtomicReference<IdentitySet> known = new AtomicReference<>();
+    return new Billing(
+        view,
+        chain,
+        upTo,
+        lacking,
+        statement -> {
+          if (known.get() == null) {
+            known.set(identitiesOf(rows));
+          }
+          return source.identitiesAmong(statement, Objects.requireNonNull(known.get()));
+        });
+  }
+
+  private static IdentitySet identitiesOf(Chunks rows) {
+    IdentitySet identities = new IdentitySet();
+    rows.forEach(
+        chunk ->
+            chunk.stream()
+                .flatMap(row -> Stream.ofNullable(row.identity()))
+                .forEach(identities::add));
+    return identities;
+  }
+
+  /** The rows of a period beyond a cursor. */
+  public static Chunks after(PeriodRows rows, Period period, VersionVector cursor) {
+    return cursor.size() == 0
+        ? action -> rows.forEach(period, null, action)
+        : action -> rows.forEachAfter(period, cursor, action);
+  }
+
+  /** The rows of a key that a statement has billed, the newest first. */
+  public void forEachBilled(
+      PeriodRows rows, Statement statement, String key, Consumer<ViewRow> action) {
+    Chunks chunks = each -> rows.forEach(statement.period(), key, each);
+    Billing billing = billing(chunks, statement.summary().cursor());
+    chunks.forEach(
+        chunk -> {
+          Map<Key, List<ViewRow>> copies = rows.copies(chunk);
+          chunk.stream()
+              .filter(row -> key.equals(row.reading().key()) && billing.isReadBy(statement, row))
+              .filter(
+                  row ->
+                      billing.judge(row, copies.getOrDefault(row.identity(), List.of())).status()
+                          == Status.COUNTED)
+              .forEach(action);
+        });
+  }
+}

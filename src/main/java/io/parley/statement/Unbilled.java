@@ -1,0 +1,195 @@
+package io.parley.statement;
+
+import io.parley.crdt.VersionVector;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
+import io.parley.view.Measure;
+import io.parley.view.Period;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.Key;
+import io.parley.view.index.PeriodRows;
+import io.parley.view.index.Trace;
+import io.parley.view.index.ViewRow;
+import io.parley.view.index.ViewRow.Status;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a period that its next statement reads. For one thread. */
+public final class Unbilled {
+  /** Gets each row that the statement bills. */
+  @FunctionalInterface
+  public interface Observer {
+    /**
+     * @param rules the earliest by which it counts; see {@link Heading#rules}
+     */
+    void accept(ViewRow row, int rules);
+  }
+
+  /**
+   * What a pass has found.
+   *
+   * @param repeats the rows that repeat an entry of another period's statement, which is gone
+   */
+  public record Found(Account account, long repeats) {}
+
+  /** The lines are made as they are consumed. */
+  public record Pass(Tally tally, Stream<Line> lines, Found found) {}
+
+  private final History history;
+  private final PeriodRows rows;
+  private final Period period;
+  private final VersionVector base;
+  private final VersionVector upTo;
+  private final History.Chunks chunks;
+  private final Billing billing;
+
+  /**
+   * @param upTo the cursor of the next statement
+   */
+  public Unbilled(History history, PeriodRows rows, Period period, VersionVector upTo) {
+    this.history = history;
+    this.rows = rows;
+    this.period = period;
+    this.base = history.chain().cursor(period);
+    this.upTo = upTo;
+    this.chunks = History.after(rows, period, base);
+    this.billing = history.billing(chunks, upTo);
+  }
+
+  /** Gives an observer the rows that count, and accounts for all others. */
+  public Found forEach(Observer observer) {
+    Account.Builder account = new Account.Builder();
+    long gone = addTraces(account);
+    Scan scan = new Scan(account, observer);
+    chunks.forEach(scan::add);
+    if (addTraces(new Account.Builder()) != gone) {
+      // A row that has left meanwhile may or may not have been passed.
+      account.addAnywhere(Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
+      account.addAnywhere(lost() ? Fates.unknown(Fate.LOST) : Fates.NONE);
+    }
+    return new Found(account.build(), scan.repeats);
+  }
+
+  private boolean lost() {
+    return rows.spans(period).stream().anyMatch(span -> span.gone().count(Fate.LOST) > 0);
+  }
+
+  private long addTraces(Account.Builder account) {
+    long[] count = {0};
+    rows.forEachTrace(
+        period,
+        chunk -> {
+          for (Trace trace : chunk) {
+            if (trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base)) {
+              account.add(trace.site(), Fates.of(trace.fate(), 1));
+              count[0]++;
+            }
+          }
+        });
+    return count[0];
+  }
+
+  private final class Scan {
+    private final Account.Builder account;
+    private final Observer observer;
+
+    /** The counted rows that have copies, by their identity, and also with the number of copies. */
+    private final IdentitySet passed = new IdentitySet();
+
+    private final IdentitySet passedAmong = new IdentitySet();
+    private long repeats;
+
+    Scan(Account.Builder account, Observer observer) {
+      this.account = account;
+      this.observer = observer;
+    }
+
+    void add(List<ViewRow> chunk) {
+      Map<Key, List<ViewRow>> all = rows.copies(chunk);
+      for (ViewRow row : chunk) {
+        if (billing.isNew(row)) {
+          List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
+          Billing.Verdict verdict = billing.judge(row, copies);
+          account.add(row.site(), Fates.of(verdict.status().fate(), 1));
+          repeats += verdict.elsewhere() ? 1 : 0;
+          if (verdict.status() == Status.COUNTED) {
+            requireSameCopies(row, copies);
+            observer.accept(
+                row,
+                billing.countsByFirstRules(row, copies)
+                    ? Heading.FIRST_RULES
+                    : Heading.REUSE_RULES);
+          }
+        }
+      }
+    }
+
+    /** If a copy is erased after it was passed, its rival looks like the first. */
+    private void requireSameCopies(ViewRow row, List<ViewRow> copies) {
+      Key identity = row.identity();
+      if (identity == null || (!row.copied() && !passed.has(identity))) {
+        return;
+      }
+      long covered = copies.stream().filter(one -> one.ref().isCoveredBy(upTo)).count();
+      Key among =
+          new Key(
+              ByteBuffer.allocate(Long.BYTES)
+                  .putLong(IdentitySet.hash(identity) + covered)
+                  .array());
+      if (passed.has(identity) && !passedAmong.has(among)) {
+        throw new RowsChangedException(
+            "Entries of %s were removed while it was read; try again".formatted(period.name()));
+      }
+      passed.add(identity);
+      passedAmong.add(among);
+    }
+  }
+
+  /**
+   * Makes one pass.
+   *
+   * @param observer gets every row that counts, whatever its key
+   */
+  public Pass tally(@Nullable String after, int maxKeys, Observer observer) {
+    ViewDefinition view = history.view();
+    List<Statement> earlier = history.chain().of(period);
+    Tally tally = new Tally(view, after, maxKeys);
+    Found found =
+        forEach(
+            (row, rules) -> {
+              observer.accept(row, rules);
+              tally.add(row);
+            });
+    if (earlier.isEmpty()
+        || view.values().stream().noneMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
+      return new Pass(tally, tally.lines(key -> 0), found);
+    }
+    long[] present = {0};
+    rows.forEach(
+        period,
+        null,
+        chunk ->
+            chunk.stream()
+                .filter(row -> row.status() == Status.COUNTED && row.ref().isCoveredBy(base))
+                .forEach(
+                    row -> {
+                      present[0]++;
+                      tally.addEarlier(row);
+                    }));
+    boolean whole =
+        present[0] == earlier.stream().mapToLong(one -> one.summary().figures().entries()).sum();
+    return new Pass(
+        tally,
+        tally.lines(
+            key ->
+                whole
+                    ? 0
+                    : earlier.stream()
+                        .mapToLong(one -> history.source().entriesOf(one, key))
+                        .sum()),
+        found);
+  }
+}

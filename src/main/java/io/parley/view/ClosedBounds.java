@@ -1,0 +1,83 @@
+package io.parley.view;
+
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The closed periods whose bounds differ from what the zone's rules give today. A closed period
+ * keeps its bounds, and its neighbours join them.
+ *
+ * @param byName such as {@code 2027-01}
+ */
+public record ClosedBounds(SortedMap<String, Bounds> byName) {
+  public static final ClosedBounds NONE = new ClosedBounds(Collections.emptySortedMap());
+
+  /** As a statement has them, with the offsets that the zone had then. */
+  public record Bounds(String start, String end) {
+    public Period period(String name) {
+      return new Period(name, micros(start), micros(end));
+    }
+
+    private static long micros(String time) {
+      return EventTime.micros(OffsetDateTime.parse(time).toInstant());
+    }
+  }
+
+  public boolean isEmpty() {
+    return byName.isEmpty();
+  }
+
+  ClosedBounds with(String name, Bounds bounds) {
+    SortedMap<String, Bounds> more = new TreeMap<>(byName);
+    more.putIfAbsent(name, bounds);
+    return new ClosedBounds(Collections.unmodifiableSortedMap(more));
+  }
+
+  /** The period that has this time. */
+  Period at(long time, Window unit, ZoneId zone) {
+    Period byRules = Period.at(time, unit, zone);
+    Period period = adjusted(byRules, unit, zone);
+    return period.has(time)
+        ? period
+        : adjusted(
+            Period.at(time < period.start() ? byRules.start() - 1 : byRules.end(), unit, zone),
+            unit,
+            zone);
+  }
+
+  /** Takes a period as today's rules have it. */
+  Period adjusted(Period period, Window unit, ZoneId zone) {
+    if (isEmpty()) {
+      return period;
+    }
+    return closed(period)
+        .orElseGet(
+            () ->
+                new Period(
+                    period.name(),
+                    closed(Period.at(period.start() - 1, unit, zone))
+                        .map(Period::end)
+                        .orElse(period.start()),
+                    closed(Period.at(period.end(), unit, zone))
+                        .map(Period::start)
+                        .orElse(period.end())));
+  }
+
+  private Optional<Period> closed(Period period) {
+    return Optional.ofNullable(byName.get(period.name())).map(one -> one.period(period.name()));
+  }
+
+  /** Moves a time without an offset, as read by today's rules, into the period of its date. */
+  long local(long time, Window unit, ZoneId zone) {
+    Period byRules = Period.at(time, unit, zone);
+    Period period = adjusted(byRules, unit, zone);
+    long moved = closed(byRules).isPresent() ? time + period.start() - byRules.start() : time;
+    return time == byRules.start()
+        ? period.start()
+        : Math.max(period.start(), Math.min(period.end() - 1, moved));
+  }
+}

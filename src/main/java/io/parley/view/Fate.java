@@ -1,0 +1,26 @@
+package io.parley.view;
+
+import java.util.Locale;
+
+/** What has become of an entry in a view's period. Each entry has exactly one fate. */
+public enum Fate {
+  /** It is in a statement, whatever has happened to it since. */
+  BILLED,
+  /** It counts, and is in no statement yet. */
+  UNBILLED,
+  /** Another entry with its identity and content has counted. */
+  REPEATED,
+  /** The view cannot read it. */
+  REJECTED,
+  /** Another entry with its identity, but other content, has counted. */
+  CONFLICT,
+  /** It was erased before a statement had read it. */
+  ERASED,
+  /** A hard limit or a gap took it before it was billed. */
+  LOST;
+
+  /** The name of its count in JSON. */
+  public String label() {
+    return this == CONFLICT ? "conflicts" : name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,61 @@
+package io.parley.view.index;
+
+import io.parley.replica.EntryRef;
+import io.parley.replica.Stamp;
+import io.parley.view.Fate;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a view with periods keeps of an entry that was erased or has expired, so that the period can
+ * still account for it. It has no key, time or value of the event.
+ *
+ * @param group a short hash of the entry's group in a statement; see {@link #groupOf}
+ * @param erased when; 0 if it has expired
+ */
+public record Trace(
+    Stamp stamp, String stream, @Nullable String site, Fate fate, int group, long erased) {
+  static Trace of(ViewRow row, Fate fate) {
+    return new Trace(row.stamp(), row.stream(), row.site(), fate, 0, 0);
+  }
+
+  /** For a counted row, whose group must not return to the totals through a statement. */
+  static Trace ofErased(ViewRow row, long time) {
+    int group = groupOf(Cell.of(Grain.DAYS_BY_ALL, row, List.of()));
+    return new Trace(row.stamp(), row.stream(), row.site(), Fate.ERASED, group, time);
+  }
+
+  /** For a cell with the key and all fields. */
+  public static int groupOf(Cell cell) {
+    return ByteBuffer.wrap(cell.id().bytes()).getInt(Long.BYTES);
+  }
+
+  public EntryRef ref() {
+    return new EntryRef(stamp.origin(), stamp.version());
+  }
+
+  byte[] encode() {
+    return new Bytes.Writer()
+        .origin(stamp.origin())
+        .natural(stamp.version())
+        .fixed(stamp.timestamp())
+        .text(stream)
+        .text(site)
+        .text(fate.name())
+        .natural(Integer.toUnsignedLong(group))
+        .natural(erased)
+        .toBytes();
+  }
+
+  static Trace decode(byte[] bytes) {
+    Bytes.Reader in = new Bytes.Reader(bytes);
+    return new Trace(
+        new Stamp(in.origin(), in.natural(), in.fixed()),
+        in.name(),
+        in.text(),
+        Fate.valueOf(in.name()),
+        (int) in.natural(),
+        in.natural());
+  }
+}
