@@ -1,5 +1,8 @@
 package io.parley.access;
 
+import java.util.function.Supplier;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.StreamPattern;
 import java.util.ArrayList;
@@ -13,13 +16,16 @@ import java.util.Set;
  *
  * @param readNames prefixes; the empty one matches every name
  * @param writeNames prefixes, likewise
+ * @param statements gives the streams of statements that a caller may read who cannot read all
+ *     streams. A pattern is not enough for those. It may block, and fail if it cannot tell
  */
 public record Rights(
     List<StreamPattern> readStreams,
     List<StreamPattern> appendStreams,
     List<String> readNames,
-    List<String> writeNames) {
+    List<String> writeNames, Supplier<List<String>> statements) {
   private static final StreamPattern ANY = new StreamPattern("**");
+  private static final Supplier<List<String>> NO_STATEMENTS = List::of;
 
   /** The rights of a caller whom only roles limit. */
   public static final Rights ALL = new Rights(List.of(ANY), List.of(ANY), List.of(""), List.of(""));
@@ -30,6 +36,30 @@ public record Rights(
     appendStreams = List.copyOf(appendStreams);
     readNames = List.copyOf(readNames);
     writeNames = List.copyOf(writeNames);
+  }
+
+  /** Rights as they are stored, which include no statements unless they include all streams. */
+  public Rights(List<StreamPattern> readStreams, List<StreamPattern> appendStreams, List<String> readNames, List<String> writeNames) {
+    this(readStreams, appendStreams, readNames, writeNames, NO_STATEMENTS);
+  }
+
+  public Rights withStatements(Supplier<List<String>> streams) {
+    return new Rights(readStreams, appendStreams, readNames, writeNames, streams);
+  }
+
+  /** Whether it depends on the views which streams the caller may read. */
+  public boolean dependsOnViews() {
+    return !readsAllStreams() && readStreams.stream().anyMatch(one -> StatementStreams.overlaps(one.text()));
+  }
+
+  /** Narrows a request's filter to the streams for which {@link #mayReadStream} holds. */
+  public EntryFilter narrow(EntryFilter asked) {
+    EntryFilter filter = asked.inStreams(readStreams);
+    if (!dependsOnViews()) {
+      return filter;
+    }
+    List<StreamPattern> readable = statements.get().stream().filter(filter::matchesStream).map(StreamPattern::new).toList();
+    return new EntryFilter(filter.streams(), filter.key(), filter.from(), filter.to(), readable);
   }
 
   /** Whether any stream or name is excluded from reading or writing. */
@@ -46,11 +76,11 @@ public record Rights(
   }
 
   public boolean mayReadStream(String stream) {
-    return matches(readStreams, stream);
+    return matches(readStreams, stream) && (!StatementStreams.includes(stream) || readsAllStreams() || statements.get().contains(stream));
   }
 
   public boolean mayAppend(String stream) {
-    return matches(appendStreams, stream);
+    return matches(appendStreams, stream) && !StatementStreams.includes(stream);
   }
 
   public boolean mayReadName(String name) {
@@ -62,11 +92,24 @@ public record Rights(
   }
 
   public void requireReadStream(String stream) {
-    require(mayReadStream(stream), "stream", stream, "readStreams");
+    require(matches(readStreams, stream), "stream", stream, "readStreams");
+    if (!mayReadStream(stream)) {
+      throw new ForbiddenException(
+          "stream: got \"%s\", whose statements need the right to read all streams of their view".formatted(stream));
+    }
   }
 
   public void requireAppend(String stream) {
+    requireUnreserved(stream);
     require(mayAppend(stream), "stream", stream, "appendStreams");
+  }
+
+  /** Refuses an append that no rights allow. */
+  public static void requireUnreserved(String stream) {
+    if (StatementStreams.includes(stream)) {
+      throw new ForbiddenException(
+          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for statements".formatted(stream, StatementStreams.PREFIX));
+    }
   }
 
   public void requireReadName(String name) {

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,16 +12,32 @@ import org.jspecify.annotations.Nullable;
  *     caller's
  * @param from inclusive, in microseconds since the epoch
  * @param to exclusive
+ * @param statements a stream of statements must also match one of these; null: it need not
  */
 public record EntryFilter(
-    List<List<StreamPattern>> streams, @Nullable String key, long from, long to) {
+    List<List<StreamPattern>> streams, @Nullable String key, long from, long to, @Nullable List<StreamPattern> statements) {
   /** Selects every entry. */
   public static final EntryFilter ALL = new EntryFilter(List.of(), null, 0, Long.MAX_VALUE);
 
   /** Refuses an invalid key with an {@link io.parley.crdt.InvalidInputException}. */
   public EntryFilter {
     streams = streams.stream().<List<StreamPattern>>map(List::copyOf).toList();
+    statements = statements == null ? null : List.copyOf(statements);
+    if (statements != null && streams.isEmpty()) {
+      // Indexes take a filter without patterns for one that selects every stream.
+      streams = List.of(List.of(new StreamPattern("**")));
+    }
     EntryAttributes.check("key", key);
+  }
+
+  /** A filter that treats the streams of statements like any other. */
+  public EntryFilter(List<List<StreamPattern>> streams, @Nullable String key, long from, long to) {
+    this(streams, key, from, to, null);
+  }
+
+  /** The same with another key, or with null for any. */
+  public EntryFilter withKey(@Nullable String other) {
+    return new EntryFilter(streams, other, from, to, statements);
   }
 
   /** Narrows it to the streams that match any of these patterns. */
@@ -30,12 +47,17 @@ public record EntryFilter(
     }
     List<List<StreamPattern>> narrowed = new ArrayList<>(streams);
     narrowed.add(patterns);
-    return new EntryFilter(narrowed, key, from, to);
+    return new EntryFilter(narrowed, key, from, to, statements);
   }
 
   /** Whether it selects entries of this stream. */
   public boolean matchesStream(String stream) {
-    return streams.stream().allMatch(any -> any.stream().anyMatch(p -> p.matches(stream)));
+    return streams.stream().allMatch(any -> anyMatches(any, stream))
+        && (statements == null || !StatementStreams.includes(stream) || anyMatches(statements, stream));
+  }
+
+  private static boolean anyMatches(List<StreamPattern> patterns, String stream) {
+    return patterns.stream().anyMatch(pattern -> pattern.matches(stream));
   }
 
   /** Whether it selects this entry. */

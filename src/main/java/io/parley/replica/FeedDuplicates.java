@@ -139,7 +139,7 @@ final class FeedDuplicates {
       return filter.matches(copy);
     }
     return copy.header().partition() == new EntryAttributes(key, null, null).partition()
-        && new EntryFilter(filter.streams(), null, filter.from(), filter.to()).matches(copy);
+        && filter.withKey(null).matches(copy);
   }
 
   /** Whether the consumer has passed the copy by the time that it reaches the entry. */

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class FeedReader {
   private final Map<Origin, Long> passed = new HashMap<>();
   private VersionVector after;
   private EntryFilter filter = EntryFilter.ALL;
+  private boolean filtered;
   private int skipped;
   private int ignored;
 
@@ -66,6 +68,7 @@ final class FeedReader {
   /** The selected entries, with each identity once. */
   Feed read(LogIndex index, EntryFilter filter, LostWrites lost) {
     this.filter = filter;
+    this.filtered = true;
     after = after.merge(index.cuts(state, filter));
     return read(
         (origin, from, upTo, count, weight) ->
@@ -137,9 +140,14 @@ final class FeedReader {
     return !entry.hasBody() && !filter.matches(entry);
   }
 
+  /** A consumer would take such an entry for a part of a statement. */
+  private boolean isForged(Entry entry) {
+    return filtered && entry.hasBody() && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
+  }
+
   /** The cursor that has yet to pass an entry; null if the consumer has none. */
   private @Nullable VersionVector cursorBefore(Entry entry) {
-    VersionVector cursor = endsSearch(entry) ? null : position.cursorFor(entry);
+    VersionVector cursor = endsSearch(entry) || isForged(entry) ? null : position.cursorFor(entry);
     return cursor != null && cursor.get(entry.origin()) < entry.version() ? cursor : null;
   }
 

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.StatementStreams;
 import io.parley.merkle.Hash;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -42,9 +43,17 @@ public record GroupDefinition(
     return streams.stream().map(StreamPattern::new).toList();
   }
 
-  /** Selects the entries of all partitions. */
+  /**
+   * Selects the entries of all partitions. Statements need a pattern that names their streams, or
+   * {@code **}, because the right to any other pattern does not include them.
+   */
   public EntryFilter filter() {
-    return new EntryFilter(List.of(), null, from, Long.MAX_VALUE).inStreams(patterns());
+    List<StreamPattern> patterns = patterns();
+    List<StreamPattern> statements =
+        streams.contains("**") || streams.stream().noneMatch(StatementStreams::overlaps)
+            ? null
+            : patterns.stream().filter(one -> StatementStreams.includes(one.text())).toList();
+    return new EntryFilter(List.of(), null, from, Long.MAX_VALUE, statements).inStreams(patterns);
   }
 
   /** The same with another start. */

@@ -93,7 +93,7 @@ public class MetricsResource {
     RetentionMetrics retention = new RetentionMetrics(registry);
     retention.addStatus(cleaner.get().status(), rights, node.time());
     retention.addCounts(data.get().retention().dropped(), node.state());
-    EntryFilter readable = EntryFilter.ALL.inStreams(rights.readStreams());
+    EntryFilter readable = rights.narrow(EntryFilter.ALL);
     ViewMetrics.register(registry, views.get(), statements.get(), readable);
     StatementMetrics.register(registry, views.get(), statements.get(), readable);
     // These are read from the database, and a scrape must not wait for one that is down.

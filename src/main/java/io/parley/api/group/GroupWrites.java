@@ -1,5 +1,6 @@
 package io.parley.api.group;
 
+import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
@@ -32,6 +33,9 @@ public final class GroupWrites {
     request.rights().requireWriteName(name);
     JsonFields fields =
         request.fields("streams", "partitions", "start", "lease", "maxTries", "keep");
+    // The writer checks the streams, and cannot wait for the views that this needs.
+    List<String> statements = request.rights().statements().get();
+    Rights rights = request.rights().withStatements(() -> statements);
     Write<Boolean> write =
         request
             .data()
@@ -39,7 +43,7 @@ public final class GroupWrites {
             .putting(
                 name,
                 request.rights().isRestricted() ? request.user() : null,
-                definition -> GroupRights.requireStreams(request.rights(), name, definition),
+                definition -> GroupRights.requireStreams(rights, name, definition),
                 options(fields));
     return request
         .data()

@@ -1,5 +1,6 @@
 package io.parley.api.guard;
 
+import io.parley.node.statement.Statements;
 import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.access.Quotas;
@@ -46,6 +47,7 @@ public class AccessControl {
   @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
   @Inject private Service<Access> access;
+  @Inject private Service<Statements> statements;
   @Inject private SiteLogin sites;
   @Inject private Service<AuditTrail> audit;
 
@@ -115,7 +117,7 @@ public class AccessControl {
             ? sites.check(context, authorization)
             : access.get().authenticator().login(authorization, from);
     if (login instanceof Login.Accepted accepted) {
-      context.setCaller(accepted.caller());
+      context.setCaller(withStatements(accepted.caller(), context.route()));
       return Optional.empty();
     } else if (login instanceof Login.Refused refused) {
       return ofSite
@@ -131,6 +133,13 @@ public class AccessControl {
       return Optional.of(Problem.of(ProblemKind.REPLICATION, busy.why()));
     }
     return unauthenticated("Authorization: got none, want a user's name and password");
+  }
+
+  /** Monitoring must work while the database does not, so it shows such callers no statements. */
+  private Caller withStatements(Caller caller, Route route) {
+    return caller.rights().dependsOnViews() && route.role() != Role.MONITOR
+        ? statements.get().admit(caller)
+        : caller;
   }
 
   private Optional<Problem> quota(RequestContext context) {

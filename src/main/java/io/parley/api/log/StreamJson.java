@@ -48,7 +48,7 @@ public final class StreamJson {
       @Nullable String limit,
       @Nullable String after) {
     EntryFilter filter =
-        EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)).inStreams(rights.readStreams());
+        rights.narrow(EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)));
     int max = Paging.limit(limit);
     String last = after == null ? "" : Cursor.decode(LIST, after);
     Policies<RetentionCell, RetentionLimits> policies = data.retention().policies().all();

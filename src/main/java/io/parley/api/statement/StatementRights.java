@@ -1,5 +1,6 @@
 package io.parley.api.statement;
 
+import io.parley.node.statement.StatementAccess;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.replica.EntryFilter;
@@ -15,11 +16,7 @@ final class StatementRights {
 
   /** Whether the rights cover every stream that a definition can match. */
   static boolean cover(EntryFilter rights, ViewDefinition definition) {
-    return rights.streams().stream()
-        .map(any -> any.stream().map(StreamPattern::text).toList())
-        .allMatch(
-            any ->
-                definition.streams().stream().allMatch(one -> Patterns.anyCovers(any, one.text())));
+    return StatementAccess.covers(rights, definition);
   }
 
   /** A view that was deleted and defined again may have statements about other streams. */

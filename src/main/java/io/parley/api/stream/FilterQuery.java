@@ -48,7 +48,7 @@ public record FilterQuery(
 
   /** As {@link #parse}, narrowed to the streams that the caller may read. */
   public EntryFilter readableBy(Caller caller) {
-    return parse().inStreams(caller.rights().readStreams());
+    return caller.rights().narrow(parse());
   }
 
   private static long micros(String name, String text) {

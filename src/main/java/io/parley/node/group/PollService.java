@@ -1,5 +1,6 @@
 package io.parley.node.group;
 
+import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -290,7 +291,7 @@ public final class PollService {
                     .toList());
   }
 
-  /** Empty if the entry is no longer in the log. */
+  /** Empty if the entry is no longer in the log, or only an earlier release would deliver it. */
   private Optional<Item> replay(Start start, EntryFilter filter, EntryRef ref) {
     Optional<Item> found =
         index.entries(filter, ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream()
@@ -304,12 +305,15 @@ public final class PollService {
             .findFirst();
     if (found.isPresent()
         ? !start.cursors().containsKey(found.get().partition())
-        : !index
-            .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
-            .isEmpty()) {
+        : index.headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1).stream()
+            .anyMatch(header -> !StatementStreams.includes(header.stream()))) {
       throw new InvalidInputException(
           "replay: got " + ref + ", want an entry of a partition in cursors");
     }
-    return found;
+    return found.filter(item -> !isForged(item.entry()));
+  }
+
+  private static boolean isForged(Entry entry) {
+    return entry.hasBody() && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.node.state;
 
+import io.parley.access.Rights;
 import io.parley.crdt.PnCounter;
 import io.parley.merkle.Hash;
 import io.parley.node.error.LimitReachedException;
@@ -105,6 +106,7 @@ public final class EventLog {
     int bytes = 0;
     List<Hash> identities = new ArrayList<>();
     for (NewEntry entry : entries) {
+      Rights.requireUnreserved(entry.stream());
       bytes += weight(entry);
       Optional.ofNullable(entry.identity()).ifPresent(identities::add);
     }

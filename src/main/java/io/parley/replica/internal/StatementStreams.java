@@ -1,5 +1,8 @@
 package io.parley.replica.internal;
 
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+
 /** Where the statements of views are in the log. */
 public final class StatementStreams {
   /** The view's name follows it. */
@@ -17,5 +20,21 @@ public final class StatementStreams {
   /** Whether a name or pattern lies within these streams. */
   public static boolean includes(String name) {
     return name.startsWith(PREFIX);
+  }
+
+  /** Whether a pattern can match one of these streams, even if only by a wildcard. */
+  public static boolean overlaps(String pattern) {
+    return includes(pattern) || pattern.startsWith("*.") || pattern.equals("**");
+  }
+
+  /** Whether a stream is one of these, and no pattern that names them matches it. */
+  public static boolean isUnnamed(String stream, List<String> patterns) {
+    return includes(stream)
+        && patterns.stream().noneMatch(one -> includes(one) && Patterns.covers(one, stream));
+  }
+
+  /** Whether a user wrote an entry with a body into these streams, as earlier releases allowed. */
+  public static boolean isForged(String stream, @Nullable String writer) {
+    return includes(stream) && !WRITER.equals(writer);
   }
 }
