@@ -181,7 +181,7 @@ final class ArchiveIndex implements LogIndex {
   }
 
   private static Predicate<Entry> byHeader(EntryFilter filter) {
-    EntryFilter anyKey = new EntryFilter(filter.streams(), null, filter.from(), filter.to());
+    EntryFilter anyKey = filter.withKey(null);
     int partition = new EntryAttributes(filter.key(), null, null).partition();
     return entry ->
         (filter.key() == null || entry.header().partition() == partition) && anyKey.matches(entry);

@@ -27,7 +27,7 @@ public class ViewReads {
 
   /** Selects the streams that the caller may read. */
   public static EntryFilter rights(HttpServletRequest request) {
-    return EntryFilter.ALL.inStreams(RequestContext.of(request).caller().rights().readStreams());
+    return RequestContext.of(request).caller().rights().narrow(EntryFilter.ALL);
   }
 
   /** Runs a read that may wait for a view. */

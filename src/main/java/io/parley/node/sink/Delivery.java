@@ -1,5 +1,6 @@
 package io.parley.node.sink;
 
+import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -160,7 +161,7 @@ final class Delivery {
         overrun |=
             absence.cause() == Absence.Cause.LOST
                 || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
-      } else if (!past.erasures().covers(entry)) {
+      } else if (!past.erasures().covers(entry) && !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())) {
         messages.add(new Message(entry, item.conflict()));
       }
       if (!item.replay()) {

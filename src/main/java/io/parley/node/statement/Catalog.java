@@ -1,5 +1,8 @@
 package io.parley.node.statement;
 
+import java.util.stream.Stream;
+import java.util.HashSet;
+import io.parley.statement.Heading;
 import io.parley.crdt.VersionVector;
 import io.parley.head.LogTiles;
 import io.parley.head.PrunedException;
@@ -219,6 +222,25 @@ final class Catalog {
         .stream()
         .map(ViewRow::ref)
         .toList();
+  }
+
+  /** Those of all statements in a view's stream, also of the superseded and the unfinished ones. */
+  List<ViewDefinition> definitions(String view) {
+    Chain chain = chain(view);
+    List<ViewDefinition> definitions = new ArrayList<>();
+    Set<EntryRef> finished = new HashSet<>();
+    for (Statement one : Stream.concat(chain.all().stream(), chain.superseded().stream()).toList()) {
+      definitions.add(one.heading().definition());
+      finished.add(one.summary().place().opening());
+    }
+    Selection openings =
+        new Selection(StatementStreams.of(view)::equals, EventTime.MIN, EventTime.MAX, null, Map.of(0, Records.OPENING), Set.of());
+    views.ofStatements().stream()
+        .flatMap(index -> index.read(false, reader -> search(reader, openings)).value().stream())
+        .filter(row -> !finished.contains(row.ref()))
+        .flatMap(row -> entry(row.ref()).filter(Catalog::isOwn).stream())
+        .forEach(entry -> definitions.add(Records.read(entry.payload(), Heading::parse).definition()));
+    return definitions;
   }
 
   /** Why no statement can follow a chain; null if one can. */

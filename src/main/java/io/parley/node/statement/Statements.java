@@ -1,5 +1,6 @@
 package io.parley.node.statement;
 
+import io.parley.access.Caller;
 import io.parley.crdt.InvalidInputException;
 import io.parley.head.LogTiles;
 import io.parley.node.error.MergeConflictException;
@@ -165,6 +166,11 @@ public final class Statements implements StatementHolds {
     CompletableFuture<Closed> result = work.order(new Closing.Order(view.name(), named, force, by));
     onOrder.run();
     return result;
+  }
+
+  /** The caller of one request, with the right to the statements whose streams it may all read. */
+  public Caller admit(Caller caller) {
+    return new StatementAccess(parts.views(), catalog, caller).caller();
   }
 
   /** Makes periods wait for sites. */
