@@ -99,7 +99,7 @@ const signatures = ({signers}) => section('Signatures', facts({Key: el('code', {
 
 /** @param {Checked} checked */
 function statementReport(checked) {
-  const {opening, line, final, proved} = checked;
+  const {opening, line, final, proved, id, opened} = checked;
   const {text, gaps} = recountText(checked);
   const title = gaps.length > 0 ? 'Partly verified' : 'Verified with your trusted keys';
   return [
@@ -123,6 +123,8 @@ function statementReport(checked) {
         Status: final ? 'Final' : 'Provisional',
         Key: line.key ?? 'None',
         Entries: number(line.entries),
+        ID: el('code', {}, id),
+        Opened: opened,
       }),
     ),
     section('Values', facts(Object.fromEntries(Object.entries(line.values).map(([name, value]) => [name, value ?? '–'])))),

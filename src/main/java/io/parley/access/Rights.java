@@ -1,13 +1,13 @@
 package io.parley.access;
 
-import java.util.function.Supplier;
-import io.parley.replica.EntryFilter;
-import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The streams, and the names of counters, registers and maxima, that a caller may use. Rights
@@ -23,7 +23,8 @@ public record Rights(
     List<StreamPattern> readStreams,
     List<StreamPattern> appendStreams,
     List<String> readNames,
-    List<String> writeNames, Supplier<List<String>> statements) {
+    List<String> writeNames,
+    Supplier<List<String>> statements) {
   private static final StreamPattern ANY = new StreamPattern("**");
   private static final Supplier<List<String>> NO_STATEMENTS = List::of;
 
@@ -39,7 +40,11 @@ public record Rights(
   }
 
   /** Rights as they are stored, which include no statements unless they include all streams. */
-  public Rights(List<StreamPattern> readStreams, List<StreamPattern> appendStreams, List<String> readNames, List<String> writeNames) {
+  public Rights(
+      List<StreamPattern> readStreams,
+      List<StreamPattern> appendStreams,
+      List<String> readNames,
+      List<String> writeNames) {
     this(readStreams, appendStreams, readNames, writeNames, NO_STATEMENTS);
   }
 
@@ -49,7 +54,8 @@ public record Rights(
 
   /** Whether it depends on the views which streams the caller may read. */
   public boolean dependsOnViews() {
-    return !readsAllStreams() && readStreams.stream().anyMatch(one -> StatementStreams.overlaps(one.text()));
+    return !readsAllStreams()
+        && readStreams.stream().anyMatch(one -> StatementStreams.overlaps(one.text()));
   }
 
   /** Narrows a request's filter to the streams for which {@link #mayReadStream} holds. */
@@ -58,7 +64,8 @@ public record Rights(
     if (!dependsOnViews()) {
       return filter;
     }
-    List<StreamPattern> readable = statements.get().stream().filter(filter::matchesStream).map(StreamPattern::new).toList();
+    List<StreamPattern> readable =
+        statements.get().stream().filter(filter::matchesStream).map(StreamPattern::new).toList();
     return new EntryFilter(filter.streams(), filter.key(), filter.from(), filter.to(), readable);
   }
 
@@ -76,7 +83,10 @@ public record Rights(
   }
 
   public boolean mayReadStream(String stream) {
-    return matches(readStreams, stream) && (!StatementStreams.includes(stream) || readsAllStreams() || statements.get().contains(stream));
+    return matches(readStreams, stream)
+        && (!StatementStreams.includes(stream)
+            || readsAllStreams()
+            || statements.get().contains(stream));
   }
 
   public boolean mayAppend(String stream) {
@@ -95,7 +105,8 @@ public record Rights(
     require(matches(readStreams, stream), "stream", stream, "readStreams");
     if (!mayReadStream(stream)) {
       throw new ForbiddenException(
-          "stream: got \"%s\", whose statements need the right to read all streams of their view".formatted(stream));
+          "stream: got \"%s\", whose statements need the right to read all streams of their view"
+              .formatted(stream));
     }
   }
 
@@ -108,7 +119,8 @@ public record Rights(
   public static void requireUnreserved(String stream) {
     if (StatementStreams.includes(stream)) {
       throw new ForbiddenException(
-          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for statements".formatted(stream, StatementStreams.PREFIX));
+          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for statements"
+              .formatted(stream, StatementStreams.PREFIX));
     }
   }
 

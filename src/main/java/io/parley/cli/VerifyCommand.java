@@ -1,6 +1,7 @@
 package io.parley.cli;
 
 import io.parley.cli.statement.FileCheck;
+import io.parley.cli.statement.Rivals;
 import io.parley.cli.statement.StatementFile;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "verify",
     customSynopsis = {
-      "parley verify RECEIPT|STATEMENT (--policy=FILE | --key=VKEY) [OPTIONS]",
+      "parley verify RECEIPT|STATEMENT... (--policy=FILE | --key=VKEY) [OPTIONS]",
       "   or: parley verify PROOF --root=HEX (--state=FILE | --chunk=FILE) [--id=ID]"
     },
     description = "Checks a receipt, a statement file or a checkpoint's proof, offline.")
@@ -44,9 +46,18 @@ final class VerifyCommand implements Callable<Integer> {
   @ParentCommand @Nullable Main main;
 
   @Parameters(
+      index = "0",
       paramLabel = "FILE",
       description = "The receipt (.tlog-proof), the statement file or the proof (JSON).")
-  Path file = Path.of("");
+  Path first = Path.of("");
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "MORE",
+      description =
+          "More receipts or statement files. It fails if two final statements have one number.")
+  List<Path> more = new ArrayList<>();
 
   @Mixin TrustOptions trust = new TrustOptions();
 
@@ -108,24 +119,49 @@ final class VerifyCommand implements Callable<Integer> {
       throw CommandException.usage(
           "give either the options of a receipt or a statement (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
     }
+    if (!more.isEmpty() && (!receipt || expected != null || extract != null)) {
+      throw CommandException.usage(
+          "--payload, --extract and a checkpoint's proof need exactly one FILE");
+    }
     if (!receipt) {
-      arguments.addAll(List.of("--proof", file.toString()));
+      arguments.addAll(List.of("--proof", first.toString()));
       return Verify.run(arguments, terminal.out(), terminal.err());
     }
     Policy policy = trust.policy();
+    List<FileCheck.Result> statements = new ArrayList<>();
+    for (Path file : Stream.concat(Stream.of(first), more.stream()).toList()) {
+      if (!more.isEmpty()) {
+        terminal.print(file + ":");
+      }
+      check(file, policy, terminal).ifPresent(statements::add);
+    }
+    Rivals rivals = Rivals.among(statements);
+    rivals.superseded().forEach(one -> terminal.error("warning: " + one));
+    if (!rivals.conflicts().isEmpty()) {
+      throw new VerificationException(
+          String.join("; ", rivals.conflicts())
+              + ". The nodes have signed both, as after a restore, so entries may be billed twice");
+    }
+    return Exit.OK.code;
+  }
+
+  /** Prints what a file proves. The result is empty for a receipt. */
+  private Optional<FileCheck.Result> check(Path file, Policy policy, Terminal terminal) {
     try (BufferedInputStream in = new BufferedInputStream(UserFiles.open(file))) {
       if (!StatementFile.isIn(in)) {
         show(UserFiles.parse(file, in, text -> receipt(text).verify(policy)), terminal);
-      } else if (expected != null || extract != null) {
+        return Optional.empty();
+      }
+      if (expected != null || extract != null) {
         throw CommandException.usage(
             "--payload and --extract need a receipt, not a statement file");
-      } else {
-        FileCheck.verify(file, in, policy).forEach(terminal::print);
       }
+      FileCheck.Result result = FileCheck.verify(file, in, policy);
+      result.report().forEach(terminal::print);
+      return Optional.of(result);
     } catch (IOException e) {
       throw CommandException.file(file, e);
     }
-    return Exit.OK.code;
   }
 
   private void show(ProvedEntry entry, Terminal terminal) {

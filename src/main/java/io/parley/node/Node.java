@@ -18,6 +18,7 @@ import io.parley.node.link.Link;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
+import io.parley.node.sink.RestoreWatch;
 import io.parley.node.sink.Sinks;
 import io.parley.node.site.Hub;
 import io.parley.node.site.Sites;
@@ -82,6 +83,7 @@ public class Node implements NodeStatus {
   @Produces final Service<CounterService> counters = () -> running().data.counters();
   @Produces final Service<Views> views = () -> running().views;
   @Produces final Service<Statements> statements = () -> running().statements;
+  @Produces final Service<RestoreWatch> restores = () -> running().restores;
   @Produces final Service<Sinks> sinks = () -> running().sinks.sinks();
   @Produces final Service<Sites> sites = () -> running().links.transfers.sites();
   @Produces final Service<Hub> hub = () -> running().links.transfers.hub();

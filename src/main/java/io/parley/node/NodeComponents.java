@@ -66,6 +66,10 @@ final class NodeComponents {
             .tick(node.sinks::tick)
             .warnings(node.sinks.sinks()::warnings)
             .stop(node.sinks::stop),
+        new Component("the watch for restores")
+            .tick(node.restores::tick)
+            .warnings(node.restores::warnings)
+            .stop(node.restores::stop),
         new Component("links")
             .tick(node.links::tick)
             .warnings(node.links::warnings)

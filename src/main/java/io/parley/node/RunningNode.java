@@ -28,6 +28,7 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.sink.RestoreWatch;
 import io.parley.node.sink.SinkTask;
 import io.parley.node.sink.Sinks;
 import io.parley.node.statement.StatementTask;
@@ -111,6 +112,7 @@ final class RunningNode implements AutoCloseable {
   final Statements statements;
   final StatementTask statementTask;
   final SinkTask sinks;
+  final RestoreWatch restores;
   final TransferTask links;
   final Integrity integrity;
   private final Components components;
@@ -188,6 +190,7 @@ final class RunningNode implements AutoCloseable {
             this::warnings,
             integrity::damage,
             this::erasureReport);
+    LocalRecords records = new LocalRecords(store);
     LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
     this.heads =
         new NodeHeads(
@@ -214,7 +217,7 @@ final class RunningNode implements AutoCloseable {
         .retain(
             settings.get(LimitSettings.IDENTITY_RETENTION),
             replica.state().version(),
-            new LocalRecords(store).read(IdentityPolicy.UNSETTLED).isPresent()
+            records.read(IdentityPolicy.UNSETTLED).isPresent()
                 ? VersionVector.EMPTY
                 : replica.state().cuts());
     Cleaner cleaning =
@@ -222,7 +225,7 @@ final class RunningNode implements AutoCloseable {
             replica,
             gossip,
             store.index(),
-            new LocalRecords(store),
+            records,
             new Cleaner.Options(
                 settings.get(LimitSettings.TOMBSTONES),
                 settings.get(LimitSettings.EXPIRED_IDENTITIES),
@@ -235,7 +238,7 @@ final class RunningNode implements AutoCloseable {
                 replica,
                 store.index(),
                 tiles,
-                new LocalRecords(store),
+                records,
                 writer::state,
                 writer::lostWrites,
                 heads::state,
@@ -270,6 +273,16 @@ final class RunningNode implements AutoCloseable {
             formats,
             executor,
             executor.getThreadFactory());
+    this.restores =
+        new RestoreWatch(
+            new RestoreWatch.Parts(
+                records.restored(),
+                records,
+                views.definitions()::all,
+                sinks.sinks()::all,
+                clock::time),
+            executor);
+    statements.holdAfter(restores::latest);
     this.links = new TransferTask(this, store, tiles, core.minNodes(), executor);
     statements.awaitSites(links.transfers.sites());
     this.checkpoints =
@@ -314,13 +327,14 @@ final class RunningNode implements AutoCloseable {
             new NodeExports.Parts(
                 replica,
                 core.committer,
-                new Imports(gossip, new LocalRecords(store)),
+                new Imports(gossip, records),
                 writer,
                 heads,
                 checkpoints.storage(),
                 cleaner::tick,
                 () -> !integrity.damage().isEmpty(),
-                archive.reader()::reaches));
+                archive.reader()::reaches,
+                restores::imported));
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),

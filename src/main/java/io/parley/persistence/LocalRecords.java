@@ -1,6 +1,7 @@
 package io.parley.persistence;
 
 import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.LocalRecord;
 import jakarta.persistence.EntityManager;
@@ -28,6 +29,21 @@ public final class LocalRecords implements LocalRecord.Source {
                     key)
                 .stream()
                 .findFirst());
+  }
+
+  /** When the database was last restored from a backup, in microseconds; 0 if that is not known. */
+  public long restored() {
+    String time =
+        reads
+            .read("the time of a restore", em -> SettingRow.content(em, SettingRow.RESTORED))
+            .orElse("0");
+    // An administrator writes it after the restore of a dump.
+    if (!time.matches("[0-9]{1,18}")) {
+      throw new IllegalStateException(
+          "parley_setting: got \"%s\" for \"%s\", want microseconds since 1970"
+              .formatted(time, SettingRow.RESTORED));
+    }
+    return Long.parseLong(time);
   }
 
   static void write(EntityManager em, List<LocalRecord> records) {

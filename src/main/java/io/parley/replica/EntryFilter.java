@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param statements a stream of statements must also match one of these; null: it need not
  */
 public record EntryFilter(
-    List<List<StreamPattern>> streams, @Nullable String key, long from, long to, @Nullable List<StreamPattern> statements) {
+    List<List<StreamPattern>> streams,
+    @Nullable String key,
+    long from,
+    long to,
+    @Nullable List<StreamPattern> statements) {
   /** Selects every entry. */
   public static final EntryFilter ALL = new EntryFilter(List.of(), null, 0, Long.MAX_VALUE);
 
@@ -53,7 +57,9 @@ public record EntryFilter(
   /** Whether it selects entries of this stream. */
   public boolean matchesStream(String stream) {
     return streams.stream().allMatch(any -> anyMatches(any, stream))
-        && (statements == null || !StatementStreams.includes(stream) || anyMatches(statements, stream));
+        && (statements == null
+            || !StatementStreams.includes(stream)
+            || anyMatches(statements, stream));
   }
 
   private static boolean anyMatches(List<StreamPattern> patterns, String stream) {

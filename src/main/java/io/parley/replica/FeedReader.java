@@ -1,8 +1,8 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -142,7 +142,9 @@ final class FeedReader {
 
   /** A consumer would take such an entry for a part of a statement. */
   private boolean isForged(Entry entry) {
-    return filtered && entry.hasBody() && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
+    return filtered
+        && entry.hasBody()
+        && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
   }
 
   /** The cursor that has yet to pass an entry; null if the consumer has none. */

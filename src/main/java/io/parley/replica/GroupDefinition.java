@@ -1,7 +1,7 @@
 package io.parley.replica;
 
-import io.parley.replica.internal.StatementStreams;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.StatementStreams;
 import java.nio.ByteBuffer;
 import java.util.List;
 

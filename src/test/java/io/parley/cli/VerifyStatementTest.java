@@ -78,7 +78,8 @@ class VerifyStatementTest {
   void everyChangedDigitFails() throws IOException {
     byte[] file = Json.write(sample.file("acme", first, second)).getBytes(UTF_8);
     Policy policy = Policy.parse(SampleLog.POLICY);
-    assertFalse(FileCheck.verify(folder, new ByteArrayInputStream(file), policy).isEmpty());
+    assertFalse(
+        FileCheck.verify(folder, new ByteArrayInputStream(file), policy).report().isEmpty());
     // The full tier tries every digit.
     int step = 100 / Math.min(100, Trials.of(100));
     int digits = 0;
@@ -199,5 +200,34 @@ class VerifyStatementTest {
             SampleCopy.from("berlin", "beta"));
     sample.close(copy);
     verify(sample.file("beta", copy)).expect(0, "tokens = 7", "yes: the file has all 1 entry");
+  }
+
+  private Path saved(String name, JsonObject file) throws IOException {
+    return Files.writeString(folder.resolve(name), Json.write(file));
+  }
+
+  private Run verifyAll(Object... files) {
+    return Run.of("verify", files, "--policy", folder.resolve("policy"));
+  }
+
+  @Test
+  void twoFinalStatementsWithOneNumberAreReported() throws IOException {
+    Path acme = saved("acme.json", sample.file("acme"));
+    Path zeta = saved("zeta.json", sample.file("zeta"));
+    sample.closeAfter(List.of(first, second), sample.call("acme", null, "x", 1));
+    Path supplement = saved("supplement.json", sample.file("acme"));
+    verifyAll(acme, zeta, supplement).expect(0, "zeta.json:", "statement 2 of 2020-01");
+
+    SampleStatements restored = new SampleStatements(folder.resolve("restored"));
+    restored.close(restored.call("acme", "a", "x", 10));
+    JsonObject again = restored.file("acme");
+    verifyAll(saved("again.json", again)).expect(0, "opened     2023-11-14T22:13:20.000001Z");
+    verifyAll(acme, supplement, folder.resolve("again.json"))
+        .expect(1, "statement 1 of 2020-01 in view \"usage\" is final twice", "again.json has id");
+
+    again.getAsJsonObject("receipts").remove("seal");
+    again.addProperty("status", "provisional");
+    verifyAll(saved("again.json", again), acme).expect(0, "again.json was superseded");
+    verifyAll(acme, zeta, "--extract", "-").expect(2, "exactly one FILE");
   }
 }

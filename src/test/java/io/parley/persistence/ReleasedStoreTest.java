@@ -76,6 +76,7 @@ class ReleasedStoreTest {
       assertNotEquals(recorded.getString("origin"), replica.state().current().toString());
       String warnings = store.health().warnings().toString();
       assertTrue(warnings.contains("restored from the backup"), warnings);
+      assertTrue(new LocalRecords(store).restored() > 0);
       assertHasEveryKind(release, store);
       long entries = replica.state().entries();
       Replicas.write(replica, recording.micros(), batch -> batch.append("text/plain", new byte[1]));

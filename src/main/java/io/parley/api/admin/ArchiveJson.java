@@ -16,11 +16,15 @@ final class ArchiveJson {
 
   /**
    * A node's warnings. One about the archive names an object, and thereby its stream. One about a
-   * view may name a hidden view; the list of views has the problems of the others.
+   * view may name a hidden view; the list of views has the problems of the others. One about a
+   * restore names all sinks.
    */
   static List<String> visible(List<String> warnings, Rights rights) {
     return warnings.stream()
-        .filter(one -> rights.readsAllStreams() || !one.startsWith("view \""))
+        .filter(
+            one ->
+                rights.readsAllStreams()
+                    || !(one.startsWith("view \"") || one.startsWith("restore: ")))
         .map(one -> Layout.hidingStreams(one, rights::mayReadStream))
         .toList();
   }

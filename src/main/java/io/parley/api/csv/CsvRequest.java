@@ -2,14 +2,19 @@ package io.parley.api.csv;
 
 import io.parley.api.http.AcceptHeader;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.Download;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A request for a result as CSV. */
-public record CsvRequest(Separator separator) {
+/**
+ * A request for a result as CSV.
+ *
+ * @param raw whether the file is for a program, and needs no precautions for spreadsheets
+ */
+public record CsvRequest(Separator separator, boolean raw) {
   public static final String MEDIA_TYPE = "text/csv;charset=utf-8";
 
   /** Its quote is never closed, so that a program that reads the saved file fails too. */
@@ -22,12 +27,16 @@ public record CsvRequest(Separator separator) {
   }
 
   /** Empty unless the client prefers CSV to JSON. */
-  public static Optional<CsvRequest> of(AcceptHeader accept, @Nullable String separator) {
+  public static Optional<CsvRequest> of(
+      AcceptHeader accept, @Nullable String separator, @Nullable String raw) {
     if (accept.prefers(MEDIA_TYPE, MediaTypes.JSON)) {
-      return Optional.of(new CsvRequest(Separator.of(separator)));
+      return Optional.of(new CsvRequest(Separator.of(separator), QueryFlag.of("raw", raw)));
     }
     if (separator != null) {
       throw RequestException.invalid("separator: got one for JSON, want it with Accept: text/csv");
+    }
+    if (raw != null) {
+      throw RequestException.invalid("raw: got it for JSON, want it with Accept: text/csv");
     }
     return Optional.empty();
   }
@@ -39,6 +48,9 @@ public record CsvRequest(Separator separator) {
    */
   public Download download(String name, Table table) {
     return new Download(
-        MEDIA_TYPE, name + ".csv", out -> table.writeTo(new CsvWriter(out, separator)), INCOMPLETE);
+        MEDIA_TYPE,
+        name + ".csv",
+        out -> table.writeTo(new CsvWriter(out, separator, raw)),
+        INCOMPLETE);
   }
 }

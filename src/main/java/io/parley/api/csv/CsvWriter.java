@@ -26,12 +26,22 @@ public final class CsvWriter {
 
   private final OutputStream out;
   private final char decimal;
+  private final boolean raw;
   private final CSVFormat plain;
   private final CSVFormat quoted;
   private final StringBuilder row = new StringBuilder();
   private int cells;
 
+  /** Writes for a spreadsheet. */
   public CsvWriter(OutputStream out, Separator separator) {
+    this(out, separator, false);
+  }
+
+  /**
+   * @param raw whether to leave texts as they are, and to write no byte order mark
+   */
+  CsvWriter(OutputStream out, Separator separator, boolean raw) {
+    this.raw = raw;
     this.out = out;
     this.decimal = separator.decimal;
     this.plain = CSVFormat.RFC4180.builder().setDelimiter(separator.delimiter).get();
@@ -40,17 +50,19 @@ public final class CsvWriter {
 
   /** Begins the file. Without the byte order mark, Excel would not read it as UTF-8. */
   public void header(List<String> columns) throws IOException {
-    out.write("\uFEFF".getBytes(UTF_8));
+    if (!raw) {
+      out.write("\uFEFF".getBytes(UTF_8));
+    }
     for (String column : columns) {
       text(column);
     }
     endRow();
   }
 
-  /** A user's text, which stays text in a spreadsheet. */
+  /** A user's text, which stays text in a spreadsheet unless the file is raw. */
   public void text(@Nullable String text) throws IOException {
     boolean quote = text != null && (text.isEmpty() || SEPARATOR.matcher(text).find());
-    print(quote ? quoted : plain, text == null ? null : SpreadsheetText.of(text));
+    print(quote ? quoted : plain, text == null || raw ? text : SpreadsheetText.of(text));
   }
 
   /** A text of Parley's own that cannot be a formula, such as a time. */

@@ -1,6 +1,5 @@
 package io.parley.api.guard;
 
-import io.parley.node.statement.Statements;
 import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.access.Quotas;
@@ -17,6 +16,7 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ParleyException;
+import io.parley.node.statement.Statements;
 import io.parley.persistence.admin.StoredEvent;
 import io.parley.site.Secret;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -79,11 +79,12 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("separator") @Nullable String separator,
+      @QueryParam("raw") @Nullable String raw,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
-    Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator);
+    Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator, raw);
     if (csv.isPresent()
         && call.accept().prefers(CsvRequest.MEDIA_TYPE, CloudEventFeed.MEDIA_TYPE)) {
       FeedCsv table =
@@ -184,10 +185,11 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("separator") @Nullable String separator,
+      @QueryParam("raw") @Nullable String raw,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
-    return feed(limit, cursor(body, headers), stream, key, from, to, separator, request);
+    return feed(limit, cursor(body, headers), stream, key, from, to, separator, raw, request);
   }
 
   /** As {@link #lag}, for a cursor that is too long for a URL. */

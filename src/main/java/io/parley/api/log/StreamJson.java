@@ -47,8 +47,7 @@ public final class StreamJson {
       List<String> patterns,
       @Nullable String limit,
       @Nullable String after) {
-    EntryFilter filter =
-        rights.narrow(EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)));
+    EntryFilter filter = rights.narrow(EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)));
     int max = Paging.limit(limit);
     String last = after == null ? "" : Cursor.decode(LIST, after);
     Policies<RetentionCell, RetentionLimits> policies = data.retention().policies().all();

@@ -2,6 +2,8 @@ package io.parley.api.statement;
 
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.csv.CsvWriter;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.text.Times;
 import io.parley.api.view.ViewCsv;
 import io.parley.api.view.ViewJson;
 import io.parley.statement.Statement;
@@ -17,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** All pages of a statement, or of what is unbilled, as one table. It reads when it is written. */
 public final class StatementCsv {
+  private static final List<String> OWN_COLUMNS =
+      List.of("period", "number", "status", "start", "end", "key");
+
+  /** They tell apart two statements with one number. No field or value has a dot in its name. */
+  private static final List<String> ID_COLUMNS = List.of("statement.id", "statement.opened");
+
   private final StatementQuery query;
 
   public StatementCsv(StatementQuery query) {
@@ -29,8 +37,12 @@ public final class StatementCsv {
       Statement statement = query.find(period, number);
       Breakdown breakdown = query.breakdown(statement.heading().definition());
       int limit = query.limit(ViewLimits.GROUPS);
+      List<String> ids =
+          QueryFlag.of("ids", query.parameter("ids"))
+              ? List.of(statement.id(), Times.rfc3339(statement.summary().place().opened()))
+              : List.of();
       write(
-          new Rows(csv, breakdown, statement.period(), number),
+          new Rows(csv, breakdown, statement.period(), number, ids),
           StatementJson.status(statement) + (statement.summary().partial() ? "-partial" : ""),
           after -> query.lines(statement, breakdown, after, limit));
     };
@@ -43,7 +55,7 @@ public final class StatementCsv {
       Breakdown breakdown = query.breakdown(query.books().definition());
       int limit = query.limit(ViewLimits.GROUPS);
       write(
-          new Rows(csv, breakdown, period, null),
+          new Rows(csv, breakdown, period, null, List.of()),
           "unbilled",
           after -> query.unbilledLines(period, breakdown, after, limit));
     };
@@ -67,14 +79,30 @@ public final class StatementCsv {
     } while (after != null);
   }
 
-  private record Rows(CsvWriter csv, Breakdown breakdown, Period period, @Nullable String number) {
+  /**
+   * @param ids the cells of {@link #ID_COLUMNS}, or none
+   */
+  private record Rows(
+      CsvWriter csv,
+      Breakdown breakdown,
+      Period period,
+      @Nullable String number,
+      List<String> ids) {
     void header() throws IOException {
       ViewDefinition view = breakdown.view();
-      List<String> columns =
-          new ArrayList<>(List.of("period", "number", "status", "start", "end", "key"));
-      breakdown.by().forEach(dimension -> columns.add(ViewJson.name(view, dimension)));
-      view.values().forEach(value -> columns.add(value.name()));
+      List<String> columns = new ArrayList<>(OWN_COLUMNS);
+      breakdown
+          .by()
+          .forEach(dimension -> columns.add(column("fields.", ViewJson.name(view, dimension))));
+      view.values().forEach(value -> columns.add(column("values.", value.name())));
+      if (!ids.isEmpty()) {
+        columns.addAll(ID_COLUMNS);
+      }
       csv.header(columns);
+    }
+
+    private static String column(String prefix, String name) {
+      return OWN_COLUMNS.contains(name) ? prefix + name : name;
     }
 
     void item(String status, Breakdown.Item item) throws IOException {
@@ -86,13 +114,20 @@ public final class StatementCsv {
       for (int i = 0; i < item.values().size(); i++) {
         ViewCsv.value(csv, breakdown.view().values().get(i), item.values().get(i));
       }
-      csv.endRow();
+      end();
     }
 
     void erased() throws IOException {
       begin("erased");
       for (int i = 0; i < 1 + breakdown.by().size() + breakdown.view().values().size(); i++) {
         csv.text(null);
+      }
+      end();
+    }
+
+    private void end() throws IOException {
+      for (String id : ids) {
+        csv.literal(id);
       }
       csv.endRow();
     }

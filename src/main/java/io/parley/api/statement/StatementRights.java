@@ -1,11 +1,9 @@
 package io.parley.api.statement;
 
-import io.parley.node.statement.StatementAccess;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.node.statement.StatementAccess;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.StreamPattern;
-import io.parley.replica.internal.Patterns;
 import io.parley.statement.Statement;
 import io.parley.view.ViewDefinition;
 import java.util.List;

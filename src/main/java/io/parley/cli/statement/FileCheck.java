@@ -13,6 +13,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +26,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks one customer's file offline. */
 public final class FileCheck {
+  /** As the API writes times. */
+  private static final DateTimeFormatter MICROS =
+      new DateTimeFormatterBuilder().appendInstant(6).toFormatter();
+
+  /**
+   * What a file proves.
+   *
+   * @param title the statement's view, period and number
+   * @param identity tells it apart from another statement with that title
+   * @param report the lines to print
+   */
+  public record Result(
+      Path path, String title, String identity, boolean isFinal, List<String> report) {}
+
   private final Receipts receipts;
   private final List<String> report = new ArrayList<>();
   private @Nullable SignedLine signed;
@@ -36,7 +54,7 @@ public final class FileCheck {
    *
    * @param in the content of {@code path}
    */
-  public static List<String> verify(Path path, InputStream in, Policy policy) throws IOException {
+  public static Result verify(Path path, InputStream in, Policy policy) throws IOException {
     FileCheck check = new FileCheck(policy);
     StatementFile file = StatementFile.read(in, check::entriesAfter);
     SignedLine line = check.signed(file);
@@ -52,7 +70,16 @@ public final class FileCheck {
       }
     }
     check.describe(file, line);
-    return check.report;
+    return new Result(
+        path,
+        line.heading().toString(),
+        "id %s, opened %s".formatted(line.id(), opened(line)),
+        file.isSealed(),
+        check.report);
+  }
+
+  private static String opened(SignedLine line) {
+    return MICROS.format(Instant.EPOCH.plus(line.opened(), ChronoUnit.MICROS));
   }
 
   private Consumer<String> entriesAfter(StatementFile file) {
@@ -136,6 +163,7 @@ public final class FileCheck {
     add("added up", added);
     add("definition", heading.definition().json().toString());
     add("id", line.id());
+    add("opened", opened(line));
     Policy.Verified head = line.proof().signed();
     add("signed by", head.key().toString());
     add(

@@ -49,6 +49,7 @@ public final class ImportCommand extends TransferCommand {
       long size = check(file, file.toString()).bytes();
       Fields result = api().retrying(() -> upload(size));
       report(result, "Imported the export of %s into %s".formatted(result.text("node"), node));
+      result.texts("warnings").forEach(warning -> terminal().error("warning: " + warning));
     } catch (ApiException e) {
       // The node verifies more than the check here, such as the roots of the logs.
       throw new CommandException(

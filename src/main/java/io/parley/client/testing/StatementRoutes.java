@@ -59,7 +59,8 @@ final class StatementRoutes {
   private static Reply jsonOrCsv(
       Call call, Supplier<byte[]> json, Supplier<CsvRequest.Table> table) {
     return AcceptHeader.parse(call.request().headers().allValues("Accept"))
-        .flatMap(accept -> CsvRequest.of(accept, call.parameter("separator")))
+        .flatMap(
+            accept -> CsvRequest.of(accept, call.parameter("separator"), call.parameter("raw")))
         .map(csv -> Reply.of(csv.download(call.segment(1), table.get())))
         .orElseGet(() -> Reply.json(json.get()));
   }

@@ -1,5 +1,6 @@
 package io.parley.node.export;
 
+import io.parley.crdt.VersionVector;
 import io.parley.export.ExportHost;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
@@ -29,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,6 +48,7 @@ public final class NodeExports implements ExportHost {
    *
    * @param clean starts the cleaner's work
    * @param damaged whether rows await repair
+   * @param merged runs in each commit that has taken writes from a file
    */
   public record Parts(
       Replica replica,
@@ -56,7 +59,8 @@ public final class NodeExports implements ExportHost {
       StateStorage storage,
       Runnable clean,
       BooleanSupplier damaged,
-      Predicate<LogStart> archived) {}
+      Predicate<LogStart> archived,
+      Consumer<WriteBatch> merged) {}
 
   private final Parts parts;
   private final Writer writer;
@@ -138,12 +142,16 @@ public final class NodeExports implements ExportHost {
     }
     List<T> result = new ArrayList<>();
     Usage before = batch.usage();
+    VersionVector had = batch.result().version();
     batch.together(
         () -> {
           result.add(action.apply(batch));
           requireRoom(limits.bytes(), before.bytes(), batch.usage().bytes());
           requireRoom(limits.names(), before.names(), batch.usage().names());
         });
+    if (!had.covers(batch.result().version())) {
+      parts.merged().accept(batch);
+    }
     return result.get(0);
   }
 

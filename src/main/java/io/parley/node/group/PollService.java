@@ -1,6 +1,5 @@
 package io.parley.node.group;
 
-import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -25,6 +24,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.StatementStreams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -314,6 +314,7 @@ public final class PollService {
   }
 
   private static boolean isForged(Entry entry) {
-    return entry.hasBody() && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
+    return entry.hasBody()
+        && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
   }
 }

@@ -40,6 +40,7 @@ final class ClosingWork {
 
   private final Statements.Parts parts;
   private final Catalog catalog;
+  private final Restores restores;
   private final Queue<Closer> orders = new LinkedBlockingQueue<>(MAX_ORDERS);
   private final Map<Ledger, Long> nextReview = new HashMap<>();
   private final Map<String, Long> nextTry = new HashMap<>();
@@ -48,8 +49,9 @@ final class ClosingWork {
   /** The last stable barrier. It serves all periods that were due before it. */
   private @Nullable Stamp barrier;
 
-  ClosingWork(Statements.Parts parts, Catalog catalog) {
+  ClosingWork(Statements.Parts parts, Catalog catalog, Restores restores) {
     this.parts = parts;
+    this.restores = restores;
     this.catalog = catalog;
   }
 
@@ -85,6 +87,7 @@ final class ClosingWork {
     problems.keySet().retainAll(ledgers.keySet());
     nextTry.keySet().retainAll(ledgers.keySet());
     nextReview.keySet().retainAll(ledgers.values());
+    restores.review(ledgers.values());
     if (ledgers.isEmpty() && orders.isEmpty()) {
       return false;
     }
@@ -163,7 +166,9 @@ final class ClosingWork {
                 if (rows.isCurrent()) {
                   ledger.reviewed = review;
                   nextReview.put(ledger, now + review.work() * MICROS_PER_ROW);
-                  orderDue(view, review, reports, now);
+                  if (!restores.holds(ledger.view)) {
+                    orderDue(view, review, reports, now);
+                  }
                 }
               });
       String obstacle = Catalog.obstacle(chain, ledger.definition);
@@ -211,6 +216,10 @@ final class ClosingWork {
       if (ledger == null) {
         throw new UnknownNameException("view \"%s\": it has no period any more".formatted(view));
       }
+      // The record of another node's restore may have arrived since the order.
+      if (closer.order.by() == null && restores.holds(ledger.view)) {
+        throw new ClosingRefusedException("The view waits for an administrator", List.of());
+      }
       more = closer.step(ledger, chains.getOrDefault(view, Chain.EMPTY), reports);
     } catch (RuntimeException e) {
       closer.result.completeExceptionally(e);
@@ -224,6 +233,12 @@ final class ClosingWork {
     }
     if (closer.result.isDone()) {
       orders.remove(closer);
+      if (ledger != null
+          && closer.order.by() != null
+          && !closer.result.isCompletedExceptionally()) {
+        restores.confirm(ledger.view);
+        nextReview.remove(ledger);
+      }
       // The next period may be due as well.
       more = !closer.result.isCompletedExceptionally() && closer.result.join().created();
     }

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,10 @@ final class BackupMark {
       statement.execute(
           "delete from parley_setting where name in ('%s', '%s', '%s')"
               .formatted(SettingRow.CURRENT_ORIGIN, SettingRow.COMMIT, SettingRow.REDO_OPEN));
+      statement.execute(
+          "merge into parley_setting (name, content) key (name) values ('%s', '%s')"
+              .formatted(
+                  SettingRow.RESTORED, ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now())));
       statement.execute("commit");
       new H2Workaround(OTHERWISE, h2 -> set(h2.store(), null)).apply(connection, health);
       statement.execute("checkpoint sync");

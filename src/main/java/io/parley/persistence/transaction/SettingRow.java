@@ -30,6 +30,9 @@ public class SettingRow {
   /** How often the end of a log was removed or moved. */
   public static final String REWRITES = "log.rewrites";
 
+  /** When the database was last restored from a backup, in microseconds since the epoch. */
+  public static final String RESTORED = "restored";
+
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
@@ -47,6 +50,7 @@ public class SettingRow {
           STORED,
           REDO_OPEN,
           REWRITES,
+          RESTORED,
           LEASE,
           WIPE_REQUESTS,
           WIPE_FILES);

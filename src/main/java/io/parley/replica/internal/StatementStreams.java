@@ -1,7 +1,7 @@
 package io.parley.replica.internal;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Where the statements of views are in the log. */
 public final class StatementStreams {

@@ -146,12 +146,32 @@ class CsvWriterTest {
 
   @Test
   void csvIsSentOnlyToThoseWhoPreferIt() {
-    assertTrue(CsvRequest.of(accept("text/csv"), null).isPresent());
-    assertTrue(CsvRequest.of(accept("text/csv; charset=UTF-8, */*"), "tab").isPresent());
+    assertTrue(CsvRequest.of(accept("text/csv"), null, null).isPresent());
+    assertTrue(CsvRequest.of(accept("text/csv; charset=UTF-8, */*"), "tab", null).isPresent());
     for (String other : List.of("", "*/*", "application/json, text/csv", "text/html, */*;q=0.8")) {
-      assertFalse(CsvRequest.of(accept(other), null).isPresent(), other);
+      assertFalse(CsvRequest.of(accept(other), null, null).isPresent(), other);
     }
-    assertThrows(RequestException.class, () -> CsvRequest.of(accept("*/*"), "tab"));
-    assertThrows(RequestException.class, () -> CsvRequest.of(accept("text/csv"), ";"));
+    assertThrows(RequestException.class, () -> CsvRequest.of(accept("*/*"), "tab", null));
+    assertThrows(RequestException.class, () -> CsvRequest.of(accept("text/csv"), ";", null));
+  }
+
+  @Test
+  void aRawFileHasTextsAsTheyAre() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    CsvRequest.of(accept("text/csv"), null, "true")
+        .orElseThrow()
+        .download(
+            "items",
+            csv -> {
+              csv.header(List.of("barcode", "name"));
+              csv.text("4006381333931");
+              csv.text("=a,b");
+              csv.endRow();
+            })
+        .body()
+        .writeTo(out);
+    assertEquals("barcode,name\r\n4006381333931,\"=a,b\"\r\n", out.toString(UTF_8));
+    assertThrows(RequestException.class, () -> CsvRequest.of(accept("*/*"), null, "true"));
+    assertThrows(RequestException.class, () -> CsvRequest.of(accept("text/csv"), null, "yes"));
   }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.parley.api.csv.CsvWriter;
+import io.parley.api.csv.Separator;
 import io.parley.api.log.LocalWrites;
 import io.parley.api.problem.Problems;
 import io.parley.local.LocalNetwork;
@@ -28,6 +30,8 @@ import io.parley.view.SampleCopy;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.MemoryRows;
 import jakarta.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -240,5 +244,25 @@ class StatementQueryTest {
     assertEquals(
         400,
         Problems.of(assertThrows(RuntimeException.class, () -> items("missing", "key"))).status());
+  }
+
+  @Test
+  void theColumnsOfACsvAreDistinctAndCanIdentifyItsStatement() throws IOException {
+    String json =
+        "{'streams':'usage.*','time':'/at','period':'month','fields':{'status':'/s'},'values':{'number':{'count':true}}}";
+    data.batches().commit(views.defining("usage", ViewDefinition.parse(json.replace('\'', '"'))));
+    close();
+    Map<String, List<String>> parameters = Map.of("by", List.of("status"), "ids", List.of("true"));
+    StatementQuery query =
+        new StatementQuery(views, statements, EntryFilter.ALL, "usage", parameters);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    new StatementCsv(query).statement(PERIOD, "1").writeTo(new CsvWriter(out, Separator.COMMA));
+    List<String> rows = out.toString(UTF_8).substring(1).lines().toList();
+    assertEquals(
+        "period,number,status,start,end,key,fields.status,values.number,statement.id,statement.opened",
+        rows.get(0));
+    JsonObject shown = Records.read(query.statement(PERIOD, "1").get(), same -> same);
+    String end = ",acme,,1," + shown.getString("id") + "," + shown.getString("opened");
+    assertTrue(rows.get(1).endsWith(end), rows.get(1));
   }
 }

@@ -330,4 +330,15 @@ class StatementRoutesTest {
     assertRefused(400, "key: got none", STATEMENTS + "/1/receipt");
     assertTrue(post(400, "n1", STATEMENTS + "?force=yes").getString("detail").startsWith("force"));
   }
+
+  @Test
+  void anAppendToAStreamOfStatementsIsRefused() {
+    String result =
+        new String(
+            call("n1", "POST", "batch", "{'op':'append','stream':'_statements.usage','json':{}}")
+                .body(),
+            UTF_8);
+    assertTrue(
+        result.contains("\"status\":403") && result.contains("reserved for statements"), result);
+  }
 }

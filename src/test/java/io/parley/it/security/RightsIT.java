@@ -210,6 +210,17 @@ class RightsIT extends ApiTest {
       }
       assertTrue(
           !call(some, "GET", "/metrics", null).is(200).text().contains("parley_view_periods"));
+
+      String stream = "_statements." + id;
+      String wildcard = Tokens.restricted("readStreams=*." + id + "," + own);
+      String entitled = Tokens.restricted("readStreams=*." + id + "," + own + "," + other);
+      for (String path : List.of("/log/feed", "/log/entries", "/streams")) {
+        String query = path + "?stream=*." + id;
+        assertTrue(call(entitled, "GET", query, null).is(200).text().contains(stream), path);
+        assertTrue(!call(wildcard, "GET", query, null).is(200).text().contains(stream), path);
+      }
+      call(wildcard, "GET", "/streams/" + stream, null).is(403);
+      call(null, "POST", "/streams/" + stream + "/entries", "{}").is(403);
     } finally {
       call(null, "DELETE", view, null);
     }

@@ -35,6 +35,7 @@ public class StateValuesResource {
       @PathParam("name") String name,
       @QueryParam("codec") @Nullable String codec,
       @QueryParam("separator") @Nullable String separator,
+      @QueryParam("raw") @Nullable String raw,
       @Context HttpServletRequest request) {
     RequestContext call = RequestContext.of(request);
     StateValues values =
@@ -48,7 +49,7 @@ public class StateValuesResource {
             StateCodec.of(codec));
     downloads.respond(
         request,
-        CsvRequest.of(call.accept(), separator)
+        CsvRequest.of(call.accept(), separator, raw)
             .map(csv -> csv.download(group + "-" + name, values::writeCsv))
             .orElseGet(
                 () -> new Download(MediaType.APPLICATION_JSON, null, values::writeJson, "")));
