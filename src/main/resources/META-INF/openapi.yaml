@@ -418,6 +418,7 @@ paths:
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       responses:
         '200':
           description: 'A page. `next` is always there: a consumer keeps it and asks again, on any node; `more`
@@ -472,6 +473,7 @@ paths:
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -2367,6 +2369,7 @@ paths:
       - {name: name, in: path, required: true, schema: {type: string}}
       - {name: codec, in: query, description: 'The codec that wrote the values. Default: `json`, which also reads `longs`', schema: {type: string, enum: [json, longs, text, bytes]}}
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -5698,6 +5701,7 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/partial'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -5738,6 +5742,7 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/partial'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -5772,6 +5777,7 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/partial'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -5868,6 +5874,7 @@ paths:
       - $ref: '#/components/parameters/lineLimit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -5981,6 +5988,8 @@ paths:
       - $ref: '#/components/parameters/lineLimit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/raw'
+      - {name: ids, in: query, description: 'With CSV, adds the columns statement.id and statement.opened', schema: {type: boolean}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -8635,6 +8644,7 @@ components:
         removed: {type: integer, format: int64, description: Values that the exporting node had deleted}
         lockedStreams: {type: array, items: {$ref: '#/components/schemas/LockedStream'}}
         lockedPatterns: {type: array, items: {$ref: '#/components/schemas/LockedPattern'}}
+        warnings: {type: array, items: {type: string}, description: 'The views whose periods now wait for an administrator, and the sinks that deliver'}
         unsignedEntries: {type: integer, format: int64, description: New entries that no head by their writer's key covered}
         archivedEntries: {type: integer, format: int64, description: Entries that need the exporting cluster's archive}
         missingStates: {type: integer, format: int64, description: States whose bytes the exporting node did not have}
@@ -9217,6 +9227,7 @@ components:
         id: {type: string}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
+        opened: {type: string, format: date-time, description: 'When its first entry was written. With the id, it tells apart two statements that have one number after a restore'}
         closed: {$ref: '#/components/schemas/Time'}
         node: {type: string}
         by: {type: string, description: Who asked for it. Absent if it was due}
@@ -10436,6 +10447,7 @@ components:
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
     missing: {name: missing, in: query, description: 'Only entries without these: `key`, `site` and names of fields, separated by commas', schema: {type: string}}
     partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}
+    raw: {name: raw, in: query, description: 'Only with CSV. For programs: no apostrophe before a text, and no byte order mark', schema: {type: boolean}}
     separator: {name: separator, in: query, description: 'Only with CSV; a comma by default. With semicolons, numbers have a decimal comma', schema: {type: string, enum: [comma, semicolon, tab]}}
     streamOrPattern: {name: stream, in: path, required: true, schema: {$ref: '#/components/schemas/StreamOrPattern'}}
   headers:

@@ -26,7 +26,7 @@ import {parseEventTime} from './time.js';
  * @property {string[]} uncheckedUnique names of values
  */
 
-/** @typedef {{opening: Opening, line: Line, final: boolean, proved: Proved, recount?: Recount}} Checked `proved` is the line's receipt */
+/** @typedef {{opening: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, recount?: Recount}} Checked `proved` is the line's receipt */
 
 const FORMAT = 'parley-statement@v1';
 const TITLE = ['view', 'period', 'number'];
@@ -55,7 +55,7 @@ export async function checkStatement(text, policy, progress) {
   compareReadable(file, opening.json, line.json, final);
 
   /** @type {Checked} */
-  const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line};
+  const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp};
   return file.has('entryReceipts') ? {...checked, recount: await recount(file.get('entryReceipts'), checked, verifier, progress)} : checked;
 }
 

@@ -27,6 +27,9 @@ async function download(query) {
   const section = sectionOf(query);
   const name = [query.get('view'), isBilling(query) && query.get('period'), section === 'statement' ? query.get('number') : section].filter(Boolean).join('-');
   const parameters = new URLSearchParams([...parametersOf(query), ['separator', separator]]);
+  if (section === 'statement') {
+    parameters.set('ids', 'true');
+  }
   const response = await call('GET', `${routeOf(query)}?${parameters}`, {headers: {Accept: 'text/csv'}, timeout: TIMEOUT});
   // The status is sent before the rows. After a later failure the node ends in mid-line and hangs up, which a proxy may hide.
   const file = await response.blob().catch(() => undefined);

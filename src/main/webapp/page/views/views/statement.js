@@ -16,7 +16,7 @@ import {readable, wallTime} from './times.js';
 /** @import {Definition} from './draft.js' */
 /** @import {Line} from './lines.js' */
 /** @import {Mark, Statement} from './marks.js' */
-/** @typedef {Statement & {definition: Definition, hash: string, repeats: number, items: Line[], erased: number, next?: string}} Whole */
+/** @typedef {Statement & {definition: Definition, hash: string, opened?: string, repeats: number, items: Line[], erased: number, next?: string}} Whole */
 
 const POLL_MILLIS = 2000;
 const PAGE_SIZE = 10_000;
@@ -176,7 +176,7 @@ function fitted(rows) {
 }
 
 /** @type {(statement: Whole, allKeys: boolean) => HTMLElement} */
-function details({definition, start, end, closed, node, by, id, keys, rejected, repeats, hash}, allKeys) {
+function details({definition, start, end, closed, node, by, id, opened, keys, rejected, repeats, hash}, allKeys) {
   const zone = definition.zone ?? 'UTC';
   const time = (/** @type {string} */ at) => readable(wallTime(at, zone));
   return facts({
@@ -185,6 +185,7 @@ function details({definition, start, end, closed, node, by, id, keys, rejected, 
     'Time zone': zone,
     Closed: `${time(closed)} at ${node}`,
     ID: el('code', {}, id),
+    Opened: opened,
     ...(allKeys && {'Closed by': by ?? 'The schedule', Keys: number(keys), 'Rejected entries': number(rejected), 'Hash of the lines': el('code', {}, hash)}),
     ...(allKeys && repeats > 0 && {'Repeats of entries billed earlier': number(repeats)}),
   });

@@ -170,7 +170,12 @@ public class SinkResource {
     String group = type(sink).group(sink);
     // Whoever may see a sink needs no right to the name of its group.
     Rights rights =
-        new Rights(caller().rights().readStreams(), List.of(), List.of(group), List.of(), caller().rights().statements());
+        new Rights(
+            caller().rights().readStreams(),
+            List.of(),
+            List.of(group),
+            List.of(),
+            caller().rights().statements());
     return Responses.json(new GroupReads(data.get(), rights).parked(group, limit, after));
   }
 

@@ -52,6 +52,7 @@ final class StatementJson {
             .title()
             .add("status", status(statement))
             .add("id", statement.id())
+            .add("opened", Times.rfc3339(summary.place().opened()))
             .addAll(bounds(view, statement.period()))
             .add("closed", Times.rfc3339(statement.stamp().timestamp()))
             .add("node", statement.stamp().origin().node());

@@ -78,7 +78,7 @@ public class StatementResource {
   @Path("{period}/unbilled")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"site", "limit", "after", "separator"},
+      value = {"site", "limit", "after", "separator", "raw"},
       lists = {"by", "missing"})
   public @Nullable Response unbilled(
       @PathParam("view") String view,
@@ -89,6 +89,7 @@ public class StatementResource {
     return reads.jsonOrCsv(
         request,
         query.parameter("separator"),
+        query.parameter("raw"),
         String.join("-", view, period, "unbilled"),
         () -> query.unbilled(period),
         () -> new StatementCsv(query).unbilled(period));
@@ -152,7 +153,7 @@ public class StatementResource {
   @Path("{period}/statements/{number}")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"key", "site", "limit", "after", "separator"},
+      value = {"key", "site", "limit", "after", "separator", "raw", "ids"},
       lists = {"by", "missing"})
   public @Nullable Response statement(
       @PathParam("view") String view,
@@ -164,6 +165,7 @@ public class StatementResource {
     return reads.jsonOrCsv(
         request,
         query.parameter("separator"),
+        query.parameter("raw"),
         String.join("-", view, period, number),
         () -> query.statement(period, number),
         () -> new StatementCsv(query).statement(period, number));

@@ -56,10 +56,11 @@ public class ViewReads {
   public @Nullable Response jsonOrCsv(
       HttpServletRequest request,
       @Nullable String separator,
+      @Nullable String raw,
       String name,
       Supplier<Supplier<byte[]>> read,
       Supplier<CsvRequest.Table> table) {
-    Optional<CsvRequest> csv = CsvRequest.of(RequestContext.of(request).accept(), separator);
+    Optional<CsvRequest> csv = CsvRequest.of(RequestContext.of(request).accept(), separator, raw);
     if (csv.isPresent()) {
       downloads.respond(request, csv.get().download(name, table.get()));
       return null;

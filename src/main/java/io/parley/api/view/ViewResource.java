@@ -119,7 +119,18 @@ public class ViewResource {
   @Path("{view}/totals")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"from", "to", "key", "site", "window", "limit", "after", "partial", "separator"},
+      value = {
+        "from",
+        "to",
+        "key",
+        "site",
+        "window",
+        "limit",
+        "after",
+        "partial",
+        "separator",
+        "raw"
+      },
       lists = {"stream", "missing", "by", "values"},
       prefixes = QueryParser.FIELD)
   public @Nullable Response totals(
@@ -131,7 +142,18 @@ public class ViewResource {
   @Path("{view}/entries")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"from", "to", "key", "site", "order", "limit", "after", "partial", "separator"},
+      value = {
+        "from",
+        "to",
+        "key",
+        "site",
+        "order",
+        "limit",
+        "after",
+        "partial",
+        "separator",
+        "raw"
+      },
       lists = {"stream", "missing"},
       prefixes = QueryParser.FIELD)
   public @Nullable Response entries(
@@ -143,7 +165,7 @@ public class ViewResource {
   @Path("{view}/rejected")
   @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
   @QueryNames(
-      value = {"limit", "after", "partial", "separator"},
+      value = {"limit", "after", "partial", "separator", "raw"},
       lists = "stream")
   public @Nullable Response rejected(
       @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {
@@ -168,6 +190,7 @@ public class ViewResource {
     return reads.jsonOrCsv(
         request,
         query.parameter("separator"),
+        query.parameter("raw"),
         view + "-" + result,
         () -> json.apply(query),
         () -> table.apply(new ViewCsv(query)));

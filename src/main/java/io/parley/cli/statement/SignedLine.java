@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param opening the JSON of the opening
  * @param proof of the line
+ * @param opened the timestamp of the opening. A restored database can use an id again
  */
-record SignedLine(Heading heading, JsonObject opening, Line line, Proved proof, String id) {
+record SignedLine(
+    Heading heading, JsonObject opening, Line line, Proved proof, String id, long opened) {
 
   /** Takes the texts by their names in the file. */
   static SignedLine verify(Map<String, String> texts, Receipts receipts) {
@@ -45,7 +47,8 @@ record SignedLine(Heading heading, JsonObject opening, Line line, Proved proof, 
         read(Records.OPENING, opening, json -> json),
         read(Records.LINE, line.entry(), json -> Line.parse(heading.definition(), json)),
         line,
-        id);
+        id,
+        opening.timestamp());
   }
 
   private static Proved part(String type, Map<String, String> texts, Receipts receipts) {

@@ -54,6 +54,11 @@ abstract class QueryCommand extends OneView {
       description = "For CSV: comma, tab, or semicolon, which also gives decimal commas.")
   @Nullable String separator;
 
+  @Option(
+      names = "--raw",
+      description = "For CSV that a program reads: add no apostrophes and no byte order mark.")
+  boolean raw;
+
   @Mixin OutputOptions output = new OutputOptions();
 
   @Option(
@@ -93,6 +98,7 @@ abstract class QueryCommand extends OneView {
     Query query = new Query();
     streams.forEach(stream -> query.add("stream", stream));
     query.add("separator", separator);
+    query.add("raw", raw ? "true" : null);
     query.add("partial", partial ? "true" : null);
     addTo(query);
     String path = path() + "/" + resource + "?" + query;
@@ -125,6 +131,9 @@ abstract class QueryCommand extends OneView {
     }
     if (!csv && (separator != null || output.path != null)) {
       throw CommandException.usage("--separator and --output need --csv");
+    }
+    if (!csv && raw) {
+      throw CommandException.usage("--raw needs --csv");
     }
     if (lines != null && lines < 1) {
       throw CommandException.usage("--lines: got %s, want 1 or more".formatted(lines));

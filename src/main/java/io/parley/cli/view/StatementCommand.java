@@ -68,6 +68,16 @@ public final class StatementCommand extends OnePeriod {
       description = "For CSV: comma, tab, or semicolon, which also gives decimal commas.")
   @Nullable String separator;
 
+  @Option(
+      names = "--raw",
+      description = "For CSV that a program reads: add no apostrophes and no byte order mark.")
+  boolean raw;
+
+  @Option(
+      names = "--ids",
+      description = "For CSV: add the statement's id and opening time to each row.")
+  boolean ids;
+
   @Mixin OutputOptions output = new OutputOptions();
 
   @Option(
@@ -107,6 +117,8 @@ public final class StatementCommand extends OnePeriod {
     refuse(csv && wantsJson(), "give either --csv or --json");
     refuse(
         !csv && (separator != null || output.path != null), "--separator and --output need --csv");
+    refuse(!csv && (raw || ids), "--raw and --ids need --csv");
+    refuse(ids && unbilled, "--unbilled takes no --ids");
     refuse(csv && unbilled && key != null, "--unbilled --csv gives all keys, and takes no --key");
     refuse(
         receipt == null && (entries || witnesses != null),
@@ -133,6 +145,8 @@ public final class StatementCommand extends OnePeriod {
     query.addNames("by", by.isEmpty() ? List.of() : groups());
     query.add("site", site);
     query.add("separator", separator);
+    query.add("raw", raw ? "true" : null);
+    query.add("ids", ids ? "true" : null);
     return query;
   }
 
@@ -181,12 +195,19 @@ public final class StatementCommand extends OnePeriod {
             if (!first) {
               terminal().print("");
             }
-            terminal().print(StatementTables.title(statement));
+            terminal().print(StatementTables.title(statement) + "; " + identity(statement));
             printLines(statement, statement.object("definition"));
           });
       StatementTables.warnings(statement).forEach(terminal()::error);
     }
     noteUnbilled(status);
+  }
+
+  /** Nodes of earlier releases do not send the time. */
+  private static String identity(Fields statement) {
+    return "id "
+        + statement.text("id")
+        + (statement.has("opened") ? ", opened " + statement.text("opened") : "");
   }
 
   private void printUnbilled() {

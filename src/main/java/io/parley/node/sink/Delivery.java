@@ -1,6 +1,5 @@
 package io.parley.node.sink;
 
-import io.parley.replica.internal.StatementStreams;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -16,6 +15,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.sink.Message;
 import io.parley.sink.Target;
 import io.parley.sink.TargetException;
@@ -161,7 +161,8 @@ final class Delivery {
         overrun |=
             absence.cause() == Absence.Cause.LOST
                 || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
-      } else if (!past.erasures().covers(entry) && !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())) {
+      } else if (!past.erasures().covers(entry)
+          && !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())) {
         messages.add(new Message(entry, item.conflict()));
       }
       if (!item.replay()) {

@@ -1,8 +1,5 @@
 package io.parley.node.statement;
 
-import java.util.stream.Stream;
-import java.util.HashSet;
-import io.parley.statement.Heading;
 import io.parley.crdt.VersionVector;
 import io.parley.head.LogTiles;
 import io.parley.head.PrunedException;
@@ -21,6 +18,7 @@ import io.parley.replica.Store;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Chain;
+import io.parley.statement.Heading;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
@@ -34,12 +32,14 @@ import io.parley.view.query.Selection;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the statements in the log, and keeps their summaries in memory. Thread-safe. */
@@ -229,17 +229,25 @@ final class Catalog {
     Chain chain = chain(view);
     List<ViewDefinition> definitions = new ArrayList<>();
     Set<EntryRef> finished = new HashSet<>();
-    for (Statement one : Stream.concat(chain.all().stream(), chain.superseded().stream()).toList()) {
+    for (Statement one :
+        Stream.concat(chain.all().stream(), chain.superseded().stream()).toList()) {
       definitions.add(one.heading().definition());
       finished.add(one.summary().place().opening());
     }
     Selection openings =
-        new Selection(StatementStreams.of(view)::equals, EventTime.MIN, EventTime.MAX, null, Map.of(0, Records.OPENING), Set.of());
+        new Selection(
+            StatementStreams.of(view)::equals,
+            EventTime.MIN,
+            EventTime.MAX,
+            null,
+            Map.of(0, Records.OPENING),
+            Set.of());
     views.ofStatements().stream()
         .flatMap(index -> index.read(false, reader -> search(reader, openings)).value().stream())
         .filter(row -> !finished.contains(row.ref()))
         .flatMap(row -> entry(row.ref()).filter(Catalog::isOwn).stream())
-        .forEach(entry -> definitions.add(Records.read(entry.payload(), Heading::parse).definition()));
+        .forEach(
+            entry -> definitions.add(Records.read(entry.payload(), Heading::parse).definition()));
     return definitions;
   }
 

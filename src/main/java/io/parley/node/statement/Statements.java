@@ -66,6 +66,7 @@ public final class Statements implements StatementHolds {
   private final Parts parts;
   private final Catalog catalog;
   private final StatementReader reader;
+  private final Restores restores;
   private final ClosingWork work;
   private volatile Map<String, Ledger> ledgers = Map.of();
   private volatile SiteReports sites = SiteReports.NONE;
@@ -77,7 +78,8 @@ public final class Statements implements StatementHolds {
     this.catalog =
         new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
     this.reader = new StatementReader(catalog, parts.log());
-    this.work = new ClosingWork(parts, catalog);
+    this.restores = new Restores(parts);
+    this.work = new ClosingWork(parts, catalog, restores);
   }
 
   /** It waits for nothing but the store, so the writer may call it. */
@@ -173,6 +175,20 @@ public final class Statements implements StatementHolds {
     return new StatementAccess(parts.views(), catalog, caller).caller();
   }
 
+  /**
+   * Makes due periods wait for an administrator after a restore or an import.
+   *
+   * @param time gives that of this node's latest one, or 0. It must not block
+   */
+  public void holdAfter(LongSupplier time) {
+    restores.follow(time);
+  }
+
+  /** The warnings about the views that wait for that reason. It may read the store. */
+  public List<String> held() {
+    return restores.describe(ledgers().values());
+  }
+
   /** Makes periods wait for sites. */
   public void awaitSites(SiteReports reports) {
     sites = reports;
@@ -230,7 +246,7 @@ public final class Statements implements StatementHolds {
 
   /** Why periods do not close. It costs no query. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(restores.warnings());
     for (String view : ledgers.keySet()) {
       String problem = work.problems().get(view);
       if (problem != null) {
