@@ -102,7 +102,7 @@ class RecomputeTest extends AuditFixture {
           "root":".{8} | "root":"00000000 | do not have the root that the summary names
           "version":3 | "version":2 | version and size of log
           "earliest":"2023 | "earliest":"2024 | its earliest entry
-          "hashes":"[^"]* | "hashes":" | does not list the identities of 2 entries
+          "hashes":"[^"]*","events":"[^"]* | "hashes":" | does not list the identities of 2 entries
           ("opening".*)"call" | $1"ping" | its opening and its summary differ
           """)
   void findsAFalseFigure(String pattern, String replacement, String sentence) {

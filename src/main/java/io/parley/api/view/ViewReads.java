@@ -27,7 +27,7 @@ public class ViewReads {
 
   /** Selects the streams that the caller may read. */
   public static EntryFilter rights(HttpServletRequest request) {
-    return EntryFilter.ALL.inStreams(RequestContext.of(request).caller().rights().readStreams());
+    return RequestContext.of(request).caller().rights().narrow(EntryFilter.ALL);
   }
 
   /** Runs a read that may wait for a view. */
@@ -56,10 +56,11 @@ public class ViewReads {
   public @Nullable Response jsonOrCsv(
       HttpServletRequest request,
       @Nullable String separator,
+      @Nullable String raw,
       String name,
       Supplier<Supplier<byte[]>> read,
       Supplier<CsvRequest.Table> table) {
-    Optional<CsvRequest> csv = CsvRequest.of(RequestContext.of(request).accept(), separator);
+    Optional<CsvRequest> csv = CsvRequest.of(RequestContext.of(request).accept(), separator, raw);
     if (csv.isPresent()) {
       downloads.respond(request, csv.get().download(name, table.get()));
       return null;

@@ -18,6 +18,7 @@ import io.parley.replica.Store;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Chain;
+import io.parley.statement.Heading;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
@@ -31,11 +32,13 @@ import io.parley.view.query.Selection;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the statements in the log, and keeps their summaries in memory. Thread-safe. */
@@ -225,6 +228,33 @@ final class Catalog {
     return chain.last().stream()
         .allMatch(
             last -> last.heading().definition().json().equals(definition.withoutGrace().json()));
+  }
+
+  /** Those of all statements in a view's stream, also of the superseded and the unfinished ones. */
+  List<ViewDefinition> definitions(String view) {
+    Chain chain = chain(view);
+    List<ViewDefinition> definitions = new ArrayList<>();
+    Set<EntryRef> finished = new HashSet<>();
+    for (Statement one :
+        Stream.concat(chain.all().stream(), chain.superseded().stream()).toList()) {
+      definitions.add(one.heading().definition());
+      finished.add(one.summary().place().opening());
+    }
+    Selection openings =
+        new Selection(
+            StatementStreams.of(view)::equals,
+            EventTime.MIN,
+            EventTime.MAX,
+            null,
+            Map.of(0, Records.OPENING),
+            Set.of());
+    views.ofStatements().stream()
+        .flatMap(index -> index.read(false, reader -> search(reader, openings)).value().stream())
+        .filter(row -> !finished.contains(row.ref()))
+        .flatMap(row -> entry(row.ref()).filter(Catalog::isOwn).stream())
+        .forEach(
+            entry -> definitions.add(Records.read(entry.payload(), Heading::parse).definition()));
+    return definitions;
   }
 
   /** Why no statement can follow a chain; null if one can. */

@@ -1,5 +1,6 @@
 package io.parley.node.statement;
 
+import io.parley.access.Caller;
 import io.parley.crdt.InvalidInputException;
 import io.parley.head.LogTiles;
 import io.parley.node.error.MergeConflictException;
@@ -72,6 +73,7 @@ public final class Statements implements StatementHolds {
   private final Parts parts;
   private final Catalog catalog;
   private final StatementReader reader;
+  private final Restores restores;
   private final ClosingWork work;
   private volatile Map<String, Ledger> ledgers = Map.of();
   private volatile SiteReports sites = SiteReports.NONE;
@@ -83,7 +85,8 @@ public final class Statements implements StatementHolds {
     this.catalog =
         new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
     this.reader = new StatementReader(catalog, parts.log());
-    this.work = new ClosingWork(parts, catalog);
+    this.restores = new Restores(parts);
+    this.work = new ClosingWork(parts, catalog, restores);
   }
 
   /** It waits for nothing but the store, so the writer may call it. */
@@ -197,6 +200,25 @@ public final class Statements implements StatementHolds {
     return result;
   }
 
+  /** The caller of one request, with the right to the statements whose streams it may all read. */
+  public Caller admit(Caller caller) {
+    return new StatementAccess(parts.views(), catalog, caller).caller();
+  }
+
+  /**
+   * Makes due periods wait for an administrator after a restore or an import.
+   *
+   * @param time gives that of this node's latest one, or 0. It must not block
+   */
+  public void holdAfter(LongSupplier time) {
+    restores.follow(time);
+  }
+
+  /** The warnings about the views that wait for that reason. It may read the store. */
+  public List<String> held() {
+    return restores.describe(ledgers().values());
+  }
+
   /** Makes periods wait for sites. */
   public void awaitSites(SiteReports reports) {
     sites = reports;
@@ -252,7 +274,7 @@ public final class Statements implements StatementHolds {
 
   /** Why periods do not close. It costs no query. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(restores.warnings());
     for (String view : ledgers.keySet()) {
       String problem = work.problems().get(view);
       if (problem != null) {
