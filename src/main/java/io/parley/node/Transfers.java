@@ -1,5 +1,6 @@
 package io.parley.node;
 
+import io.parley.crdt.Origin;
 import io.parley.node.link.Link;
 import io.parley.node.site.Hub;
 import io.parley.node.site.Sites;
@@ -8,6 +9,7 @@ import io.parley.node.transfer.Host;
 import io.parley.node.transfer.LateCopies;
 import io.parley.node.transfer.Received;
 import io.parley.node.transfer.RegisterIndex;
+import io.parley.node.transfer.Senders;
 import io.parley.replica.Changes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Provenance;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Transfers {
   private final Host host;
   private final RegisterIndex registers;
+  private final Senders senders;
   private final Sites sites;
   private final Hub hub;
   private final @Nullable Link link;
@@ -36,7 +39,8 @@ public final class Transfers {
     ErasureSender erasures = new ErasureSender(host);
     this.host = host;
     this.registers = new RegisterIndex(host);
-    this.sites = new Sites(host, erasures, random);
+    this.senders = new Senders(host);
+    this.sites = new Sites(host, erasures, senders, random);
     this.hub = new Hub(sites, registers, workers);
     this.link = parts == null ? null : new Link(host, erasures, registers, parts);
     host.data()
@@ -62,9 +66,15 @@ public final class Transfers {
     return Optional.ofNullable(link);
   }
 
+  /** The other end of a link that has sent a log beyond its first {@code size} entries. */
+  public Optional<String> senderBeyond(Origin origin, long size) {
+    return senders.beyond(origin, size);
+  }
+
   /** Takes note of a commit, without blocking. */
   public void committed(Changes changes) {
     host.records().committed(changes);
+    senders.committed(changes);
     registers.committed(changes);
     hub.committed(changes);
   }

@@ -16,6 +16,7 @@ public final class LinkException extends RuntimeException {
   public static final String BUSY = "replication";
   public static final String QUOTA = "too-many-requests";
   public static final String CONFLICT = "merge-conflict";
+  public static final String TOO_LARGE = "too-large";
   public static final String FORKED = "site-forked";
 
   private final String type;

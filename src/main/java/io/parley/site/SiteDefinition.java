@@ -9,6 +9,7 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.site.proto.Rules;
 import io.parley.view.DefinitionJson;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template has the rules in its place
  * @param registers prefixes of names
+ * @param erasures whether the site's erasures reach its copies at headquarters
  */
 public record SiteDefinition(
     @Nullable String template,
     List<String> up,
     List<String> down,
     List<String> registers,
-    long bytesPerDay) {
+    long bytesPerDay,
+    boolean erasures) {
 
   /** A name fits into a stream's name as one token. */
   static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]{0,63}";
@@ -62,7 +65,8 @@ public record SiteDefinition(
     if (!(template instanceof String name) || all.size() > 1) {
       throw DefinitionJson.wrong("template", template, "a name, and no other field beside it");
     }
-    return new SiteDefinition(requireName("template", name), List.of(), List.of(), List.of(), 0);
+    return new SiteDefinition(
+        requireName("template", name), List.of(), List.of(), List.of(), 0, true);
   }
 
   public static SiteDefinition parseTemplate(String json) {
@@ -70,14 +74,16 @@ public record SiteDefinition(
   }
 
   private static SiteDefinition withRules(Map<String, @Nullable Object> all) {
+    Map<String, @Nullable Object> up = object(all, "up", "streams", "erasures");
     Map<String, @Nullable Object> down = object(all, "down", "streams", "registers");
     SiteDefinition definition =
         new SiteDefinition(
             null,
-            texts("up.streams", object(all, "up", "streams").get("streams")),
+            texts("up.streams", up.get("streams")),
             texts("down.streams", down.get("streams")),
             texts("down.registers", down.get("registers")),
-            quota(object(all, "quota", "bytesPerDay").get("bytesPerDay")));
+            quota(object(all, "quota", "bytesPerDay").get("bytesPerDay")),
+            erasures(up.get("erasures")));
     if (definition.up.isEmpty() && definition.down.isEmpty() && definition.registers.isEmpty()) {
       throw new InvalidInputException(
           "definition: got nothing to send, want up.streams, down.streams or down.registers");
@@ -98,6 +104,13 @@ public record SiteDefinition(
         : DefinitionJson.texts(field, value, MAX_ITEMS, "texts");
   }
 
+  private static boolean erasures(@Nullable Object value) {
+    if (value != null && !(value instanceof Boolean)) {
+      throw DefinitionJson.wrong("up.erasures", value, "true or false");
+    }
+    return value == null || (Boolean) value;
+  }
+
   private static long quota(@Nullable Object value) {
     if (value == null) {
       return DEFAULT_BYTES_PER_DAY;
@@ -115,6 +128,7 @@ public record SiteDefinition(
         .addAllDown(patterns("down.streams", down, site))
         .addAllRegisters(prefixes(site))
         .setBytesPerDay(bytesPerDay)
+        .setKeepsCopies(!erasures)
         .build();
   }
 
@@ -172,8 +186,10 @@ public record SiteDefinition(
     if (template != null) {
       return DefinitionJson.object().add("template", template).build();
     }
+    JsonObjectBuilder sent = DefinitionJson.object().add("streams", DefinitionJson.strings(up));
+    // An older node refuses the field, so only a site that needs it has it.
     return DefinitionJson.object()
-        .add("up", DefinitionJson.object().add("streams", DefinitionJson.strings(up)))
+        .add("up", erasures ? sent : sent.add("erasures", false))
         .add(
             "down",
             DefinitionJson.object()

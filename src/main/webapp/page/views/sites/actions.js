@@ -12,6 +12,7 @@ import {showToken} from './token.js';
 /** @type {(view: View, site: Site, onChanged: () => void) => unknown[]} */
 export function adminTools(view, site, onChanged) {
   const {name, state} = site;
+  const refused = site.error?.entry;
   const base = path('sites', name);
 
   /** @param {string} action */
@@ -31,6 +32,13 @@ export function adminTools(view, site, onChanged) {
         ['The site sends its logs again, and entries that have already arrived are left out.', 'If nobody has restored the site from a backup, its credential may be stolen. In that case, revoke it.'],
         () => post('resync').then(() => `${name} will send its logs again.`),
         false,
+      ),
+    refused &&
+      confirmed(
+        'Set aside',
+        `Set aside ${refused.origin}/${refused.sequence}`,
+        ['The link passes this entry and delivers those that follow.', 'The entry is never delivered. If it is a sale of the site, its period counts it as lost.'],
+        () => send('POST', `${base}/set-aside`, refused).finally(onChanged).then(() => 'The link will pass the entry.'),
       ),
     keyed('/edit', button('Change rules', view.action(async () => edit(view, site, (await get('site-templates')).items, onChanged)))),
     confirmed(

@@ -95,14 +95,17 @@ const rulePanel = ({definition, rules}) =>
   rules && panel({title: 'Rules', description: definition?.template && `From the template ${definition.template}`}, el('div', {class: 'form'}, facts(ruleFacts(rules))));
 
 /** @param {Site} site */
-function historyPanel({defined, enrolled, complete, received, erasures}) {
+function historyPanel({defined, enrolled, complete, received, erasures, undelivered}) {
   const values = {
     Defined: timestamp(defined),
     Enrolled: enrolled ? timestamp(enrolled) : 'Not yet',
     'Has sent everything before': complete && timestamp(complete),
     Conflicts: number(received?.conflicts ?? 0),
     'Unverified entries': number(received?.unverified ?? 0),
-    'Kept from erasure by locks': count(erasures?.spared ?? 0, 'entry', 'entries'),
+    'Erased before they arrived': undelivered && count(undelivered.erased, 'entry', 'entries'),
+    'Lost before they arrived': undelivered && `${count(undelivered.lost, 'entry', 'entries')}${undelivered.uncounted ? ', and an unknown number more' : ''}`,
+    'Copies erased by the site': erasures?.bySite ? count(erasures.bySite, 'entry', 'entries') : undefined,
+    'Kept from erasure': count(erasures?.spared ?? 0, 'entry', 'entries'),
   };
   return panel({title: 'History'}, el('div', {class: 'form'}, facts(values)));
 }

@@ -3,7 +3,7 @@
 import {get} from '../../client.js';
 import {el} from '../../dom.js';
 import {exactSize, parseSize, size} from '../../text.js';
-import {field, hint, input} from '../../ui.js';
+import {checkbox, field, hint, input} from '../../ui.js';
 import {isRefusal} from './status.js';
 
 /** @import {Rules} from './status.js' */
@@ -22,6 +22,7 @@ const patterns = (name, placeholder, streams = []) => input(name, {...VERBATIM, 
 /** @param {Rules} [rules] */
 export const ruleFields = ({up, down, quota} = {}) => [
   field('Streams up', patterns('up', 'sales.{site}', up?.streams), 'What the site sends: names or patterns, separated by spaces'),
+  checkbox('Keep the copies here when the site erases its entries', {name: 'keep', checked: up?.erasures === false}),
   field('Streams down', patterns('down', 'catalog orders.{site}', down?.streams), 'What the site receives'),
   field('Registers down', el('textarea', {name: 'registers', rows: 2, placeholder: 'price/', ...VERBATIM}, down?.registers?.join('\n')), 'Prefixes of names, one on each line'),
   field('Quota per day', input('quota', {...VERBATIM, required: false, value: quota && exactSize(quota.bytesPerDay)}), `How much the site may send, such as 500 MB. If empty, ${size(DEFAULT_QUOTA)}`),
@@ -36,7 +37,7 @@ export function rulesOf(form, before) {
   const registers = String(form.get('registers')).split(/\r?\n/).map(line => (before?.down?.registers?.includes(line) ? line : line.trim()));
   const quota = textOf(form, 'quota');
   return {
-    up: {streams: words('up')},
+    up: {streams: words('up'), ...(form.has('keep') && {erasures: false})},
     down: {streams: words('down'), registers: registers.filter(Boolean)},
     ...(quota && {quota: {bytesPerDay: parseSize(quota)}}),
   };

@@ -7,10 +7,10 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
 
 /** @import {Tone} from '../../ui.js' */
 
-/** @typedef {{up?: {streams?: string[]}, down?: {streams?: string[], registers?: string[]}, quota?: {bytesPerDay: number}}} Rules */
+/** @typedef {{up?: {streams?: string[], erasures?: boolean}, down?: {streams?: string[], registers?: string[]}, quota?: {bytesPerDay: number}}} Rules */
 /** @typedef {Rules & {template?: string}} Definition */
 /** @typedef {{name: string, definition?: Rules, sites: number}} Template */
-/** @typedef {{type: string, message: string, since?: string}} Failure */
+/** @typedef {{type: string, message: string, since?: string, entry?: {origin: string, sequence: number}}} Failure */
 /** @typedef {{time: string, latest?: string}} Gap */
 /** @typedef {{entries: number, seconds?: number}} Lag */
 
@@ -28,7 +28,8 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
  * @property {number} [skewSeconds]
  * @property {string} [complete]
  * @property {{entries: number, conflicts: number, unverified: number, bytesToday: number}} [received]
- * @property {{unconfirmed: number, since?: string, spared: number}} [erasures]
+ * @property {{unconfirmed: number, since?: string, spared: number, bySite?: number}} [erasures]
+ * @property {{erased: number, lost: number, uncounted: boolean}} [undelivered]
  * @property {Failure} [error]
  * @property {string} [problem]
  * @property {Gap} [gap]
@@ -67,6 +68,7 @@ const listed = names => names?.join(', ') || 'None';
 /** @param {Rules} rules */
 export const ruleFacts = ({up, down, quota}) => ({
   'Streams up': listed(up?.streams),
+  'Erasures at the site': up?.erasures === false ? 'Do not reach headquarters' : undefined,
   'Streams down': listed(down?.streams),
   'Registers down': listed(down?.registers),
   Quota: quota && `${size(quota.bytesPerDay)} a day`,
@@ -89,9 +91,11 @@ const FAILURES = {
 
 const OTHER_FAILURE = {title: 'The link is failing', advice: 'The site keeps trying and skips nothing, so it continues once the cause is removed.'};
 
+const REFUSED_ENTRY = {title: 'One entry stops the link', advice: 'Remove the cause, or set the entry aside on the site’s page at headquarters.'};
+
 /** @param {Failure} failure */
-export function failureNote({type, message, since: start}) {
-  const {title, advice} = FAILURES[type] ?? OTHER_FAILURE;
+export function failureNote({type, message, since: start, entry}) {
+  const {title, advice} = entry ? REFUSED_ENTRY : (FAILURES[type] ?? OTHER_FAILURE);
   return note('/error', type === 'unreachable' ? 'warning' : 'bad', title, message, [start && ['This began at ', timestamp(start), '. '], advice]);
 }
 

@@ -3,6 +3,7 @@ package io.parley.cli;
 import static io.parley.client.testing.LoopbackCluster.json;
 import static io.parley.client.testing.LoopbackCluster.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.parley.cli.remote.Fields;
@@ -181,6 +182,37 @@ class SitesCommandTest extends ScriptedFixture {
     assertEquals(
         List.of("POST " + SITE + "/revoke", "POST " + SITE + "/resync", "DELETE " + SITE),
         requests);
+  }
+
+  @Test
+  void aRefusedEntryIsShownAndSetAside() {
+    String entry = "{'origin':'n1~a','sequence':7}";
+    cluster.next(
+        SITE,
+        json(
+            200,
+            """
+        {'name':'berlin','state':'failing','error':{'message':'too large','entry':%s},
+         'undelivered':{'erased':2,'lost':1,'uncounted':true},'erasures':{'bySite':3}}"""
+                .formatted(entry)));
+    cluster.next(SITE + "/set-aside", recorded(json(200, INVITED)));
+    assertTrue(
+        rows(parley("sites show berlin"))
+            .containsAll(
+                List.of(
+                    "refused entry|n1~a/7",
+                    "never arrived|2 entries erased, 1 entry lost, an unknown number lost",
+                    "erased by site|3 entries")));
+    parley("sites set-aside berlin 7").expect(2, "ORIGIN/SEQUENCE");
+    parley("sites set-aside berlin n1~a/7").expect(0, "Set aside");
+    assertEquals(fields(entry), lastBody());
+  }
+
+  @Test
+  void aSitesErasuresCanBeForbidden() {
+    cluster.next(SITE, json(200, INVITED), recorded(json(200, INVITED)));
+    parley("sites define berlin --up sales --no-erasures").expect(0);
+    assertEquals(fields("{'streams':['sales'],'erasures':false}"), lastBody().object("up"));
   }
 
   @Test

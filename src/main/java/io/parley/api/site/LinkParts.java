@@ -4,6 +4,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.node.link.LinkStatus;
 import io.parley.replica.internal.Definition;
+import io.parley.site.RefusedEntry;
 import io.parley.site.proto.Failure;
 import io.parley.site.proto.Gap;
 import io.parley.site.proto.Rules;
@@ -24,8 +25,9 @@ final class LinkParts {
   }
 
   static JsonObjectBuilder rules(Rules rules) {
+    JsonObjectBuilder up = Json.object().add("streams", Json.strings(rules.getUpList()));
     return Json.object()
-        .add("up", Json.object().add("streams", Json.strings(rules.getUpList())))
+        .add("up", rules.getKeepsCopies() ? up.add("erasures", false) : up)
         .add(
             "down",
             Json.object()
@@ -35,10 +37,20 @@ final class LinkParts {
   }
 
   static JsonObjectBuilder failure(Failure failure) {
-    return Json.object()
-        .add("type", failure.getType())
-        .add("message", failure.getMessage())
-        .addAll(time("since", failure.getSince()));
+    JsonObjectBuilder json =
+        Json.object()
+            .add("type", failure.getType())
+            .add("message", failure.getMessage())
+            .addAll(time("since", failure.getSince()));
+    RefusedEntry.in(failure.getMessage())
+        .ifPresent(
+            entry ->
+                json.add(
+                    "entry",
+                    Json.object()
+                        .add("origin", entry.getOrigin())
+                        .add("sequence", entry.getSequence())));
+    return json;
   }
 
   static JsonObjectBuilder lag(LinkStatus.Lag lag, long now) {

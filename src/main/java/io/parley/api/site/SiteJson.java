@@ -6,6 +6,7 @@ import io.parley.node.link.LinkStatus;
 import io.parley.node.site.SiteStatus;
 import io.parley.replica.internal.Definition;
 import io.parley.site.LinkException;
+import io.parley.site.MissedEntries;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Report;
 import jakarta.json.JsonObject;
@@ -45,6 +46,7 @@ record SiteJson(SiteStatus site, long now) implements DefinitionType.Visible {
         .addAll(LinkParts.time("complete", site.complete()))
         .add("received", received())
         .add("erasures", erasures())
+        .addAll(undelivered())
         .addAll(error())
         .addAll(LinkParts.gap("gap", site.received().getGap()))
         .addAll(LinkParts.gap("downGap", site.report().getGap()));
@@ -69,11 +71,26 @@ record SiteJson(SiteStatus site, long now) implements DefinitionType.Visible {
         .add("bytesToday", site.bytesToday());
   }
 
+  private JsonObjectBuilder undelivered() {
+    MissedEntries missed = site.missed();
+    return missed.all().isEmpty()
+        ? Json.object()
+        : Json.object()
+            .add(
+                "undelivered",
+                Json.object()
+                    .add("erased", missed.count(true))
+                    .add("lost", missed.count(false))
+                    .add("uncounted", missed.hasUncounted()));
+  }
+
   private JsonObjectBuilder erasures() {
-    return Json.object()
-        .add("unconfirmed", site.unconfirmedErasures())
-        .addAll(LinkParts.time("since", site.unconfirmedSince()))
-        .add("spared", site.received().getSpared() + site.report().getSpared());
+    JsonObjectBuilder json =
+        Json.object()
+            .add("unconfirmed", site.unconfirmedErasures())
+            .addAll(LinkParts.time("since", site.unconfirmedSince()))
+            .add("spared", site.received().getSpared() + site.report().getSpared());
+    return site.takenBack() == 0 ? json : json.add("bySite", site.takenBack());
   }
 
   private JsonObjectBuilder error() {

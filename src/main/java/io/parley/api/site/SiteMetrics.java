@@ -13,6 +13,7 @@ import io.parley.node.site.Sites;
 import io.parley.replica.StoreException;
 import io.parley.site.proto.Gap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The metrics of a cluster's sites, or of its own link, for one scrape. */
@@ -90,6 +91,22 @@ public final class SiteMetrics {
         "When entries from or for a site were last found to be gone; 0 if never",
         tags,
         later(site.received().getGap(), site.report().getGap()));
+    if (!site.missed().all().isEmpty() || site.takenBack() > 0) {
+      Map.of(
+              "erased",
+              site.missed().count(true),
+              "lost",
+              site.missed().count(false),
+              "taken-back",
+              site.takenBack())
+          .forEach(
+              (cause, count) ->
+                  gauge(
+                      "site.missing.entries",
+                      "Entries of a site that never arrived, or whose copies it has erased",
+                      tags.and("cause", cause),
+                      count));
+    }
     Counter.builder("parley.site.received")
         .description("Entries that the cluster has received from a site")
         .tags(tags)

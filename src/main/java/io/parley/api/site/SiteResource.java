@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.definition.Definitions;
 import io.parley.api.http.RequestBody;
+import io.parley.api.http.TextBody;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
@@ -14,7 +15,9 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.site.Sites;
 import io.parley.node.writer.Write;
+import io.parley.site.RefusedEntry;
 import io.parley.site.Secret;
+import io.parley.site.proto.EntryName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -125,6 +128,23 @@ public class SiteResource {
     RequestBody.none(body, headers);
     writes.respond(
         action("site-resync", site, sites.get().resyncing(site)),
+        uri,
+        none -> Responses.json(json(site)));
+  }
+
+  @POST
+  @Path("{site}/set-aside")
+  public void setAside(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    EntryName entry = RefusedEntry.parse(TextBody.text(RequestBody.json(body, headers)));
+    writes.respond(
+        new DataWrite<>(
+            sites.get().settingAside(site, entry),
+            done -> Json.object(),
+            List.of("site-set-aside", site, RefusedEntry.text(entry))),
         uri,
         none -> Responses.json(json(site)));
   }

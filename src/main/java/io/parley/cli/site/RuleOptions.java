@@ -44,6 +44,11 @@ final class RuleOptions {
       description = "How much the site may send in a day (default: 1GiB).")
   @Nullable String quota;
 
+  @Option(
+      names = "--no-erasures",
+      description = "Erasures at the site do not reach the copies at headquarters.")
+  boolean noErasures;
+
   /** Returns JSON from the options, the file or standard input. */
   String definition(@Nullable Path file, Terminal terminal) {
     if (!anyGiven()) {
@@ -64,7 +69,7 @@ final class RuleOptions {
     JsonObject json =
         Fields.of(
                 "up",
-                Fields.of("streams", up),
+                noErasures ? Fields.of("streams", up, "erasures", false) : Fields.of("streams", up),
                 "down",
                 Fields.of("streams", down, "registers", registers))
             .json();
@@ -75,7 +80,7 @@ final class RuleOptions {
   }
 
   boolean anyGiven() {
-    return selectsData() || quota != null;
+    return selectsData() || quota != null || noErasures;
   }
 
   private boolean selectsData() {

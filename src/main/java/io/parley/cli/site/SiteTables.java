@@ -60,9 +60,16 @@ final class SiteTables {
     facts.row("received", counts(site.object("received")));
     facts.row("received today", Units.bytes(site.object("received").number("bytesToday")));
     Fields erasures = site.object("erasures");
+    addIfAny(facts, "never arrived", undelivered(site.object("undelivered")));
+    if (erasures.number("bySite") > 0) {
+      facts.row("erased by site", Units.entries(erasures.number("bySite")));
+    }
     addIfAny(facts, "erasures", unconfirmed(erasures));
     if (erasures.number("spared") > 0) {
-      facts.row("not erased", Units.entries(erasures.number("spared")) + " in locked streams");
+      facts.row(
+          "not erased",
+          Units.entries(erasures.number("spared"))
+              + (keepsCopies(site.object("rules")) ? "" : " in locked streams"));
     }
     addIfAny(facts, "problem", site.text("problem"));
     addIfAny(facts, "forked logs", String.join(", ", site.texts("forked")));
@@ -90,6 +97,10 @@ final class SiteTables {
     if (end.has("error")) {
       Fields error = end.object("error");
       facts.row("error", error.text("message"));
+      if (error.has("entry")) {
+        Fields entry = error.object("entry");
+        facts.row("refused entry", entry.text("origin") + "/" + entry.number("sequence"));
+      }
       addIfAny(facts, "failing since", Units.time(error.text("since")));
     }
     facts.row("last contact", Units.time(end.text("lastContact")));
@@ -109,9 +120,30 @@ final class SiteTables {
 
   private static void addRules(Table facts, Fields rules) {
     facts.row("up", rule(rules, "up", "streams"));
+    if (keepsCopies(rules)) {
+      facts.row("site's erasures", "do not reach headquarters");
+    }
     facts.row("down", rule(rules, "down", "streams"));
     facts.row("registers", rule(rules, "down", "registers"));
     facts.row("quota", quota(rules));
+  }
+
+  private static boolean keepsCopies(Fields rules) {
+    Fields up = rules.object("up");
+    return up.has("erasures") && !up.flag("erasures");
+  }
+
+  private static String undelivered(Fields counts) {
+    List<String> parts = new ArrayList<>();
+    for (String cause : List.of("erased", "lost")) {
+      if (counts.number(cause) > 0) {
+        parts.add(Units.entries(counts.number(cause)) + " " + cause);
+      }
+    }
+    if (counts.flag("uncounted")) {
+      parts.add("an unknown number lost");
+    }
+    return String.join(", ", parts);
   }
 
   private static void addIfAny(Table facts, String name, String value) {

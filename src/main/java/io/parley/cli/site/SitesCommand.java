@@ -1,11 +1,15 @@
 package io.parley.cli.site;
 
 import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.net.http.HttpRequest;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Lists the sites of headquarters, and shows or operates one. */
 @Command(
@@ -18,6 +22,7 @@ import picocli.CommandLine.Option;
       ReplaceToken.class,
       SitesCommand.Revoke.class,
       SitesCommand.Resync.class,
+      SitesCommand.SetAside.class,
       SitesCommand.Delete.class,
       SitesCommand.Keys.class,
       SitesCommand.Policy.class,
@@ -72,6 +77,37 @@ public final class SitesCommand extends SiteList {
       print(
           api().retrying(() -> api().send(request)).body(),
           "The site %s will send its entries again".formatted(name));
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "set-aside",
+      description =
+          "Lets a site's link pass the entry that headquarters refuses. The entry stays at the site, and counts as lost here.")
+  static final class SetAside extends OneSite {
+    @Parameters(
+        index = "1",
+        paramLabel = "ORIGIN/SEQUENCE",
+        description = "The entry, as sites show names it.")
+    String entry = "";
+
+    @Override
+    protected Exit run() {
+      Matcher parts = Pattern.compile("([^/]+)/([0-9]{1,18})").matcher(entry);
+      if (!parts.matches()) {
+        throw CommandException.usage(
+            "ORIGIN/SEQUENCE: got \"%s\", want an entry as sites show names it".formatted(entry));
+      }
+      Fields body = Fields.of("origin", parts.group(1), "sequence", Long.parseLong(parts.group(2)));
+      // Without the key, a retry is refused once the link has passed the entry.
+      HttpRequest.Builder request =
+          api()
+              .request("POST", path() + "/set-aside", "application/json", body.toString())
+              .header("Idempotency-Key", UUID.randomUUID().toString());
+      print(
+          api().retrying(() -> api().send(request)).body(),
+          "Set aside the entry %s of the site %s".formatted(entry, name));
       return Exit.OK;
     }
   }

@@ -93,8 +93,8 @@ final class Direction {
             .build();
     retry = now + Math.min(MAX_BACKOFF, SECOND << Math.min(tries, 10));
     tries = Math.min(tries, 10) + 1;
-    if (type.equals(LinkException.UNREACHABLE)) {
-      // The line may be too slow for a whole page, or a proxy may refuse it.
+    if (type.equals(LinkException.UNREACHABLE) || type.equals(LinkException.TOO_LARGE)) {
+      // The line may be too slow for a whole page, or a proxy or headquarters may refuse it.
       pageBytes = Math.max(MIN_PAGE_BYTES, pageBytes / 4);
     }
   }
@@ -113,6 +113,10 @@ final class Direction {
   /** The failures in a row, up to some limit. */
   int tries() {
     return tries;
+  }
+
+  boolean hasSmallestPages() {
+    return pageBytes == MIN_PAGE_BYTES;
   }
 
   int pageBytes() {

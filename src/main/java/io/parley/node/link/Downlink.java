@@ -11,6 +11,7 @@ import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.DownResponse;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Rules;
+import java.util.List;
 
 /** Polls headquarters for erasures, entries and registers. For one thread at a time. */
 final class Downlink {
@@ -21,7 +22,7 @@ final class Downlink {
   Downlink(Link link) {
     this.link = link;
     this.host = link.host;
-    this.receiver = new Receiver(host);
+    this.receiver = new Receiver(host, origin -> List.of());
   }
 
   Direction.Step step() {
@@ -76,7 +77,7 @@ final class Downlink {
         new Receiver.Source(
             Provenance.HQ, request.getRules().getDownList(), -link.skew(), Long.MAX_VALUE, false);
     if (response.hasErasures()) {
-      new ErasureReceiver(host).receive(source, response.getErasures());
+      new ErasureReceiver(host).receive(source, response.getErasures(), false);
     }
     if (response.hasRegisters()) {
       link.registers.apply(request, response.getRegisters());

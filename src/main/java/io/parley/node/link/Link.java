@@ -84,7 +84,7 @@ public final class Link {
   final Direction up;
   final Direction down;
 
-  /** The end of a period that waits at headquarters. */
+  /** The time up to which headquarters waits for this site's entries. */
   volatile long wanted;
 
   private final Parts parts;

@@ -1,12 +1,15 @@
 package io.parley.node.link;
 
 import io.parley.node.transfer.Host;
+import io.parley.node.transfer.Locks;
 import io.parley.node.transfer.Sender;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
 import io.parley.site.Position;
+import io.parley.site.RefusedEntry;
 import io.parley.site.Wire;
+import io.parley.site.proto.Item;
 import io.parley.site.proto.LinkState;
 import io.parley.site.proto.Page;
 import io.parley.site.proto.Progress;
@@ -14,6 +17,7 @@ import io.parley.site.proto.Ref;
 import io.parley.site.proto.Report;
 import io.parley.site.proto.UpRequest;
 import io.parley.site.proto.UpResponse;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +45,7 @@ final class Uplink {
   private final Link link;
   private final Host host;
   private final Sender sender;
+  private final Locks locks;
 
   /** Null if the position must be asked for. */
   private volatile @Nullable UpResponse last;
@@ -53,10 +58,14 @@ final class Uplink {
   private long erasuresSent;
   private @Nullable Stamp barrier;
 
+  /** The time for which the barrier was written. */
+  private long asked;
+
   Uplink(Link link) {
     this.link = link;
     this.host = link.host;
     this.sender = new Sender(host);
+    this.locks = new Locks(host);
   }
 
   /** As of the last exchange; its contact is 0 if this node has had none. */
@@ -135,7 +144,9 @@ final class Uplink {
         : Position.NONE;
   }
 
-  /** The end of the period that headquarters waits for, once this node has all from before it. */
+  /**
+   * The time that headquarters waits for, once this node has all that was written before it asked.
+   */
   private long complete(UpResponse known) {
     long wanted = Math.max(known.getWanted(), link.wanted);
     List<String> patterns = known.getRules().getUpList();
@@ -146,10 +157,11 @@ final class Uplink {
     }
     Stamp written = barrier;
     if (written == null
-        || written.timestamp() < wanted
+        || asked != wanted
         || written.version() > host.state().version(written.origin())) {
       written = link.records.barrier();
       barrier = written;
+      asked = wanted;
     }
     return host.reports().isStable(written) ? wanted : 0;
   }
@@ -177,7 +189,7 @@ final class Uplink {
       response = link.session.call("up", request.build(), UpResponse.parser());
     } catch (LinkException e) {
       behind += e.type().equals(LinkException.BEHIND) ? 1 : 0;
-      throw e;
+      throw named(e, request.getPage());
     }
     long now = host.now();
     long skew = now - response.getTime();
@@ -199,6 +211,21 @@ final class Uplink {
             .setProgress(checked)
             .build();
     link.records.adopt(response.getRules());
+    locks.adopt(response.getLocksList());
     last = response;
+  }
+
+  /** Headquarters has not read a body that is too large, and so cannot name the entry itself. */
+  private LinkException named(LinkException refusal, Page page) {
+    if (!refusal.type().equals(LinkException.TOO_LARGE)
+        || !link.up.hasSmallestPages()
+        || RefusedEntry.in(refusal.getMessage()).isPresent()) {
+      return refusal;
+    }
+    return page.getItemsList().stream()
+        .max(Comparator.comparingInt(Item::getSerializedSize))
+        .map(item -> RefusedEntry.message(page, item, refusal.getMessage()))
+        .map(message -> new LinkException(refusal.type(), message, refusal))
+        .orElse(refusal);
   }
 }

@@ -3,9 +3,11 @@ package io.parley.node.site;
 import io.parley.node.transfer.Host;
 import io.parley.node.transfer.SharedRecords;
 import io.parley.site.LinkException;
+import io.parley.site.RefusedEntry;
 import io.parley.site.Wire;
 import io.parley.site.proto.Contact;
 import io.parley.site.proto.ContactList;
+import io.parley.site.proto.EntryName;
 import io.parley.site.proto.Report;
 import java.util.Collections;
 import java.util.Comparator;
@@ -84,8 +86,14 @@ final class Contacts {
         (returned && !isShared(site, now))
             || next.getPaused() != before.getPaused()
             || !next.getFailure().getType().equals(before.getFailure().getType())
+            || !refused(next).equals(refused(before))
             || !next.getErased().equals(before.getErased());
     due.merge(shard(site), now + (changed ? SHARE_CHANGE : SHARE), Math::min);
+  }
+
+  /** The entry that stops a site's link. */
+  static Optional<EntryName> refused(Report report) {
+    return RefusedEntry.in(report.getFailure().getMessage());
   }
 
   /** Whether the peers already take the site for connected. */
@@ -118,6 +126,14 @@ final class Contacts {
       latest = at < 0 ? latest : list.getContacts(at);
     }
     return Optional.ofNullable(latest);
+  }
+
+  /** How far a site's clock is behind, as it last told this node or else any other. */
+  long behind(String site) {
+    Contact here = own.get(site);
+    boolean recent = here != null && host.now() - here.getTime() <= SILENCE;
+    return Math.max(
+        0, -(here != null && recent ? here : last(site).contact()).getReport().getSkew());
   }
 
   /** Its node is null if there was none. */

@@ -7,6 +7,7 @@ import io.parley.head.KeyNames;
 import io.parley.node.config.LinkSettings;
 import io.parley.node.transfer.ErasureReceiver;
 import io.parley.node.transfer.Host;
+import io.parley.node.transfer.Locks;
 import io.parley.node.transfer.Received;
 import io.parley.node.transfer.Receiver;
 import io.parley.node.transfer.RegisterIndex;
@@ -24,12 +25,14 @@ import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.DownResponse;
 import io.parley.site.proto.EnrolRequest;
 import io.parley.site.proto.Page;
+import io.parley.site.proto.Report;
 import io.parley.site.proto.Rules;
 import io.parley.site.proto.SiteAccess;
 import io.parley.site.proto.SiteKey;
 import io.parley.site.proto.UpRequest;
 import io.parley.site.proto.UpResponse;
 import io.parley.tlog.VerifierKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,6 +61,7 @@ public final class Hub {
   private final Sender sender;
   private final Receiver receiver;
   private final RegisterSender registers;
+  private final Locks locks;
   private final Polls polls;
   private final Semaphore queued = new Semaphore(MAX_QUEUED_BYTES);
   private final Semaphore writing = new Semaphore(WRITING_BYTES, true);
@@ -70,7 +74,8 @@ public final class Hub {
     this.host = sites.host;
     this.workers = workers;
     this.sender = new Sender(host);
-    this.receiver = new Receiver(host);
+    this.receiver = new Receiver(host, sites.senders::of);
+    this.locks = new Locks(host);
     this.registers = new RegisterSender(host, index);
     this.polls = new Polls(workers, host.time());
   }
@@ -188,13 +193,14 @@ public final class Hub {
             rules.getBytesPerDay(),
             true);
     if (request.hasErasures()) {
-      new ErasureReceiver(host).receive(source, request.getErasures());
+      new ErasureReceiver(host).receive(source, request.getErasures(), rules.getKeepsCopies());
     }
     CompletableFuture<Received> stored =
         request.hasPage()
             ? store(credential, source, request.getPage())
             : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
-    long wanted = sites.wanted(site);
+    long wanted = sites.completeness.wanted(site);
+    List<String> locked = locks(rules, request.getReport());
     return stored.thenApply(
         received ->
             UpResponse.newBuilder()
@@ -204,7 +210,18 @@ public final class Hub {
                 .addAllAt(Wire.refs(received.writes()))
                 .addAllStable(Wire.refs(host.reports().stable()))
                 .setWanted(wanted)
+                .addAllLocks(locked)
                 .build());
+  }
+
+  /** A lock must not overtake an earlier erasure, which it would then keep from the site. */
+  private List<String> locks(Rules rules, Report report) {
+    List<String> all = locks.within(rules.getUpList());
+    return all.isEmpty()
+            || !report.hasErased()
+            || !sites.erasures.after(report.getErased()).isEmpty()
+        ? List.of()
+        : all;
   }
 
   private CompletableFuture<Received> store(Secret credential, Receiver.Source source, Page page) {
@@ -246,20 +263,22 @@ public final class Hub {
   }
 
   private boolean isNew(Site site, DownRequest request) {
-    return !site.rules().equals(request.getRules()) || sites.wanted(site) > request.getWanted();
+    return !site.rules().equals(request.getRules())
+        || sites.completeness.wanted(site) > request.getWanted();
   }
 
   private Polls.Found find(Secret credential, DownRequest request) {
     Site site = served(credential);
     Rules rules = site.rules();
     DownResponse.Builder response =
-        DownResponse.newBuilder().setRules(rules).setWanted(sites.wanted(site));
+        DownResponse.newBuilder().setRules(rules).setWanted(sites.completeness.wanted(site));
     if (isNew(site, request)) {
       return new Polls.Found(response.build(), false, false);
     }
     Set<String> shared = new TreeSet<>(rules.getUpList());
     shared.addAll(rules.getDownList());
-    shared.addAll(Received.from(host.records(), site.name()).position().patterns());
+    Received received = Received.from(host.records(), site.name());
+    shared.addAll(received.position().patterns());
     sites
         .erasures
         .next(request.getProgress(), Provenance.HQ, site.name(), shared)
@@ -268,7 +287,9 @@ public final class Hub {
     long enrolled = sites.credentials.of(site.name()).getEnrolled();
     Sender.Reading reading =
         sender.read(
-            request.getProgress(),
+            request.getProgress().toBuilder()
+                .addAllAside(received.progress().getAsideList())
+                .build(),
             new Sender.Order(
                 site.name(), rules.getDownList(), enrolled, true, Position.NONE, 0, bytes));
     Optional.ofNullable(reading.page()).ifPresent(response::setPage);

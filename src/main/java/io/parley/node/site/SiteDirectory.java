@@ -1,6 +1,8 @@
 package io.parley.node.site;
 
 import io.parley.node.view.DefinitionService;
+import io.parley.node.view.SiteReports;
+import io.parley.node.view.Views;
 import io.parley.replica.internal.Definition;
 import io.parley.site.SiteDefinition;
 import java.util.Collection;
@@ -16,10 +18,11 @@ final class SiteDirectory {
   private record Parsed(
       List<Definition> from,
       SortedMap<String, Definition> templates,
-      SortedMap<String, Site> sites) {}
+      SortedMap<String, Site> sites,
+      long asked) {}
 
   private final DefinitionService definitions;
-  private volatile Parsed parsed = new Parsed(List.of(), new TreeMap<>(), new TreeMap<>());
+  private volatile Parsed parsed = new Parsed(List.of(), new TreeMap<>(), new TreeMap<>(), 0);
 
   SiteDirectory(DefinitionService definitions) {
     this.definitions = definitions;
@@ -45,7 +48,14 @@ final class SiteDirectory {
             one.name(), same != null && same.stored().equals(one) ? same : Site.of(one, templates));
       }
     }
-    Parsed next = new Parsed(now, templates, sites);
+    long asked =
+        now.stream()
+            .filter(
+                one -> one.kind().equals(Views.CLOSING) && one.name().equals(SiteReports.BARRIER))
+            .mapToLong(Definition::time)
+            .max()
+            .orElse(0);
+    Parsed next = new Parsed(now, templates, sites, asked);
     parsed = next;
     return next;
   }
@@ -53,6 +63,11 @@ final class SiteDirectory {
   /** By name. */
   Collection<Site> all() {
     return current().sites().values();
+  }
+
+  /** When a closing last asked the sites to report; or 0. */
+  long asked() {
+    return current().asked();
   }
 
   /** As of the last other call, without reading the store. */

@@ -1,5 +1,6 @@
 package io.parley.node.site;
 
+import io.parley.site.MissedEntries;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Report;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param complete all of its entries from before this time have arrived
  * @param unconfirmedErasures the erasures that the site has not reported as finished
  * @param unconfirmedSince the time of the oldest of them
+ * @param takenBack the copies that the site's erasures have erased here
  */
 public record SiteStatus(
     Site site,
@@ -25,7 +27,9 @@ public record SiteStatus(
     long bytesToday,
     long complete,
     int unconfirmedErasures,
-    long unconfirmedSince) {
+    long unconfirmedSince,
+    MissedEntries missed,
+    long takenBack) {
 
   /** Where a site stands. */
   public enum State {

@@ -5,25 +5,32 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.transfer.ErasureSender;
 import io.parley.node.transfer.Host;
 import io.parley.node.transfer.Received;
+import io.parley.node.transfer.Senders;
+import io.parley.node.transfer.Shortfalls;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.SiteReports;
-import io.parley.node.view.View;
 import io.parley.node.writer.Write;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.Definition;
+import io.parley.site.Original;
+import io.parley.site.RefusedEntry;
 import io.parley.site.Secret;
 import io.parley.site.SiteDefinition;
+import io.parley.site.proto.EntryName;
 import io.parley.site.proto.ErasureMark;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Report;
 import io.parley.site.proto.SiteAccess;
 import io.parley.site.proto.SiteKey;
 import io.parley.view.ViewDefinition;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** The administration of a cluster's sites. Thread-safe. */
@@ -42,13 +49,15 @@ public final class Sites implements SiteReports {
   final PinnedKeys keys;
   final Contacts contacts;
   final ErasureSender erasures;
+  final Senders senders;
+  final Completeness completeness;
   private final DefinitionService definitions;
   private final RandomGenerator random;
 
   /**
    * @param random for tokens
    */
-  public Sites(Host host, ErasureSender erasures, RandomGenerator random) {
+  public Sites(Host host, ErasureSender erasures, Senders senders, RandomGenerator random) {
     this.host = host;
     this.definitions = host.views().definitions();
     this.directory = new SiteDirectory(definitions);
@@ -56,6 +65,8 @@ public final class Sites implements SiteReports {
     this.keys = new PinnedKeys(host.records());
     this.contacts = new Contacts(host);
     this.erasures = erasures;
+    this.senders = senders;
+    this.completeness = new Completeness(host, directory, credentials, contacts, senders);
     this.random = random;
   }
 
@@ -139,6 +150,32 @@ public final class Sites implements SiteReports {
         0);
   }
 
+  /** Lets a site's link pass the entry that stops it. That entry then counts as lost. */
+  public Write<Received> settingAside(String name, EntryName entry) {
+    var unused = directory.get(name);
+    Optional<EntryName> refused = Contacts.refused(contacts.last(name).contact().getReport());
+    return Host.atomic(
+        batch -> {
+          Received present = Received.from(batch, name);
+          if (present.progress().getAsideList().contains(entry)) {
+            return present;
+          }
+          if (!refused.equals(Optional.of(entry))) {
+            throw new MergeConflictException(
+                "site \"%s\": got entry %s, but %s"
+                    .formatted(
+                        name,
+                        RefusedEntry.text(entry),
+                        refused
+                            .map(one -> "the one that is refused is " + RefusedEntry.text(one))
+                            .orElse("this node knows of no entry that is refused")));
+          }
+          return Received.store(
+              batch, name, present.progress().toBuilder().addAside(entry).build());
+        },
+        0);
+  }
+
   /** By name. */
   public List<Definition> templates() {
     return List.copyOf(directory.templates().values());
@@ -181,15 +218,32 @@ public final class Sites implements SiteReports {
   /** By name. */
   public List<SiteStatus> all() {
     Map<ErasureMark, List<ErasureCell>> pending = new HashMap<>();
-    return directory.all().stream().map(site -> status(site, pending)).toList();
+    Map<String, Long> takenBack = takenBack();
+    return directory.all().stream().map(site -> status(site, pending, takenBack)).toList();
   }
 
   /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
   public SiteStatus status(String name) {
-    return status(directory.get(name), new HashMap<>());
+    return status(directory.get(name), new HashMap<>(), takenBack());
   }
 
-  private SiteStatus status(Site site, Map<ErasureMark, List<ErasureCell>> pending) {
+  /** By writer, the single entries that were erased. A site's erasure is one of each copy. */
+  private Map<String, Long> takenBack() {
+    Map<String, Set<EntryRef>> erased = new HashMap<>();
+    if (!isEmpty()) {
+      for (ErasureCell one : host.views().removals().erasures().all()) {
+        if (one.by() != null && one.entry() != null) {
+          erased.computeIfAbsent(one.by(), first -> new HashSet<>()).add(one.entry());
+        }
+      }
+    }
+    Map<String, Long> counts = new HashMap<>();
+    erased.forEach((by, entries) -> counts.put(by, (long) entries.size()));
+    return counts;
+  }
+
+  private SiteStatus status(
+      Site site, Map<ErasureMark, List<ErasureCell>> pending, Map<String, Long> takenBack) {
     SiteAccess access = credentials.of(site.name());
     Received received = Received.from(host.records(), site.name());
     Contacts.Last last = contacts.last(site.name());
@@ -210,10 +264,12 @@ public final class Sites implements SiteReports {
         received.bytesOfDay(host.now()),
         up.isEmpty() ? 0 : received.position().complete(up),
         unconfirmed.size(),
-        unconfirmed.isEmpty() ? 0 : unconfirmed.get(0).absence().time());
+        unconfirmed.isEmpty() ? 0 : unconfirmed.get(0).absence().time(),
+        Shortfalls.of(host.records(), site.name()),
+        takenBack.getOrDefault(Original.writer(site.name()), 0L));
   }
 
-  private static SiteStatus.State state(
+  static SiteStatus.State state(
       Site site, SiteAccess access, Progress progress, Contacts.Last last) {
     Report report = last.contact().getReport();
     if (access.getRevoked()) {
@@ -232,40 +288,13 @@ public final class Sites implements SiteReports {
     return report.hasFailure() ? SiteStatus.State.FAILING : SiteStatus.State.CONNECTED;
   }
 
-  /**
-   * Those that have enrolled and are not revoked. One whose rules are unknown may feed any view.
-   */
   @Override
   public List<Sent> of(ViewDefinition view) {
-    List<Sent> all = new ArrayList<>();
-    for (Site site : directory.all()) {
-      if (site.problem() == null && !site.feeds(view.streams())) {
-        continue;
-      }
-      SiteAccess access = credentials.of(site.name());
-      if (access.getEnrolled() > 0 && !access.getRevoked()) {
-        Received received = Received.from(host.records(), site.name());
-        Contacts.Last last = contacts.last(site.name());
-        all.add(
-            new Sent(
-                site.name(),
-                site.problem() == null ? received.position().complete(site.rules().getUpList()) : 0,
-                state(site, access, received.progress(), last) == SiteStatus.State.CONNECTED,
-                received.progress().getGap().getLatest()));
-      }
-    }
-    return all;
+    return completeness.of(view);
   }
 
-  /** The end of the latest period that has ended in a view that the site feeds; or 0. */
-  long wanted(Site site) {
-    long now = host.now();
-    return host.views().all().stream()
-        .filter(View::hasPeriods)
-        .map(View::definition)
-        .filter(view -> site.feeds(view.streams()))
-        .mapToLong(view -> view.periodAt(now).start())
-        .max()
-        .orElse(0);
+  @Override
+  public List<Shortfall> shortfalls(ViewDefinition view) {
+    return completeness.shortfalls(view);
   }
 }

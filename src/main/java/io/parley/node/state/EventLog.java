@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Appending to the log. Thread-safe; a write may hold its thread for one commit. */
@@ -169,8 +170,15 @@ public final class EventLog {
    * Stages copies from another cluster, except those that are here already. One that conflicts is
    * appended too, because refusing it would stop its link for ever. Call it within {@link
    * WriteBatch#together}.
+   *
+   * @param unsent tests whether the sender has never sent an entry before. Such an entry may use
+   *     the id of an erased or expired one again, whose header alone does not prove a repeat
    */
-  public Copied copy(WriteBatch batch, List<NewEntry> entries, @Nullable String tenant) {
+  public Copied copy(
+      WriteBatch batch,
+      List<NewEntry> entries,
+      Predicate<NewEntry> unsent,
+      @Nullable String tenant) {
     if (!entries.isEmpty()) {
       limits.requireForEntries(batch, entries.stream().mapToLong(EventLog::weight).sum());
     }
@@ -178,12 +186,18 @@ public final class EventLog {
     int appended = 0;
     int conflicts = 0;
     for (NewEntry entry : entries) {
-      Deduplicator.Status status = stageUnlessKnown(batch, entry).status();
-      if (status == Deduplicator.Status.CONFLICT) {
+      Deduplicator.Result result = stageUnlessKnown(batch, entry);
+      boolean conflict = result.status() == Deduplicator.Status.CONFLICT;
+      boolean unproved =
+          result.status() == Deduplicator.Status.DUPLICATE
+              && !result.entry().hasBody()
+              && !result.entry().isArchived()
+              && unsent.test(entry);
+      if (conflict || unproved) {
         batch.append(entry);
-        conflicts++;
       }
-      appended += status == Deduplicator.Status.DUPLICATE ? 0 : 1;
+      conflicts += conflict ? 1 : 0;
+      appended += result.status() != Deduplicator.Status.DUPLICATE || unproved ? 1 : 0;
     }
     created.forEach(stream -> streams.claim(batch, stream, Objects.requireNonNull(tenant)));
     return new Copied(appended, conflicts);

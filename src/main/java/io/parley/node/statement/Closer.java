@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one order to close a period through its steps. It first writes a <b>barrier</b>. Once that
- * is stable, every node has reported since the order, and this one has caught up with them. For one
- * thread.
+ * is stable, every node has reported since the order, and this one has caught up with them. The
+ * barrier also asks the sites to report again. For one thread.
  */
 final class Closer {
   private static final long REPORTS_TIMEOUT = TimeUnit.SECONDS.toMicros(10);
@@ -81,10 +81,20 @@ final class Closer {
     }
     requireClosable(ledger, chain, reports);
     if (missing == null) {
-      if (barrier == null && isClosed(ledger, chain, now)) {
+      // A site that can be asked may have entries for a supplement.
+      if (barrier == null
+          && ledger.sites().stream().noneMatch(SiteReports.Sent::connected)
+          && isClosed(ledger, chain, now)) {
         return unchanged(chain);
       }
-      missing = awaitReports(reports, ledger, now);
+      try {
+        missing = awaitReports(reports, ledger, now);
+      } catch (ClosingRefusedException e) {
+        if (isClosed(ledger, chain, now)) {
+          return unchanged(chain);
+        }
+        throw e;
+      }
     }
     return missing != null && close(ledger, chain, missing);
   }
@@ -129,26 +139,28 @@ final class Closer {
           List.of());
     }
     List<SiteReports.Sent> sent = ledger.sites();
-    List<String> sites = Missing.sites(sent, period);
     List<String> nodes = reports.unreachable();
-    if (nodes.isEmpty()) {
+    if (nodes.isEmpty() || (order.force() && sent.stream().anyMatch(SiteReports.Sent::connected))) {
       if (barrier == null) {
         barrier =
             StatementWriter.commit(
                 parts.writer(),
-                batch -> DefinitionService.record(batch, Views.CLOSING, "barrier", "0"));
+                batch -> DefinitionService.record(batch, Views.CLOSING, SiteReports.BARRIER, "0"));
       }
       deadline = deadline == 0 ? now + REPORTS_TIMEOUT : deadline;
-      boolean stable = reports.isStable(barrier);
+      boolean unstable = nodes.isEmpty() && !reports.isStable(barrier);
+      long asked = barrier.timestamp();
+      long due = now >= period.end() ? period.end() : 0;
       // A connected site reports within seconds.
       boolean reporting =
-          now >= period.end()
-              && sent.stream().anyMatch(one -> one.connected() && one.complete() < period.end());
-      if (now < deadline && (!stable || reporting)) {
+          sent.stream()
+              .anyMatch(one -> one.connected() && (one.complete() < due || one.answered() < asked));
+      if (now < deadline && (unstable || reporting)) {
         return null;
       }
-      nodes = stable ? List.of() : reports.lacking(barrier);
+      nodes = unstable ? reports.lacking(barrier) : nodes;
     }
+    List<String> sites = Missing.sites(sent, period, barrier == null ? 0 : barrier.timestamp());
     List<String> lacking = Stream.concat(nodes.stream(), sites.stream()).toList();
     if (lacking.isEmpty() || order.force()) {
       return lacking;

@@ -40,15 +40,18 @@ public record ErasureReceiver(Host host) {
   /**
    * Applies a batch, or does nothing while it waits for the nodes. The sender repeats it until the
    * progress has its mark.
+   *
+   * @param keepsCopies whether the entries are only counted as spared
    */
-  public void receive(Receiver.Source source, ErasureBatch erasures) {
+  public void receive(Receiver.Source source, ErasureBatch erasures, boolean keepsCopies) {
     Progress before = Received.from(host.records(), source.name()).progress();
     ErasureMark mark = erasures.getMark();
     boolean begun = before.hasBarrier() && before.getErasing().equals(mark);
     if (before.getErased().equals(mark) || (begun && !isStable(before.getBarrier()))) {
       return;
     }
-    int spared = apply(source, erasures, Position.of(before.getLanesList()).patterns());
+    int spared =
+        apply(source, erasures, Position.of(before.getLanesList()).patterns(), keepsCopies);
     boolean done = begun || erasures.getKeysCount() + erasures.getEntriesCount() == 0;
     host.commit(
         batch -> {
@@ -70,7 +73,8 @@ public record ErasureReceiver(Host host) {
     return version == 0 || host.reports().isStable(new Stamp(origin, version, 0));
   }
 
-  private int apply(Receiver.Source source, ErasureBatch erasures, Set<String> patterns) {
+  private int apply(
+      Receiver.Source source, ErasureBatch erasures, Set<String> patterns, boolean keepsCopies) {
     Search search = new Search(host);
     String reason = source.isSite() ? "Erased at site " + source.name() : "Erased at headquarters";
     List<Entry> found =
@@ -81,6 +85,9 @@ public record ErasureReceiver(Host host) {
     } else {
       erasures.getEntriesList().forEach(one -> original(one, search).ifPresent(found::add));
       spared = eraseKeys(source, erasures.getKeysList(), reason, search);
+    }
+    if (keepsCopies) {
+      return (int) found.stream().map(EntryRef::of).distinct().count();
     }
     return spared + search.erase(found, reason, Original.writer(source.name()));
   }

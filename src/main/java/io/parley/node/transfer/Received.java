@@ -1,12 +1,14 @@
 package io.parley.node.transfer;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.site.Position;
 import io.parley.site.proto.Lane;
 import io.parley.site.proto.Progress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,8 +17,17 @@ import java.util.concurrent.TimeUnit;
  * @param writes those that record it
  */
 public record Received(Progress progress, VersionVector writes) {
+  private static final String PREFIX = "from/";
+
   private static String record(String sender) {
-    return "from/" + sender;
+    return PREFIX + sender;
+  }
+
+  /** Whose progress a cell holds, if it holds any. */
+  static Optional<String> sender(NamedCell cell) {
+    return SharedRecords.isRecord(cell) && cell.name().startsWith(PREFIX)
+        ? Optional.of(cell.name().substring(PREFIX.length()))
+        : Optional.empty();
   }
 
   public static Received from(SharedRecords records, String sender) {
@@ -47,6 +58,10 @@ public record Received(Progress progress, VersionVector writes) {
           .setUnverified(Math.max(merged.getUnverified(), one.getUnverified()))
           .setSpared(Math.max(merged.getSpared(), one.getSpared()));
     }
+    merged
+        .clearAside()
+        .addAllAside(
+            values.all().stream().flatMap(one -> one.getAsideList().stream()).distinct().toList());
     return new Received(merged.build(), values.writes());
   }
 

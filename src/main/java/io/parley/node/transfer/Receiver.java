@@ -2,37 +2,40 @@ package io.parley.node.transfer;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.node.config.LimitSettings;
+import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.ParleyException;
+import io.parley.node.error.TooLargeException;
 import io.parley.node.state.EventLog;
+import io.parley.node.transfer.Arrivals.Arrival;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
-import io.parley.replica.LogIndex;
-import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
-import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.site.LinkException;
 import io.parley.site.Original;
 import io.parley.site.Position;
 import io.parley.site.Proofs;
+import io.parley.site.RefusedEntry;
+import io.parley.site.proto.EntryName;
 import io.parley.site.proto.Gap;
+import io.parley.site.proto.Missed;
 import io.parley.site.proto.Page;
 import io.parley.site.proto.Progress;
 import io.parley.view.index.RemovalSet;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Checks a page, and commits its copies together with the new position (I27). Thread-safe. */
 public final class Receiver {
@@ -43,22 +46,21 @@ public final class Receiver {
    *
    * @param patterns the streams that it may send
    * @param skew how far its clock is ahead
-   * @param isSite whether the limits of a restricted user apply, and it may send no copies
+   * @param isSite whether the limits of a restricted user apply, it may send no copies, and what it
+   *     does not deliver is counted
    */
   public record Source(
       String name, List<String> patterns, long skew, long bytesPerDay, boolean isSite) {}
 
-  /**
-   * A page's copies, without those that an earlier page had.
-   *
-   * @param gap the greatest timestamp of an unverified one, which may be lost; or 0
-   */
-  private record Copies(List<NewEntry> entries, List<Entry> originals, int unverified, long gap) {}
-
   private final Host host;
+  private final Function<Origin, List<String>> senders;
 
-  public Receiver(Host host) {
+  /**
+   * @param senders gives the names under which a log was sent
+   */
+  public Receiver(Host host, Function<Origin, List<String>> senders) {
     this.host = host;
+    this.senders = senders;
   }
 
   /**
@@ -72,10 +74,13 @@ public final class Receiver {
     if (!page.getPatternsList().equals(source.patterns()) || !follows(page, before)) {
       return new Write<>(Operation.local(batch -> before), 0);
     }
-    Copies copies = copies(source, verified(source, page), before.position());
+    Arrivals arrivals =
+        new Arrivals(
+            host, source, verified(source, page, before.progress()), before.position(), senders);
     List<Hash> identities = new ArrayList<>();
     int bytes = 0;
-    for (NewEntry copy : copies.entries()) {
+    for (Arrival one : arrivals.all) {
+      NewEntry copy = one.copy();
       identities.add(Objects.requireNonNull(copy.identity()));
       bytes +=
           copy.payload().length + Objects.requireNonNull(copy.attributes().from()).proof().length;
@@ -89,7 +94,7 @@ public final class Receiver {
               }
               also.accept(batch);
               return Received.store(
-                  batch, source.name(), stage(batch, source, page, copies, present));
+                  batch, source.name(), stage(batch, source, page, arrivals, present));
             },
             bytes);
     return new Write<>(Operation.appending(identities, write.operation()), write.bytes());
@@ -103,7 +108,7 @@ public final class Receiver {
     return page.getBase().equals(received.position().hash());
   }
 
-  private static List<Original> verified(Source source, Page page) {
+  private static List<Original> verified(Source source, Page page, Progress progress) {
     List<Original> originals;
     try {
       if (Page.newBuilder()
@@ -117,153 +122,153 @@ public final class Receiver {
       }
       var unused = Position.filter(Position.of(page.getLanesList()).patterns());
       page.getForkedList().forEach(Origin::parse);
+      page.getMissedList().forEach(one -> Shortfalls.requireValid(one, source.patterns()));
       originals = Proofs.verify(page);
     } catch (IllegalArgumentException e) {
       throw new LinkException(LinkException.INVALID, "page: " + e.getMessage(), e);
     }
     for (Original original : originals) {
       Entry entry = original.entry();
+      if (isAside(entry, progress)) {
+        continue;
+      }
       if (!Patterns.anyCovers(source.patterns(), entry.stream())
           || StatementStreams.includes(entry.stream())) {
         throw new LinkException(
             LinkException.FORBIDDEN,
-            "stream: got \"%s\", want one of %s".formatted(entry.stream(), source.patterns()));
+            RefusedEntry.message(entry, "the stream is not one of " + source.patterns()));
       }
       if (source.isSite() && entry.attributes().from() != null) {
         throw new LinkException(
             LinkException.FORBIDDEN,
-            "Entry %s/%d is a copy from another site. A site can send only its own entries"
-                .formatted(entry.origin(), entry.sequence()));
+            RefusedEntry.message(entry, "it is a copy, and a site can send only its own entries"));
       }
     }
     return originals;
   }
 
-  /**
-   * An append recognizes an id only for a limited time. So an entry that may have come before, in a
-   * log that is sent again or under another origin, is looked up whatever its age.
-   */
-  private Copies copies(Source source, List<Original> originals, Position position) {
-    Map<List<?>, Long> latest = new HashMap<>();
-    List<NewEntry> all = new ArrayList<>();
-    Set<Hash> doubtful = new HashSet<>();
-    for (Original original : originals) {
-      Entry entry = original.entry();
-      NewEntry copy = original.copy(source.name(), source.skew());
-      all.add(copy);
-      long passed =
-          latest.computeIfAbsent(
-              List.of(entry.stream(), entry.origin()),
-              key -> position.mark(entry.stream(), entry.origin()).getLatest());
-      if (entry.timestamp() <= passed || entry.attributes().copyOf() != null) {
-        doubtful.add(copy.identity());
-      }
-    }
-    Map<Hash, List<LogIndex.Location>> found =
-        doubtful.isEmpty() ? Map.of() : host.log().local().locate(doubtful);
-    long forgotten = doubtful.isEmpty() ? 0 : forgottenUpTo();
-    List<NewEntry> entries = new ArrayList<>();
-    List<Entry> kept = new ArrayList<>();
-    int unverified = 0;
-    long gap = 0;
-    for (int i = 0; i < all.size(); i++) {
-      NewEntry copy = all.get(i);
-      Entry original = originals.get(i).entry();
-      if (!doubtful.isEmpty() && doubtful.contains(copy.identity())) {
-        if (isAmong(copy, found.getOrDefault(copy.identity(), List.of()))) {
-          continue;
-        }
-        if (original.attributes().copyOf() == null && localTime(copy) < forgotten) {
-          unverified++;
-          gap = Math.max(gap, original.timestamp());
-          continue;
-        }
-      }
-      entries.add(copy);
-      kept.add(original);
-    }
-    return new Copies(entries, kept, unverified, gap);
-  }
-
-  private static long localTime(NewEntry copy) {
-    return Objects.requireNonNull(copy.attributes().from()).localTime();
-  }
-
-  /** Entries from before this time may have been cut, and their ids forgotten. */
-  private long forgottenUpTo() {
-    long cut =
-        host.state().cuts().asMap().keySet().stream()
-            .flatMap(origin -> host.store().start(origin).stream())
-            .mapToLong(LogStart::timestamp)
-            .max()
-            .orElse(0);
-    Duration retention = host.data().settings().get(LimitSettings.IDENTITY_RETENTION);
-    return Math.min(cut, host.now() - TimeUnit.MICROSECONDS.convert(retention));
-  }
-
-  private boolean isAmong(NewEntry copy, List<LogIndex.Location> places) {
-    long time = Objects.requireNonNull(copy.attributes().from()).time();
-    return places.stream()
-        .flatMap(place -> host.log().local().find(place).stream())
-        .anyMatch(
-            stored -> {
-              Provenance its = stored.attributes().from();
-              return copy.hasContentOf(stored) && (its == null || its.time() == time);
-            });
+  private static boolean isAside(Entry entry, Progress progress) {
+    return progress.getAsideCount() > 0
+        && progress.getAsideList().contains(RefusedEntry.name(entry));
   }
 
   private Progress stage(
-      WriteBatch batch, Source source, Page page, Copies copies, Received present) {
+      WriteBatch batch, Source source, Page page, Arrivals arrivals, Received present) {
     Progress.Builder next = present.progress().toBuilder().clearForked().clearResync();
     if (page.getForkedCount() > 0) {
       return next.addAllForked(page.getForkedList()).build();
     }
     long used = present.bytesOfDay(batch.now());
-    if (used >= source.bytesPerDay() && !copies.entries().isEmpty()) {
+    if (used >= source.bytesPerDay() && !arrivals.all.isEmpty()) {
       throw new LinkException(
           LinkException.QUOTA,
           "Site %s has sent %d bytes today, and its quota is %d. Raise quota.bytesPerDay, or wait until 00:00 UTC"
               .formatted(source.name(), used, source.bytesPerDay()));
     }
-    List<NewEntry> entries = notErased(copies);
-    EventLog.Copied copied =
-        host.data()
-            .log()
-            .copy(batch, entries, source.isSite() ? Original.writer(source.name()) : null);
-    for (Entry original : copies.originals()) {
+    RemovalSet.Erasures erasures = host.views().removals().erasures();
+    List<Missed> dropped = new ArrayList<>(arrivals.unverifiedRanges());
+    List<Arrival> kept = new ArrayList<>();
+    for (Arrival one : arrivals.all) {
+      Entry original = one.original();
       used += original.header().size() + original.salt().length;
+      if (isAside(original, present.progress())) {
+        dropped.add(Shortfalls.single(original, false));
+      } else if (isErased(one, erasures)) {
+        dropped.add(Shortfalls.single(original, true));
+      } else {
+        kept.add(one);
+      }
     }
-    long gap = Math.max(page.getGap(), copies.gap());
+    EventLog.Copied copied = copy(batch, source, kept);
+    long gap =
+        arrivals.unverified.stream().mapToLong(Entry::timestamp).reduce(page.getGap(), Math::max);
     if (gap > 0) {
       next.setGap(
           Gap.newBuilder()
               .setTime(batch.now())
               .setLatest(Math.max(next.getGap().getLatest(), gap)));
     }
+    if (source.isSite()) {
+      Shortfalls.stage(batch, source.name(), present, page, dropped);
+      if (next.hasGap()) {
+        next.getGapBuilder().setCounted(true);
+      }
+    }
     return next.clearLanes()
         .addAllLanes(page.getLanesList())
+        .clearAside()
+        .addAllAside(stillAside(present.progress(), page))
         .setEpoch(page.getRestarted() ? batch.nextTimestamp() : next.getEpoch())
         .setEntries(next.getEntries() + copied.entries())
         .setConflicts(next.getConflicts() + copied.conflicts())
-        .setUnverified(next.getUnverified() + copies.unverified())
+        .setUnverified(next.getUnverified() + arrivals.unverified.size())
         .setDay(TimeUnit.MICROSECONDS.toDays(batch.now()))
         .setDayBytes(used)
         .build();
   }
 
   /** A copy is later than the erasures here, so they are tested with its original's time. */
-  private List<NewEntry> notErased(Copies copies) {
-    RemovalSet.Erasures erasures = host.views().removals().erasures();
-    if (erasures.all().isEmpty()) {
-      return copies.entries();
+  private static boolean isErased(Arrival one, RemovalSet.Erasures erasures) {
+    return !erasures.all().isEmpty()
+        && erasures.covers(LateCopies.at(one.original(), Arrivals.localTime(one.copy())));
+  }
+
+  /** A restored sender may use the sequence of a passed entry for another one. */
+  private static List<EntryName> stillAside(Progress before, Page page) {
+    if (before.getAsideCount() == 0 || page.getRestarted()) {
+      return List.of();
     }
-    List<NewEntry> kept = new ArrayList<>();
-    for (int i = 0; i < copies.entries().size(); i++) {
-      NewEntry copy = copies.entries().get(i);
-      if (!erasures.covers(LateCopies.at(copies.originals().get(i), localTime(copy)))) {
-        kept.add(copy);
+    Position after = Position.of(page.getLanesList());
+    return before.getAsideList().stream()
+        .filter(
+            one ->
+                page.getPatternsList().stream()
+                    .map(pattern -> after.mark(pattern, Origin.parse(one.getOrigin())))
+                    .anyMatch(mark -> mark.getSize() <= one.getSequence()))
+        .toList();
+  }
+
+  private EventLog.Copied copy(WriteBatch batch, Source source, List<Arrival> arrivals) {
+    try {
+      return append(batch, source, arrivals);
+    } catch (TooLargeException e) {
+      throw culprit(batch, source, arrivals, e)
+          .map(entry -> new TooLargeException(RefusedEntry.message(entry, e.getMessage())))
+          .orElse(e);
+    } catch (LimitReachedException e) {
+      // An entry of an existing stream meets only the storage limit, which stops all entries alike.
+      List<Arrival> creating =
+          arrivals.stream()
+              .filter(one -> !host.log().local().streams().containsKey(one.copy().stream()))
+              .toList();
+      throw culprit(batch, source, creating, e)
+          .map(entry -> new LimitReachedException(RefusedEntry.message(entry, e.getMessage())))
+          .orElse(e);
+    }
+  }
+
+  private EventLog.Copied append(WriteBatch batch, Source source, List<Arrival> arrivals) {
+    Set<NewEntry> first = Collections.newSetFromMap(new IdentityHashMap<>());
+    arrivals.stream().filter(Arrival::first).forEach(one -> first.add(one.copy()));
+    return host.data()
+        .log()
+        .copy(
+            batch,
+            arrivals.stream().map(Arrival::copy).toList(),
+            first::contains,
+            source.isSite() ? Original.writer(source.name()) : null);
+  }
+
+  /** The first entry that is refused in the same way by itself. The refusal undoes these tries. */
+  private Optional<Entry> culprit(
+      WriteBatch batch, Source source, List<Arrival> arrivals, ParleyException refusal) {
+    for (Arrival one : arrivals) {
+      try {
+        var unused = append(batch, source, List.of(one));
+      } catch (ParleyException e) {
+        return Optional.of(one.original()).filter(entry -> e.getClass() == refusal.getClass());
       }
     }
-    return kept;
+    return Optional.empty();
   }
 }

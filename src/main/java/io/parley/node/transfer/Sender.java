@@ -6,6 +6,8 @@ import io.parley.head.HeadsState;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.Patterns;
@@ -14,7 +16,10 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.site.LinkException;
 import io.parley.site.Position;
 import io.parley.site.Proofs;
+import io.parley.site.RefusedEntry;
+import io.parley.site.proto.EntryName;
 import io.parley.site.proto.Mark;
+import io.parley.site.proto.Missed;
 import io.parley.site.proto.Page;
 import io.parley.site.proto.Progress;
 import io.parley.view.index.RemovalSet;
@@ -23,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the page that follows a receiver's position. It keeps no position itself. Thread-safe. */
@@ -95,7 +101,7 @@ public final class Sender {
     boolean all = !slice.more && !checked.undecided();
     Position next = start.advance(order.patterns(), reached, all ? order.complete() : 0);
     VersionVector to = next.cursor(order.patterns()).minimum(state.version());
-    long gap = gap(slice, start, from, to, order);
+    long gap = gap(slice, isGap(start, from, to, order));
     boolean needed =
         checked.restarted()
             || progress.getForkedCount() > 0
@@ -105,7 +111,22 @@ public final class Sender {
     if (!needed) {
       return new Reading(null, from, !all);
     }
-    Proofs.add(page, selected(slice, start, order), slice::head, host.tiles());
+    List<Missed> missed = new ArrayList<>();
+    List<Entry> selected = selected(slice, start, order, progress.getAsideList(), missed);
+    Proofs.add(page, selected, slice::head, host.tiles());
+    if (order.receiver().equals(Provenance.HQ)) {
+      page.setListsMissed(true).addAllMissed(missed);
+      if (gap > 0) {
+        page.addAllMissed(cut(start, isGap(start, from, to, order)));
+      }
+    } else if (progress.getAsideCount() > 0) {
+      // A site keeps no list, and learns of an entry that was set aside as a gap.
+      gap =
+          missed.stream()
+              .filter(one -> !one.getErased())
+              .mapToLong(Missed::getTo)
+              .reduce(gap, Math::max);
+    }
     page.addAllLanes(next.lanes()).setGap(gap).setRestarted(checked.restarted());
     return new Reading(page.build(), from, !all);
   }
@@ -157,45 +178,82 @@ public final class Sender {
     return false;
   }
 
-  private List<Entry> selected(Slice slice, Position start, Order order) {
+  /** Returns the entries that the receiver gets, and adds those that it misses to a list. */
+  private List<Entry> selected(
+      Slice slice, Position start, Order order, List<EntryName> aside, List<Missed> missed) {
     RemovalSet.Erasures erasures = host.views().removals().erasures();
     Map<String, VersionVector> had = new HashMap<>();
     List<Entry> selected = new ArrayList<>();
     for (Entry entry : slice.entries) {
       Provenance from = entry.attributes().from();
       VersionVector cursor = had.computeIfAbsent(entry.stream(), one -> start.cursor(List.of(one)));
-      if (entry.hasBody()
-          && entry.version() > cursor.get(entry.origin())
-          && (from == null || !from.site().equals(order.receiver()))
-          && !StatementStreams.includes(entry.stream())
-          && !erasures.covers(entry)) {
+      if (entry.version() <= cursor.get(entry.origin())
+          || (from != null && from.site().equals(order.receiver()))
+          || StatementStreams.includes(entry.stream())) {
+        continue;
+      }
+      Absence absence = entry.absence();
+      if (erasures.covers(entry) || (absence != null && absence.cause() == Absence.Cause.ERASED)) {
+        missed.add(Shortfalls.single(entry, true));
+      } else if (!entry.hasBody()
+          || (!aside.isEmpty() && aside.contains(RefusedEntry.name(entry)))) {
+        missed.add(Shortfalls.single(entry, false));
+      } else {
         selected.add(entry);
       }
     }
     return selected;
   }
 
+  /** Tests whether an expiry has taken entries that the receiver has not had. */
+  private static Predicate<ExpiryCell> isGap(
+      Position start, VersionVector from, VersionVector to, Order order) {
+    return expiry -> {
+      Origin origin = expiry.upTo().origin();
+      if (to.get(origin) <= from.get(origin)
+          || expiry.timestamp() <= order.since()
+          || !Patterns.anyCovers(order.patterns(), expiry.name())) {
+        return false;
+      }
+      Mark had = start.mark(expiry.name(), origin);
+      return expiry.upTo().version() > had.getVersion()
+          && (expiry.latest() == 0 || expiry.latest() > had.getLatest());
+    };
+  }
+
   /** Ask after the read, which a cut may have overtaken. */
-  private long gap(Slice slice, Position start, VersionVector from, VersionVector to, Order order) {
-    long expired =
-        host.views()
-            .removals()
-            .expiries()
-            .latest(
-                expiry -> {
-                  Origin origin = expiry.upTo().origin();
-                  if (to.get(origin) <= from.get(origin)
-                      || expiry.timestamp() <= order.since()
-                      || !Patterns.anyCovers(order.patterns(), expiry.name())) {
-                    return false;
-                  }
-                  Mark had = start.mark(expiry.name(), origin);
-                  return expiry.upTo().version() > had.getVersion()
-                      && (expiry.latest() == 0 || expiry.latest() > had.getLatest());
-                });
+  private long gap(Slice slice, Predicate<ExpiryCell> isGap) {
     return slice.entries.stream()
         .filter(entry -> entry.absence() != null && entry.absence().cause() == Absence.Cause.LOST)
         .mapToLong(Entry::timestamp)
-        .reduce(expired, Math::max);
+        .reduce(host.views().removals().expiries().latest(isGap), Math::max);
+  }
+
+  /** The parts of gaps whose headers are gone too, so that their entries cannot be counted. */
+  private List<Missed> cut(Position start, Predicate<ExpiryCell> isGap) {
+    List<Missed> missed = new ArrayList<>();
+    for (ExpiryCell expiry : host.store().all(ExpiryCell.KIND).stream().filter(isGap).toList()) {
+      Origin origin = expiry.upTo().origin();
+      List<String> stream = List.of(expiry.name());
+      Mark had = start.mark(expiry.name(), origin);
+      LogStart cut = host.store().start(origin).orElse(null);
+      if (cut == null
+          || !cut.mayInclude(expiry.name())
+          || host.log().first(Position.filter(stream)).get(origin) <= had.getVersion()) {
+        continue;
+      }
+      long to = Math.min(cut.timestamp(), expiry.latest() == 0 ? Long.MAX_VALUE : expiry.latest());
+      long complete = start.complete(stream);
+      if (to > had.getLatest()) {
+        missed.add(
+            Missed.newBuilder()
+                .setStream(expiry.name())
+                .setOrigin(origin.toString())
+                .setFrom(Math.max(had.getLatest() + 1, complete <= to ? complete : 0))
+                .setTo(to)
+                .build());
+      }
+    }
+    return missed;
   }
 }

@@ -71,7 +71,7 @@ public final class SharedRecords {
 
   private void forget(List<NamedCell> cells) {
     for (NamedCell cell : cells) {
-      if (cell.kind().tag() == CELLS.kind().tag()) {
+      if (isRecord(cell)) {
         cache.remove(cell.name());
       }
     }
@@ -90,6 +90,16 @@ public final class SharedRecords {
       slot.values = values;
     }
     return (Values<M>) values;
+  }
+
+  /** Whether a cell holds a record. */
+  static boolean isRecord(NamedCell cell) {
+    return cell.kind().tag() == CELLS.kind().tag();
+  }
+
+  /** Reads the cells of all records. */
+  List<? extends NamedCell> cells() {
+    return store.all(CELLS.kind());
   }
 
   /** Reads the store. */

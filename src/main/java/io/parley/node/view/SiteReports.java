@@ -8,13 +8,18 @@ import java.util.List;
 public interface SiteReports {
   SiteReports NONE = view -> List.of();
 
+  /** The record among the {@link Views#CLOSING} ones whose write asks the sites to report again. */
+  String BARRIER = "barrier";
+
   /**
    * One site. The times are in microseconds since the epoch.
    *
    * @param complete this node has all of its entries from before this time
+   * @param connected whether it can be expected to answer now
+   * @param answered it has answered every {@link #BARRIER} up to this time, by this cluster's clock
    * @param gap it may have lost entries up to this time; 0 if none
    */
-  record Sent(String site, long complete, boolean connected, long gap) {}
+  record Sent(String site, long complete, boolean connected, long answered, long gap) {}
 
   /** Why entries of a site never arrived. */
   enum Cause {

@@ -4,12 +4,14 @@ import io.parley.node.link.LinkStatus;
 import io.parley.node.site.Site;
 import io.parley.node.site.SiteStatus;
 import io.parley.replica.internal.Definition;
+import io.parley.site.MissedEntries;
 import io.parley.site.SiteDefinition;
 import io.parley.site.proto.Failure;
 import io.parley.site.proto.Gap;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Report;
 import java.net.URI;
+import java.util.List;
 
 /** Statuses in which every number differs. */
 final class Samples {
@@ -53,6 +55,8 @@ final class Samples {
         0,
         0,
         0,
+        0,
+        new MissedEntries(List.of()),
         0);
   }
 
@@ -78,7 +82,9 @@ final class Samples {
         14,
         30 * SECOND,
         unconfirmed,
-        unconfirmed == 0 ? 0 : 40 * SECOND);
+        unconfirmed == 0 ? 0 : 40 * SECOND,
+        new MissedEntries(List.of()),
+        0);
   }
 
   static LinkStatus link(LinkStatus.State state) {

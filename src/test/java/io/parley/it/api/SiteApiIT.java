@@ -238,6 +238,28 @@ class SiteApiIT extends ApiTest {
   }
 
   @Test
+  void onlyTheEntryThatIsRefusedIsSetAside() {
+    SiteRequests shop = enrolled();
+    String entry = "{'origin':'n1~0000000000000001','sequence':7}";
+    assertRefused(send("POST", site + "/set-aside", "{}"), 400, "invalid-request", "origin");
+    assertRefused(send("POST", site + "/set-aside", entry), 409, "merge-conflict", "no entry");
+    Report.Builder report = Report.newBuilder();
+    report
+        .getFailureBuilder()
+        .setType("too-large")
+        .setMessage("Entry n1~0000000000000001/7 of stream \"s\" is refused: too large");
+    link("up", shop.credential(), SiteRequests.up(report.build())).is(200);
+    assertEquals(json(entry), status().getJsonObject("error").get("entry"));
+    send("POST", site + "/set-aside", entry).is(200);
+    UpResponse up =
+        Wire.decode(
+            UpResponse.parser(),
+            link("up", shop.credential(), EMPTY_UP).is(200).body(),
+            Wire.MAX_BYTES);
+    assertEquals(7, up.getProgress().getAside(0).getSequence());
+  }
+
+  @Test
   void theStatusNamesASiteUntilItConfirmsAnErasure() {
     SiteRequests shop = enrolled();
     send("POST", "/streams/sales." + id + "/entries", "{}", "Parley-Key", id).is(201);

@@ -1,6 +1,8 @@
 package io.parley.node.site;
 
 import io.parley.node.site.LinkedCluster.Member;
+import io.parley.node.statement.Statements;
+import io.parley.node.transfer.Host;
 import io.parley.site.LinkException;
 import io.parley.site.Secret;
 import io.parley.site.Wire;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -80,6 +83,19 @@ final class Company {
   void advance(Duration time) {
     hq.advance(time);
     shops.forEach(shop -> shop.advance(time));
+  }
+
+  /** Closes a period of the view {@code v}, while the links go on. */
+  Statements.Closed close(String period, boolean force) {
+    CompletableFuture<Statements.Closed> result =
+        entrance.statements.close(entrance.node.views.get("v"), period, force, "ann");
+    while (!result.isDone()) {
+      run(1);
+      do {
+        entrance.node.finishViews();
+      } while (entrance.statements.advance());
+    }
+    return Host.await(result);
   }
 
   SiteStatus status(String site) {

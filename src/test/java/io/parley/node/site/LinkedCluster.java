@@ -18,6 +18,7 @@ import io.parley.node.state.Precondition;
 import io.parley.node.statement.Statements;
 import io.parley.node.transfer.Host;
 import io.parley.node.transfer.SharedRecords;
+import io.parley.node.view.SiteReports;
 import io.parley.node.view.ViewNode;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
@@ -35,6 +36,7 @@ import io.parley.site.Position;
 import io.parley.site.Secret;
 import io.parley.site.Wire;
 import io.parley.site.proto.DownRequest;
+import io.parley.view.ViewDefinition;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,6 +162,18 @@ final class LinkedCluster {
 
     LinkStatus link() {
       return transfers.link().orElseThrow().status();
+    }
+
+    /** What a view of these streams is told about the entries that never arrived. */
+    List<SiteReports.Shortfall> shortfalls(String streams) {
+      return sites().shortfalls(ViewDefinition.parse("{\"streams\":\"" + streams + "\"}"));
+    }
+
+    void erase(Entry entry) {
+      node.write(
+          node.data
+              .retention()
+              .erasing(entry.origin(), entry.sequence(), "a private reason", "ann", null));
     }
 
     /** Creates or changes a site. */

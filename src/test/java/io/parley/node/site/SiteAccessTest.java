@@ -238,6 +238,7 @@ class SiteAccessTest {
         "{'template':'shop','up':{}}|no other field",
         "{'up':['sales']}|up: got",
         "{'up':{'stream':'a'}}|up.stream",
+        "{'up':{'streams':'a','erasures':'no'}}|up.erasures: got",
         "{'up':{'streams':'a..b'}}|up.streams: got",
         "{'up':{'streams':'_statements.v'}}|no stream of statements",
         "{'down':{'registers':''}}|down.registers: got",

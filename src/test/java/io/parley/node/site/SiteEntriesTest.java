@@ -9,8 +9,6 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.link.LinkStatus;
 import io.parley.node.site.LinkedCluster.Member;
 import io.parley.node.statement.ClosingRefusedException;
-import io.parley.node.statement.Statements;
-import io.parley.node.transfer.Host;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -199,18 +196,6 @@ class SiteEntriesTest {
     assertFalse(later.link().received().hasGap());
   }
 
-  private Statements.Closed close(String period, boolean force) {
-    CompletableFuture<Statements.Closed> result =
-        hq.statements.close(hq.node.views.get("v"), period, force, "ann");
-    while (!result.isDone()) {
-      company.run(1);
-      do {
-        hq.node.finishViews();
-      } while (hq.statements.advance());
-    }
-    return Host.await(result);
-  }
-
   @Test
   void aPeriodWaitsForEverySiteThatFeedsIt() {
     Member berlin = company.open("berlin");
@@ -226,13 +211,13 @@ class SiteEntriesTest {
     company.run(3);
 
     ClosingRefusedException refused =
-        assertThrows(ClosingRefusedException.class, () -> close("2027-01-15", false));
+        assertThrows(ClosingRefusedException.class, () -> company.close("2027-01-15", false));
     assertEquals(List.of("site:paris"), refused.missing());
     assertTrue(refused.getMessage().contains("the sites [paris]"), refused.getMessage());
 
     company.offline.remove("paris");
     company.settle();
-    assertEquals(List.of(), close("2027-01-15", false).statement().summary().missing());
+    assertEquals(List.of(), company.close("2027-01-15", false).statement().summary().missing());
   }
 
   @Test

@@ -1,11 +1,13 @@
 package io.parley.node.site;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.site.LinkedCluster.Member;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
+import io.parley.retention.ErasureForbiddenException;
 import io.parley.retention.StreamPolicy;
 import java.time.Duration;
 import java.util.Collections;
@@ -27,11 +29,7 @@ class SiteErasuresTest {
             .filter(one -> LinkedCluster.text(one).equals(payload))
             .findFirst()
             .orElseThrow();
-    at.node.write(
-        at.node
-            .data
-            .retention()
-            .erasing(entry.origin(), entry.sequence(), "a private reason", "ann", null));
+    at.erase(entry);
   }
 
   private static void lock(Member at, String stream) {
@@ -118,17 +116,70 @@ class SiteErasuresTest {
 
   @Test
   void aLockAtEitherEndKeepsItsEntriesAndIsReported() {
-    lock(hq, "sales.berlin");
     lock(paris, "sales.*");
     berlin.node.append("sales.berlin", "ann", null, "1");
     berlin.node.append("sales.berlin", "bob", null, "2");
     paris.node.append("sales.paris", "bob", null, "3");
     company.run(8);
+    // Berlin erases before it hears of the lock.
+    lock(hq, "sales.berlin");
     berlin.node.erase("ann");
     hq.node.erase("bob");
     company.settle();
     assertEquals(List.of(List.of("1", "2"), List.of("2"), List.of("3")), everywhere());
     assertEquals(1, company.status("berlin").received().getSpared());
     assertEquals(1, company.status("paris").report().getSpared());
+  }
+
+  @Test
+  void aLockReachesTheSitesThatSendToItsStreamsButOvertakesNoErasure() {
+    company.run(8);
+    company.offline.add("berlin");
+    berlin.node.append("sales.berlin", "ann", null, "1");
+    company.run(2);
+    hq.node.erase("ann");
+    lock(hq, "sales.*");
+    company.run(2);
+    company.offline.clear();
+    company.settle();
+    assertEquals(List.of(), berlin.payloads("**"));
+
+    Entry sale = berlin.node.append("sales.berlin", null, null, "2");
+    assertThrows(ErasureForbiddenException.class, () -> berlin.erase(sale));
+    berlin.erase(berlin.node.append("sales.drafts", null, null, "3"));
+    assertEquals(List.of("2"), berlin.payloads("**"));
+  }
+
+  @Test
+  void aRuleKeepsASitesErasuresFromTheCopiesAndHeadquartersCanStillErase() {
+    hq.define("berlin", "{'up':{'streams':'sales.{site}','erasures':false}}");
+    berlin.node.append("sales.berlin", "ann", null, "1");
+    berlin.node.append("sales.berlin", "bob", null, "2");
+    paris.node.append("sales.paris", "cy", null, "3");
+    company.run(8);
+    erase(berlin, "1");
+    berlin.node.erase("ann");
+    paris.node.erase("cy");
+    hq.node.erase("bob");
+    company.settle();
+    assertEquals(List.of(List.of("1"), List.of(), List.of()), everywhere());
+    assertEquals(1, company.status("berlin").received().getSpared());
+    assertEquals(
+        List.of(0L, 1L),
+        List.of(company.status("berlin").takenBack(), company.status("paris").takenBack()));
+    assertEquals(List.of(), hq.shortfalls("**"), "all three have arrived");
+  }
+
+  @Test
+  void anIdThatIsUsedAgainArrivesAlthoughItsFirstCopyIsErased() {
+    lock(berlin, "sales.berlin");
+    berlin.node.append("sales.berlin", null, "1001", "10");
+    company.run(8);
+    erase(hq, "10");
+    company.run(8);
+    // Headquarters still knows the id, and the header of its copy fits this sale.
+    berlin.node.append("sales.berlin", null, "1001", "50");
+    company.run(8);
+    assertEquals(List.of("50"), hq.payloads("**"));
   }
 }

@@ -12,17 +12,25 @@ import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.node.link.LinkStatus;
 import io.parley.node.site.LinkedCluster.Member;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.SiteReports;
 import io.parley.node.view.ViewNode;
+import io.parley.node.view.Views;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.StoreException;
 import io.parley.replica.internal.Provenance;
+import io.parley.retention.StreamPolicy;
 import io.parley.site.LinkException;
 import io.parley.site.Original;
+import io.parley.site.RefusedEntry;
 import io.parley.site.Secret;
+import io.parley.site.Wire;
 import io.parley.site.proto.Failure;
+import io.parley.site.proto.UpRequest;
 import io.parley.tlog.Policy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,9 +39,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -56,7 +66,16 @@ class SiteSimulationTest {
     seeds.run(seed -> new World(seed).run());
     if (seeds.areFixed()) {
       assertEquals(
-          Set.of("behind", "complete", "erased", "forked", "headquarters restored", "stored twice"),
+          Set.of(
+              "answered",
+              "behind",
+              "complete",
+              "erased",
+              "forked",
+              "headquarters restored",
+              "set aside",
+              "stored twice",
+              "withheld"),
           reached);
     }
   }
@@ -76,6 +95,20 @@ class SiteSimulationTest {
     /** The payloads that must reach headquarters. */
     private final Set<String> due = new TreeSet<>();
 
+    private final Set<String> sales = new TreeSet<>();
+
+    /** By the time at which a closing has asked, the sales that the shops had made by then. */
+    private final NavigableMap<Long, Set<String>> asked = new TreeMap<>();
+
+    /** How many entries the shops have erased before they could be sent. */
+    private int withheld;
+
+    /** An entry of berlin that headquarters refuses. */
+    private Entry oversized;
+
+    /** Whether paris runs the first release with sites. */
+    private final boolean olderShop;
+
     private final boolean restoresShop;
     private final boolean restoresHq;
     private boolean faulty = true;
@@ -84,18 +117,26 @@ class SiteSimulationTest {
 
     World(long seed) {
       random = new Random(seed * 7919L + 1);
+      olderShop = seed % 5 == 0;
       restoresShop = seed % 3 == 1;
       restoresHq = seed % 3 == 2;
       hq = new LinkedCluster("hq", LinkedCluster.START, seed).with(restoresHq ? 1 : 2);
       hq.members.forEach(one -> one.observer = changes -> requireWholeBatches(one, changes));
       hq.first().node.write(hq.first().sites().puttingTemplate("shop", NARROW.replace('\'', '"')));
       hq.first().node.define("v", "{'streams':'sales.*','period':'day'}");
+      hq.first()
+          .write(
+              new StreamPolicy(
+                      "small.berlin", RetentionLimits.NONE, new RetentionLimits(0, 0, 5), true)
+                  ::write);
       for (String name : List.of("berlin", "paris")) {
         long skew = seed % 2 == 0 ? 0 : TimeUnit.HOURS.toMicros(name.equals("berlin") ? 3 : -2);
         LinkedCluster shop =
             new LinkedCluster(name, hq.network.time() + skew, seed + 1000L * name.length());
         shop.token = hq.first().define(name, "{'template':'shop'}");
-        shop.transport = (route, secret, body) -> post(name, new Request(route, secret, body));
+        shop.transport =
+            (route, secret, body) ->
+                post(name, new Request(route, secret, sent(name, route, body)));
         shops.add(shop.with(name.equals("berlin") ? 1 : 2));
         skews.put(shop, skew);
       }
@@ -104,6 +145,13 @@ class SiteSimulationTest {
     }
 
     private final Map<LinkedCluster, Long> skews = new LinkedHashMap<>();
+
+    private byte[] sent(String site, String route, byte[] body) {
+      return olderShop && site.equals("paris") && route.equals("up")
+          ? Wire.encode(
+              SiteAccountTest.released(Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES)))
+          : body;
+    }
 
     /** Each network has a clock of its own, which its commits and rounds move. */
     private void synchronize() {
@@ -175,7 +223,7 @@ class SiteSimulationTest {
       clusters().forEach(one -> one.network.split(List.of()));
       clusters().forEach(one -> one.network.settle());
       widen();
-      for (int i = 0; i < 70; i++) {
+      for (int i = 0; i < (oversized == null ? 70 : 110); i++) {
         clusters().forEach(LinkedCluster::second);
         synchronize();
         resync();
@@ -215,9 +263,81 @@ class SiteSimulationTest {
         publish(any(hq.members));
       } else if (choice < 45) {
         sell(shop, any(shop.members));
+      } else if (choice < 47) {
+        ask(any(hq.members));
+      } else if (choice < 49) {
+        withhold(shop);
       } else {
         tick(shop);
       }
+    }
+
+    /** Writes what a closing begins with. */
+    private void ask(Member at) {
+      at.write(
+          batch ->
+              asked.put(
+                  DefinitionService.record(batch, Views.CLOSING, SiteReports.BARRIER, "0")
+                      .timestamp(),
+                  Set.copyOf(sales)));
+    }
+
+    private void withhold(LinkedCluster shop) {
+      boolean berlin = shop.name.equals("berlin");
+      // A restore would take such an entry back, and an older shop does not report it.
+      if (berlin ? restoresShop : olderShop) {
+        return;
+      }
+      Member till = any(shop.members);
+      if (berlin && oversized == null && random.nextInt(8) == 0) {
+        oversized = till.node.append("small.berlin", null, null, "123456");
+      } else {
+        till.erase(till.node.append("void." + shop.name, null, null, "0"));
+        withheld++;
+      }
+    }
+
+    private void setAside(Member at, SiteStatus site) {
+      Contacts.refused(site.report())
+          .ifPresent(
+              entry -> {
+                assertEquals(RefusedEntry.name(oversized), entry);
+                reached.add("set aside");
+                at.node.write(at.sites().settingAside(site.site().name(), entry));
+              });
+    }
+
+    private void requireAnswered(LinkedCluster shop, Member at, Set<String> there) {
+      for (SiteReports.Sent sent : at.sites().of(at.node.views.get("v").definition())) {
+        Map.Entry<Long, Set<String>> question = asked.floorEntry(sent.answered());
+        if (sent.site().equals(shop.name) && question != null) {
+          reached.add("answered");
+          assertEquals(
+              List.of(),
+              question.getValue().stream()
+                  .filter(
+                      sale ->
+                          sale.contains(shop.name)
+                              && !there.contains(sale)
+                              && !erased.contains(keys.get(sale)))
+                  .toList(),
+              "missing although the site has answered");
+        }
+      }
+    }
+
+    private void requireCounted(Member at) {
+      if (withheld > 0) {
+        reached.add("withheld");
+      }
+      assertEquals(
+          List.of((long) withheld, oversized == null ? 0L : 1L),
+          Stream.of("void.*", "small.*")
+              .map(
+                  streams ->
+                      at.shortfalls(streams).stream().mapToLong(SiteReports.Shortfall::count).sum())
+              .toList(),
+          "withheld, and set aside");
     }
 
     private void deliverLate(Request request) {
@@ -264,6 +384,7 @@ class SiteSimulationTest {
               .filter(Entry::hasBody)
               .map(LinkedCluster::text)
               .collect(Collectors.toSet());
+      requireAnswered(shop, at, there);
       for (Member one : shop.members) {
         for (Entry entry : one.node.local.entries()) {
           if (entry.stream().startsWith("sales.")
@@ -325,7 +446,9 @@ class SiteSimulationTest {
 
     private void resync() {
       shops.forEach(this::replaceToken);
-      for (SiteStatus site : any(hq.members).sites().all()) {
+      Member administered = any(hq.members);
+      for (SiteStatus site : administered.sites().all()) {
+        setAside(administered, site);
         if (site.state() == SiteStatus.State.FORKED) {
           assertTrue(restoresShop, "forked without a restore");
           reached.add("forked");
@@ -384,6 +507,9 @@ class SiteSimulationTest {
       String id = number % 2 == 0 ? "id" + number / 2 : null;
       if (!erased.contains(key)) {
         keys.put(payload, key);
+        if (stream.startsWith("sales.")) {
+          sales.add(payload);
+        }
         due.add(payload);
         till.node.append(stream, key, id, payload);
         if (id != null && random.nextBoolean()) {
@@ -425,6 +551,7 @@ class SiteSimulationTest {
           reached.add("stored twice");
         }
         requireOrder(copies);
+        requireCounted(at);
         for (SiteStatus site : at.sites().all()) {
           assertEquals(
               List.of(SiteStatus.State.CONNECTED, 0, false, 0L),
