@@ -1,6 +1,7 @@
 package io.parley.export;
 
 import io.parley.checkpoint.StateHead;
+import io.parley.crdt.Origin;
 import io.parley.gossip.Imports;
 import io.parley.head.Head;
 import io.parley.head.HeadsState;
@@ -10,6 +11,7 @@ import io.parley.replica.LogStart;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -33,6 +35,14 @@ public interface ExportHost {
 
   /** Whether this node's archive has a log up to a cut. The writer must not call it. */
   boolean isArchived(LogStart cut);
+
+  /**
+   * The name of the site or headquarters whose link has brought copies from a log, beyond its first
+   * {@code size} entries.
+   */
+  default Optional<String> linkedSender(Origin origin, long size) {
+    return Optional.empty();
+  }
 
   /** Runs between the writer's turns. */
   <T> T read(Supplier<T> action);

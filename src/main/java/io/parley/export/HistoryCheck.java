@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,12 +60,24 @@ final class HistoryCheck {
           && (log.version() <= here.version() || log.head().size() <= here.log().size())) {
         root(log.origin(), log.head());
       }
+      if (log.version() > here.version()) {
+        requireNotLinked(log.origin(), here);
+      }
     }
     if (!foreign && !header.logs().isEmpty() && !isRelated(header) && hasData()) {
       throw conflict(
           "the file of node "
               + header.node()
               + " seems to be from another cluster: this node has other data, and knows none of its origins or keys; foreign=true merges it for good, with its users, retention policies and erasures");
+    }
+  }
+
+  private void requireNotLinked(Origin origin, OriginState here) {
+    Optional<String> sender = host.linkedSender(origin, here.log().size());
+    if (sender.isPresent()) {
+      throw conflict(
+          "this cluster has copies of the entries of %s from its link with %s, so the file's would count twice; let the link send the rest"
+              .formatted(origin, sender.get()));
     }
   }
 

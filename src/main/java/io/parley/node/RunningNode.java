@@ -321,6 +321,7 @@ final class RunningNode implements AutoCloseable {
                 cleaner::tick,
                 () -> !integrity.damage().isEmpty(),
                 archive.reader()::reaches));
+    exports.askLinks(links.transfers::senderBeyond);
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),

@@ -134,6 +134,9 @@ final class Site implements ExportHost, ExportHost.States, Transport {
   /** Runs before each step of an export or import. */
   Runnable beforeStep = () -> {};
 
+  /** The logs from which a link has brought copies, with the name of its other end. */
+  final Map<Origin, String> linked = new HashMap<>();
+
   private final World world;
   private final Map<String, Site> peers = new TreeMap<>();
   private final Map<String, String> records = new HashMap<>();
@@ -349,6 +352,11 @@ final class Site implements ExportHost, ExportHost.States, Transport {
       throw new UncheckedIOException(e);
     }
     return out.toByteArray();
+  }
+
+  @Override
+  public Optional<String> linkedSender(Origin origin, long size) {
+    return Optional.ofNullable(linked.get(origin));
   }
 
   ImportResult merge(byte[] file) {

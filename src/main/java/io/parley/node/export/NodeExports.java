@@ -1,5 +1,6 @@
 package io.parley.node.export;
 
+import io.parley.crdt.Origin;
 import io.parley.export.ExportHost;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
@@ -24,10 +25,12 @@ import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,6 +65,8 @@ public final class NodeExports implements ExportHost {
   private final Writer writer;
   private final StorageLimits limits;
   private final boolean hasArchive;
+  private volatile BiFunction<Origin, Long, Optional<String>> senders =
+      (origin, size) -> Optional.empty();
 
   public NodeExports(Settings settings, Parts parts) {
     this.parts = parts;
@@ -91,6 +96,16 @@ public final class NodeExports implements ExportHost {
   @Override
   public boolean isArchived(LogStart cut) {
     return hasArchive && parts.archived().test(cut);
+  }
+
+  /** Sets what answers {@link #linkedSender}. */
+  public void askLinks(BiFunction<Origin, Long, Optional<String>> links) {
+    senders = links;
+  }
+
+  @Override
+  public Optional<String> linkedSender(Origin origin, long size) {
+    return senders.apply(origin, size);
   }
 
   @Override
