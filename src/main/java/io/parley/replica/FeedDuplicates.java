@@ -80,7 +80,7 @@ final class FeedDuplicates {
           || OtherProducers.areApart(entry, copy)) {
         continue;
       }
-      if (!sameContent(entry, copy)) {
+      if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
         verdict = Verdict.CONFLICT;
       } else if (precedes(copy, entry, after, passed)) {
         return Verdict.DUPLICATE;
@@ -140,6 +140,17 @@ final class FeedDuplicates {
     }
     return copy.header().partition() == new EntryAttributes(key, null, null).partition()
         && new EntryFilter(filter.streams(), null, filter.from(), filter.to()).matches(copy);
+  }
+
+  /**
+   * A link stores no repeat that its node can recognise. So a second entry of that node is another
+   * event, although the first one's header fits it.
+   */
+  private static boolean isStoredDespite(Entry entry, Entry copy) {
+    return entry.attributes().from() != null
+        && entry.origin().equals(copy.origin())
+        && !copy.hasBody()
+        && !copy.isArchived();
   }
 
   /** Whether the consumer has passed the copy by the time that it reaches the entry. */
