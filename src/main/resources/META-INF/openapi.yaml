@@ -6690,6 +6690,50 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sites/{site}/set-aside:
+    post:
+      operationId: setAsideSiteEntry
+      tags: [sites]
+      summary: Let a site's link pass the entry that is refused
+      description: Needs `parley-admin`, and is audited. The entry must be the one in the site's `error.entry`. It is never delivered, and counts as lost.
+      parameters:
+      - $ref: '#/components/parameters/site'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/LinkEntry'}}}
+      responses:
+        '200':
+          description: The link will pass the entry
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Site'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SiteConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/sites/{site}/keys:
     get:
       operationId: listSiteKeys
@@ -9416,6 +9460,7 @@ components:
       type: object
       properties:
         streams: {type: array, maxItems: 32, items: {type: string}, description: Names or patterns}
+        erasures: {type: boolean, default: true, description: Whether the site's erasures reach its copies at headquarters}
     SiteDown:
       type: object
       properties:
@@ -9452,6 +9497,7 @@ components:
         complete: {type: string, format: date-time, description: All its entries from before this time have arrived}
         received: {$ref: '#/components/schemas/SiteReceived'}
         erasures: {$ref: '#/components/schemas/SiteErasures'}
+        undelivered: {$ref: '#/components/schemas/SiteUndelivered'}
         error: {$ref: '#/components/schemas/LinkFailure'}
         problem: {type: string, description: Why this node cannot serve it. `rules` is then absent}
         forked: {type: array, items: {type: string}, description: The origins of the logs that contradict what it has sent}
@@ -9471,7 +9517,16 @@ components:
       properties:
         unconfirmed: {type: integer, description: The erasures that the site has not reported as finished}
         since: {type: string, format: date-time, description: The time of the oldest of them}
-        spared: {type: integer, format: int64, description: 'Entries that locks have kept from erasures, in both directions'}
+        spared: {type: integer, format: int64, description: 'Entries that locks or `up.erasures` have kept from erasures, in both directions'}
+        bySite: {type: integer, format: int64, description: The copies that the site's erasures have erased here. Absent if there are none}
+    SiteUndelivered:
+      type: object
+      description: The site's entries that never arrived. Absent if there are none
+      required: [erased, lost, uncounted]
+      properties:
+        erased: {type: integer, format: int64, description: Erased before their upload}
+        lost: {type: integer, format: int64, description: 'Expired before their upload, or set aside'}
+        uncounted: {type: boolean, description: Whether an unknown number of further entries may be missing}
     SiteList:
       type: object
       required: [items]
@@ -9546,6 +9601,14 @@ components:
         type: {type: string, description: '`unreachable`, `site-forked`, `local` for a cause at the site, or the last part of a problem''s type'}
         message: {type: string}
         since: {$ref: '#/components/schemas/Time'}
+        entry: {$ref: '#/components/schemas/LinkEntry'}
+    LinkEntry:
+      type: object
+      description: The entry that stops a link, as its sender names it
+      required: [origin, sequence]
+      properties:
+        origin: {type: string}
+        sequence: {type: integer, format: int64, minimum: 0}
     LinkGap:
       type: object
       description: Entries that were gone before they could be sent
@@ -10090,7 +10153,7 @@ components:
         or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SiteConflict:
-      description: '`merge-conflict`: this node is part of a site and cannot have sites, the site is not forked or cannot be served, the template is in use,
+      description: '`merge-conflict`: this node is part of a site and cannot have sites, the site is not forked or cannot be served, the entry is not the one that is refused, the template is in use,
         or the Idempotency-Key was used for another request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClosingConflict:
