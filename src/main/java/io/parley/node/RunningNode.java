@@ -335,6 +335,7 @@ final class RunningNode implements AutoCloseable {
                 () -> !integrity.damage().isEmpty(),
                 archive.reader()::reaches,
                 restores::imported));
+    exports.askLinks(links.transfers::senderBeyond);
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
