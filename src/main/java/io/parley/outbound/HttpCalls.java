@@ -12,20 +12,27 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.RouteInfo;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.auth.AuthScope;
+import org.apache.hc.client5.http.auth.Credentials;
+import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +46,11 @@ public final class HttpCalls implements Closeable {
   /** More than there can be senders, so that none waits for another's connection. */
   private static final int MAX_CONNECTIONS = 256;
 
+  private static final long MIN_CONNECT_MILLIS = 1000;
+  private static final long MAX_CONNECT_MILLIS = 10_000;
+
+  private final HttpProxy proxy;
+  private final Addresses addresses;
   private final CloseableHttpClient client;
   private final ScheduledThreadPoolExecutor timeouts;
 
@@ -57,9 +69,16 @@ public final class HttpCalls implements Closeable {
 
   /**
    * @param tls null for Java's own trust
-   * @param proxy null for that of Java's system properties
    */
-  public HttpCalls(ThreadFactory threads, @Nullable SSLContext tls, @Nullable URI proxy) {
+  public HttpCalls(ThreadFactory threads, @Nullable SSLContext tls, HttpProxy proxy) {
+    this(threads, tls, proxy, SystemDefaultDnsResolver.INSTANCE);
+  }
+
+  HttpCalls(
+      ThreadFactory threads, @Nullable SSLContext tls, HttpProxy proxy, DnsResolver resolver) {
+    this.proxy = proxy;
+    this.addresses = new Addresses(resolver);
+    URI proxyUrl = proxy.url();
     Http1Config limits =
         Http1Config.custom()
             .setMaxLineLength(MAX_LINE_CHARS)
@@ -69,11 +88,17 @@ public final class HttpCalls implements Closeable {
         HttpClients.custom()
             .useSystemProperties()
             .setConnectionManager(
-                PoolingHttpClientConnectionManagerBuilder.create()
+                new PoolBuilder()
                     .useSystemProperties()
                     .setTlsSocketStrategy(tls == null ? null : new DefaultClientTlsStrategy(tls))
+                    .setDnsResolver(addresses)
                     .setConnectionFactory(
-                        ManagedHttpClientConnectionFactory.builder().http1Config(limits).build())
+                        ManagedHttpClientConnectionFactory.builder()
+                            .http1Config(limits)
+                            .responseOutOfOrderStrategy(
+                                (request, connection, in, sent, next) ->
+                                    Upload.hasEarlyResponse(request, connection, sent))
+                            .build())
                     .setDefaultConnectionConfig(
                         ConnectionConfig.custom()
                             .setValidateAfterInactivity(TimeValue.ofMilliseconds(500))
@@ -83,7 +108,14 @@ public final class HttpCalls implements Closeable {
                     .setMaxConnTotal(MAX_CONNECTIONS)
                     .setMaxConnPerRoute(MAX_CONNECTIONS)
                     .build())
-            .setProxy(proxy == null ? null : HttpHost.create(proxy))
+            .setProxy(proxyUrl == null ? null : HttpHost.create(proxyUrl))
+            // The client itself records the route only once it has connected.
+            .addExecInterceptorFirst(
+                "route",
+                (request, scope, chain) -> {
+                  scope.clientContext.setRoute(scope.route);
+                  return chain.proceed(request, scope);
+                })
             .setUserAgent("Parley")
             .disableRedirectHandling()
             .disableAutomaticRetries()
@@ -96,7 +128,7 @@ public final class HttpCalls implements Closeable {
   }
 
   /**
-   * Posts a body.
+   * Posts a body. A proxy's refusal to connect is an exception, and not a response.
    *
    * @param timeout for the whole exchange
    * @param maxBytes of the response's body are read
@@ -104,22 +136,100 @@ public final class HttpCalls implements Closeable {
   public Response post(
       URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
       throws IOException {
-    HttpPost request = new HttpPost(url);
-    headers.forEach(request::setHeader);
-    request.setEntity(new ByteArrayEntity(body, null));
-    Future<?> abort = timeouts.schedule(request::cancel, timeout.toNanos(), TimeUnit.NANOSECONDS);
+    Call call = new Call(url, headers, timeout, maxBytes, System.nanoTime() + timeout.toNanos());
+    Upload upload = new Upload(body);
     try {
-      ClassicHttpResponse response = client.executeOpen(null, request, null);
-      return read(response, maxBytes);
+      return exchange(call, upload, false);
+    } catch (IOException e) {
+      if (!upload.brokeOff() || call.nanosLeft() <= 0 || timeouts.isShutdown()) {
+        throw e;
+      }
+      return exchange(call, new Upload(body), true);
+    }
+  }
+
+  private record Call(
+      URI url, Map<String, String> headers, Duration timeout, int maxBytes, long deadline) {
+    long nanosLeft() {
+      return deadline - System.nanoTime();
+    }
+  }
+
+  private Response exchange(Call call, Upload upload, boolean cautious) throws IOException {
+    HttpClientContext context = context(call.timeout());
+    HttpPost request = new HttpPost(call.url());
+    call.headers().forEach(request::setHeader);
+    upload.attach(request, cautious);
+    context.setAttribute(PoolBuilder.REQUEST, request);
+    Future<?> abort = timeouts.schedule(request::cancel, call.nanosLeft(), TimeUnit.NANOSECONDS);
+    try {
+      ClassicHttpResponse response = client.executeOpen(null, request, context);
+      requireFromServer(response.getCode(), upload, context);
+      return read(response, call.maxBytes());
     } catch (IOException | IllegalStateException e) {
+      RouteInfo route = context.getHttpRoute();
+      if (route != null && !upload.hasBegun()) {
+        addresses.failed(route.getHopTarget(0).getHostName());
+      }
       if (request.isCancelled()) {
-        throw new IOException("no response within " + timeout.toMillis() + " ms", e);
+        throw new IOException("no response within " + call.timeout().toMillis() + " ms", e);
       }
       throw e;
     } finally {
       abort.cancel(false);
       // A body that was read to its end has returned its connection. Any other is not awaited.
       request.cancel();
+    }
+  }
+
+  @SuppressWarnings("deprecation") // Its replacement is the same for all calls of a client.
+  private HttpClientContext context(Duration timeout) throws IOException {
+    // A silent address must leave time for the name's next one.
+    long millis =
+        Math.max(MIN_CONNECT_MILLIS, Math.min(MAX_CONNECT_MILLIS, timeout.toMillis() / 3));
+    HttpClientContext context = HttpClientContext.create();
+    context.setRequestConfig(
+        RequestConfig.custom().setConnectTimeout(Timeout.ofMilliseconds(millis)).build());
+    try {
+      proxy
+          .login()
+          .get()
+          .ifPresent(
+              login ->
+                  context.setCredentialsProvider(
+                      (scope, same) -> forProxy(login, scope, context.getHttpRoute())));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return context;
+  }
+
+  /** A server that asks for a login must not get the proxy's. */
+  private static @Nullable Credentials forProxy(
+      String login, AuthScope scope, @Nullable RouteInfo route) {
+    HttpHost host = route == null ? null : route.getProxyHost();
+    if (host == null
+        || !host.getHostName().equalsIgnoreCase(scope.getHost())
+        || (host.getPort() >= 0 && host.getPort() != scope.getPort())) {
+      return null;
+    }
+    int colon = login.indexOf(':');
+    return new UsernamePasswordCredentials(
+        login.substring(0, colon), login.substring(colon + 1).toCharArray());
+  }
+
+  private void requireFromServer(int status, Upload upload, HttpClientContext context)
+      throws IOException {
+    if (status == 407) {
+      throw new IOException(
+          "the proxy wants a login, or has refused it (status 407). See " + proxy.loginSetting());
+    }
+    RouteInfo route = context.getHttpRoute();
+    if (route != null && route.isTunnelled() && !upload.hasBegun()) {
+      throw new IOException("the proxy has refused to connect (status " + status + ")");
+    }
+    if (status / 100 == 2 && upload.brokeOff()) {
+      throw new IOException("the server has responded before it had the whole request");
     }
   }
 

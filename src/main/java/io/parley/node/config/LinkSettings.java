@@ -1,5 +1,6 @@
 package io.parley.node.config;
 
+import io.parley.outbound.HttpProxy;
 import io.parley.replica.Limits;
 import java.net.URI;
 import java.net.URL;
@@ -37,13 +38,10 @@ public final class LinkSettings {
           "A PEM file with the certificates by which to trust headquarters. Left out: Java's own.");
 
   public static final Setting<Optional<URI>> PROXY =
-      new Setting<>(
-          "parley.link.proxy",
-          "",
-          "an http URL without login or query, such as http://proxy:3128",
-          "The proxy through which this site connects. Left out: that of Java's system properties.",
-          text -> text.isEmpty() ? Optional.empty() : Optional.of(Setting.httpUrl(text)),
-          true);
+      ProxySettings.url("parley.link.proxy", "The proxy through which this site connects.");
+
+  public static final Setting<Optional<Path>> PROXY_LOGIN_FILE =
+      ProxySettings.loginFile("parley.link.proxy-login-file");
 
   public static final Setting<Duration> MARGIN =
       Setting.duration(
@@ -53,9 +51,14 @@ public final class LinkSettings {
           Duration.ofDays(3650),
           "How long a site keeps what it has delivered, so that headquarters can be restored from a backup of that age.");
 
-  static final List<Setting<?>> ALL = List.of(URL, TOKEN_FILE, AUTHORITIES, PROXY, MARGIN);
+  static final List<Setting<?>> ALL =
+      List.of(URL, TOKEN_FILE, AUTHORITIES, PROXY, PROXY_LOGIN_FILE, MARGIN);
 
   private LinkSettings() {}
+
+  public static HttpProxy proxy(Settings settings) {
+    return ProxySettings.proxy(settings, PROXY, PROXY_LOGIN_FILE);
+  }
 
   /** The largest request of a site. A page holds a whole commit, which may not compress. */
   public static int maxBodyBytes(Settings settings) {

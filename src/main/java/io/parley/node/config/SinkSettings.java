@@ -1,5 +1,6 @@
 package io.parley.node.config;
 
+import io.parley.outbound.HttpProxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,9 +37,19 @@ public final class SinkSettings {
           "A folder with a file for each secret that a webhook names, and with nothing else.",
           text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
 
-  static final List<Setting<?>> ALL = List.of(URLS, DATA_SOURCES, SECRETS);
+  public static final Setting<Optional<URI>> PROXY =
+      ProxySettings.url("parley.sinks.proxy", "The proxy through which webhooks are posted.");
+
+  public static final Setting<Optional<Path>> PROXY_LOGIN_FILE =
+      ProxySettings.loginFile("parley.sinks.proxy-login-file");
+
+  static final List<Setting<?>> ALL = List.of(URLS, DATA_SOURCES, SECRETS, PROXY, PROXY_LOGIN_FILE);
 
   private SinkSettings() {}
+
+  public static HttpProxy proxy(Settings settings) {
+    return ProxySettings.proxy(settings, PROXY, PROXY_LOGIN_FILE);
+  }
 
   private static List<String> words(String text) {
     return Arrays.stream(text.split("[,\\s]+", -1)).filter(word -> !word.isEmpty()).toList();

@@ -49,7 +49,7 @@ public final class HttpTransport implements Transport, Closeable {
         new HttpCalls(
             threads,
             settings.get(LinkSettings.AUTHORITIES).map(HttpTransport::trusting).orElse(null),
-            settings.get(LinkSettings.PROXY).orElse(null));
+            LinkSettings.proxy(settings));
   }
 
   private static SSLContext trusting(Path file) {
@@ -124,6 +124,8 @@ public final class HttpTransport implements Transport, Closeable {
     }
     String hint =
         switch (response.status()) {
+          case 401, 403 ->
+              "Check the rules of any proxy on the way, and the path in " + LinkSettings.URL.name();
           case 413 -> "Let the proxy in front of headquarters accept larger bodies";
           case 502, 503, 504 -> "Its nodes may be down";
           default ->

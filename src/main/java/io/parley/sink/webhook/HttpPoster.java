@@ -3,6 +3,7 @@ package io.parley.sink.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.outbound.HttpCalls;
+import io.parley.outbound.HttpProxy;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -12,18 +13,27 @@ import java.util.concurrent.ThreadFactory;
 
 /** Posts webhooks over HTTP. */
 public final class HttpPoster implements Poster, Closeable {
-  private static final int MAX_BODY_BYTES = 8192;
-
   private final HttpCalls calls;
 
   public HttpPoster(ThreadFactory threads) {
-    this.calls = new HttpCalls(threads, null, null);
+    this(threads, HttpProxy.SYSTEM);
+  }
+
+  public HttpPoster(ThreadFactory threads, HttpProxy proxy) {
+    this.calls = new HttpCalls(threads, null, proxy);
   }
 
   @Override
   public Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
       throws IOException {
-    HttpCalls.Response response = calls.post(url, headers, body, timeout, MAX_BODY_BYTES);
+    return post(url, headers, body, timeout, RESPONSE_BYTES);
+  }
+
+  @Override
+  public Response post(
+      URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
+      throws IOException {
+    HttpCalls.Response response = calls.post(url, headers, body, timeout, maxBytes);
     return new Response(
         response.status(),
         response.header("Retry-After").orElse(null),

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends one request. Thread-safe. */
 public interface Poster {
+  /** How much of a response's body is read, unless the caller asks for more. */
+  int RESPONSE_BYTES = 8192;
+
   /**
    * What the receiver has responded.
    *
@@ -22,4 +25,11 @@ public interface Poster {
    */
   Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
       throws IOException;
+
+  /** As above, and reads at least so many bytes of the response's body, if it has them. */
+  default Response post(
+      URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
+      throws IOException {
+    return post(url, headers, body, timeout);
+  }
 }

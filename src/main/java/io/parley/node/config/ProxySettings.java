@@ -1,0 +1,50 @@
+package io.parley.node.config;
+
+import io.parley.identity.PrivateFile;
+import io.parley.outbound.HttpProxy;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** What the settings for the link's proxy and for that of webhooks have in common. */
+@NullMarked
+final class ProxySettings {
+  private static final int MAX_LOGIN_BYTES = 4096;
+
+  private ProxySettings() {}
+
+  static Setting<Optional<URI>> url(String name, String purpose) {
+    return new Setting<>(
+        name,
+        "",
+        "an http URL without login or query, such as http://proxy:3128",
+        purpose + " Left out: that of Java's system properties.",
+        text -> text.isEmpty() ? Optional.empty() : Optional.of(Setting.httpUrl(text)),
+        // Somebody may write the login into the URL, which is refused.
+        true);
+  }
+
+  static Setting<Optional<Path>> loginFile(String name) {
+    return Setting.file(name, "A file with the line USER:PASSWORD, if that proxy wants a login.");
+  }
+
+  static HttpProxy proxy(
+      Settings settings, Setting<Optional<URI>> url, Setting<Optional<Path>> loginFile) {
+    Optional<PrivateFile> file =
+        settings
+            .get(loginFile)
+            .map(path -> new PrivateFile(loginFile.name(), path, MAX_LOGIN_BYTES));
+    return new HttpProxy(
+        settings.get(url).orElse(null), () -> file.map(ProxySettings::login), loginFile.name());
+  }
+
+  private static String login(PrivateFile file) {
+    List<String> lines = file.lines();
+    if (lines.size() != 1 || lines.get(0).indexOf(':') < 1) {
+      throw file.refused("has no login, want one line USER:PASSWORD");
+    }
+    return lines.get(0);
+  }
+}
