@@ -64,34 +64,34 @@ public final class CloudEventFeed {
   }
 
   static byte[] event(Entry entry, boolean conflict) {
-    byte[] event = withSite(stored(entry).orElseGet(() -> wrapped(entry)), entry);
-    return conflict && !JsonMembers.byName(TextBody.text(event)).containsKey(CONFLICT)
-        ? EventData.withMember(event, CONFLICT, Json.bytes(JsonValue.TRUE))
-        : event;
-  }
-
-  /** Replaces the event's own attribute, with which a site could pose as another. */
-  private static byte[] withSite(byte[] event, Entry entry) {
+    byte[] event = stored(entry).orElseGet(() -> wrapped(entry));
     String site = EntryReader.site(entry);
-    if (site == null) {
-      return event;
-    }
-    Map<String, String> members = JsonMembers.byName(TextBody.text(event));
-    if (members.remove(SITE) == null) {
-      return EventData.withMember(event, SITE, JsonString.of(site));
-    }
-    // The names of a valid event's members need no escapes.
-    StringJoiner rest = new StringJoiner(",", "{", "}");
-    members.forEach((name, value) -> rest.add("\"" + name + "\":" + value));
-    return EventData.withMember(rest.toString().getBytes(UTF_8), SITE, JsonString.of(site));
+    event = site == null ? event : with(event, SITE, JsonString.of(site));
+    return conflict ? with(event, CONFLICT, Json.bytes(JsonValue.TRUE)) : event;
   }
 
   /** An event for a webhook, whose receiver needs an id that all copies of the entry share. */
   public static byte[] event(Entry entry, boolean conflict, String webhookId) {
-    byte[] event = event(entry, conflict);
-    return JsonMembers.byName(TextBody.text(event)).containsKey(WEBHOOK_ID)
-        ? event
-        : EventData.withMember(event, WEBHOOK_ID, JsonString.of(webhookId));
+    return with(event(entry, conflict), WEBHOOK_ID, JsonString.of(webhookId));
+  }
+
+  /**
+   * Sets an attribute in place of the event's own. With that, a writer could pose as another site,
+   * hide a conflict, or make a receiver drop another entry as a repeat.
+   */
+  private static byte[] with(byte[] event, String attribute, byte[] json) {
+    Map<String, String> members = JsonMembers.byName(TextBody.text(event));
+    String own = members.remove(attribute);
+    if (own == null) {
+      return EventData.withMember(event, attribute, json);
+    }
+    if (own.equals(new String(json, UTF_8))) {
+      return event;
+    }
+    // The names of a valid event's members need no escapes.
+    StringJoiner rest = new StringJoiner(",", "{", "}");
+    members.forEach((name, value) -> rest.add("\"" + name + "\":" + value));
+    return EventData.withMember(rest.toString().getBytes(UTF_8), attribute, json);
   }
 
   /** Any append may claim the media type, and one invalid event would fail a consumer's batch. */

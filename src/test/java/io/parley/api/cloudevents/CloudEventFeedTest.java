@@ -125,6 +125,16 @@ class CloudEventFeedTest {
   }
 
   @Test
+  void aWriterCannotChooseTheWebhookIdOrHideAConflict() {
+    String head = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/a\",\"type\":\"t\",";
+    String claims = "\"parleywebhook\\u0069d\":\"msg_other\",\"parleyconflict\":false}";
+    Entry entry = stored(new NewEntry(StructuredEvent.MEDIA_TYPE, (head + claims).getBytes(UTF_8)));
+    assertEquals(
+        head + "\"parleyconflict\":true,\"parleywebhookid\":\"msg_own\"}",
+        new String(CloudEventFeed.event(entry, true, "msg_own"), UTF_8));
+  }
+
+  @Test
   void aCursorThatNoHeaderHoldsIsRefused() {
     assertEquals(
         ProblemKind.NOT_ACCEPTABLE,
