@@ -5,6 +5,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.view.index.RemovalSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Where a sink delivers. Its methods may block for a timeout. For one thread at a time. */
 public interface Target {
@@ -24,6 +25,13 @@ public interface Target {
       throws TargetException {
     return acknowledged;
   }
+
+  /**
+   * Announces the messages that the next calls of {@link #send} will have, except replays.
+   *
+   * @param erased must be asked just before one of them is sent ahead of its turn
+   */
+  default void expect(List<Message> messages, Predicate<Message> erased) {}
 
   /**
    * Delivers all of the messages, or fails. There may be none.

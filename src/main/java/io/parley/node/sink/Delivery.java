@@ -104,6 +104,12 @@ final class Delivery {
         page.items().stream()
             .filter(item -> !parked.contains(ref(item)) || requested.contains(ref(item)))
             .toList();
+    target.expect(
+        items.stream()
+            .filter(item -> item.entry().absence() == null && !requested.contains(ref(item)))
+            .map(item -> new Message(item.entry(), item.conflict()))
+            .toList(),
+        message -> parts.views().removals().erasures().covers(message.entry()));
     try {
       for (int from = 0; from < items.size(); from += target.batch()) {
         if (!send(items.subList(from, Math.min(items.size(), from + target.batch())))) {

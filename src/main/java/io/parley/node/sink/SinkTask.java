@@ -2,6 +2,7 @@ package io.parley.node.sink;
 
 import io.parley.concurrent.SerialTask;
 import io.parley.node.config.Settings;
+import io.parley.node.config.SinkSettings;
 import io.parley.node.erasure.ErasureStep;
 import io.parley.sink.EntryFormat;
 import io.parley.sink.webhook.HttpPoster;
@@ -56,7 +57,7 @@ public final class SinkTask {
     this.sinks =
         new Sinks(
             parts,
-            new Targets(settings, formats, this::poster, SinkTask::lookUp, parts.time()),
+            new Targets(settings, formats, () -> poster(settings), SinkTask::lookUp, parts.time()),
             threads);
     // Readiness reports an unavailable store.
     this.task =
@@ -70,9 +71,9 @@ public final class SinkTask {
     return sinks;
   }
 
-  private synchronized Poster poster() {
+  private synchronized Poster poster(Settings settings) {
     if (poster == null) {
-      poster = new HttpPoster(factory);
+      poster = new HttpPoster(factory, SinkSettings.proxy(settings));
     }
     return poster;
   }
