@@ -31,13 +31,13 @@ public record SinkDefinition(
   /**
    * A URL to post to.
    *
-   * @param secret the name of the file with the signing secrets
-   * @param batch the most entries in a request; above 1, the body is an array
+   * @param secret the name of the file with the signing secrets; null: requests are not signed
+   * @param batch the most entries in a request
    * @param headers by a header's name, the name of the file with its value
    */
   public record Webhook(
       URI url,
-      String secret,
+      @Nullable String secret,
       Format format,
       int batch,
       SortedMap<String, String> headers,
@@ -60,7 +60,14 @@ public record SinkDefinition(
 
   public enum Format {
     JSON,
-    CLOUDEVENTS;
+    CLOUDEVENTS,
+    SPLUNK,
+    ELASTIC;
+
+    /** Splunk and Elasticsearch verify no signature. */
+    boolean needsSecret() {
+      return this == JSON || this == CLOUDEVENTS;
+    }
 
     String label() {
       return name().toLowerCase(Locale.ROOT);
@@ -110,10 +117,11 @@ public record SinkDefinition(
   private static JsonObjectBuilder json(Webhook webhook) {
     JsonObjectBuilder headers = DefinitionJson.object();
     webhook.headers().forEach(headers::add);
-    return DefinitionJson.object()
-        .add("url", webhook.url().toString())
-        .add("secret", webhook.secret())
-        .add("format", webhook.format().label())
+    JsonObjectBuilder json = DefinitionJson.object().add("url", webhook.url().toString());
+    if (webhook.secret() != null) {
+      json.add("secret", webhook.secret());
+    }
+    return json.add("format", webhook.format().label())
         .add("batch", webhook.batch())
         .add("headers", headers)
         .add("timeout", webhook.timeout().toString());

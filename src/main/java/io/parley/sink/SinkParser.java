@@ -119,10 +119,12 @@ final class SinkParser {
             "webhook.",
             members("webhook", value, Integer.MAX_VALUE),
             List.of("url", "secret", "format", "batch", "headers", "timeout"));
+    Format format = format(all.get("format"));
+    Object secret = all.get("secret");
     return new Webhook(
         url(all.get("url")),
-        file("webhook.secret", all.get("secret")),
-        format(all.get("format")),
+        secret == null && !format.needsSecret() ? null : file("webhook.secret", secret),
+        format,
         batch(all.get("batch")),
         headers(all.get("headers")),
         timeout(all.get("timeout")));
@@ -167,7 +169,8 @@ final class SinkParser {
         : Arrays.stream(Format.values())
             .filter(one -> one.label().equals(value))
             .findFirst()
-            .orElseThrow(() -> wrong("webhook.format", value, "json or cloudevents"));
+            .orElseThrow(
+                () -> wrong("webhook.format", value, "json, cloudevents, splunk or elastic"));
   }
 
   private static int batch(@Nullable Object value) {

@@ -33,19 +33,21 @@ final class DefinitionOptions {
   @Option(
       names = "--secret",
       paramLabel = "NAME",
-      description = "Sign with the secrets in this file of the nodes' folder parley.sinks.secrets.")
+      description =
+          "Sign with the secrets in this file of the nodes' folder parley.sinks.secrets. Optional for splunk and elastic.")
   @Nullable String secret;
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = "Post json or cloudevents (default: json).")
+      description = "Post json, cloudevents, splunk or elastic (default: json).")
   @Nullable String format;
 
   @Option(
       names = "--batch",
       paramLabel = "N",
-      description = "The most entries in a request. Above 1, its body is an array (default: 1).")
+      description =
+          "The most entries in a request. Above 1, json and cloudevents are arrays (default: 1).")
   @Nullable Integer batch;
 
   @Option(
@@ -131,11 +133,13 @@ final class DefinitionOptions {
     if (view != null) {
       throw CommandException.usage("--view needs a table; give a webhook --stream");
     }
-    if (url == null || secret == null) {
+    boolean unsigned = "splunk".equals(format) || "elastic".equals(format);
+    if (url == null || (secret == null && !unsigned)) {
       throw CommandException.usage(
           "a webhook needs --webhook URL, and --secret with the name of a file in the nodes' folder parley.sinks.secrets");
     }
-    JsonObject json = Fields.of("url", url, "secret", secret).json();
+    JsonObject json = Fields.of("url", url).json();
+    json.addProperty("secret", secret);
     json.addProperty("format", format);
     json.addProperty("batch", batch);
     json.addProperty("timeout", timeout);

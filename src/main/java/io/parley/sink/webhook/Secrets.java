@@ -34,13 +34,11 @@ public final class Secrets {
 
   /** Throws an {@link IllegalArgumentException} that names a file, and never shows its content. */
   public Secrets(Path folder, SinkDefinition.Webhook webhook) {
-    PrivateFile file =
-        new PrivateFile("webhook.secret", folder.resolve(webhook.secret()), MAX_BYTES);
-    List<String> lines = lines(file);
-    if (lines.isEmpty() || lines.size() > MAX_KEYS) {
-      throw file.refused("has %d lines, want 1 to %d secrets".formatted(lines.size(), MAX_KEYS));
-    }
-    lines.forEach(line -> keys.add(key(file, line)));
+    String secret = webhook.secret();
+    List<String> lines =
+        secret == null
+            ? List.of()
+            : readKeys(new PrivateFile("webhook.secret", folder.resolve(secret), MAX_BYTES));
     webhook
         .headers()
         .forEach(
@@ -59,6 +57,15 @@ public final class Secrets {
         .flatMap(text -> Arrays.stream(text.split("[ /?&=,;]", -1)))
         .filter(word -> word.length() >= MIN_HIDDEN_CHARS)
         .forEach(hidden::add);
+  }
+
+  private List<String> readKeys(PrivateFile file) {
+    List<String> lines = lines(file);
+    if (lines.isEmpty() || lines.size() > MAX_KEYS) {
+      throw file.refused("has %d lines, want 1 to %d secrets".formatted(lines.size(), MAX_KEYS));
+    }
+    lines.forEach(line -> keys.add(key(file, line)));
+    return lines;
   }
 
   /** A receiver may echo a header or the URL, and errors are replicated and shown to readers. */
@@ -116,7 +123,9 @@ public final class Secrets {
     Map<String, String> all = new LinkedHashMap<>(headers);
     all.put("webhook-id", id);
     all.put("webhook-timestamp", Long.toString(seconds));
-    all.put("webhook-signature", signatures.toString());
+    if (!keys.isEmpty()) {
+      all.put("webhook-signature", signatures.toString());
+    }
     return all;
   }
 }

@@ -1,45 +1,54 @@
 package io.parley.sink.webhook;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
 import io.parley.sink.EntryFormat;
 import io.parley.sink.Message;
 import io.parley.sink.SinkDefinition;
 import io.parley.sink.Target;
 import io.parley.sink.TargetException;
-import io.parley.view.EventTime;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.net.UnknownHostException;
+import io.parley.sink.webhook.Endpoint.Reply;
+import io.parley.sink.webhook.Receipt.Verdict;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Delivers at least once: the cursor is the group's, which follows the responses. */
+/**
+ * Delivers at least once: the cursor is the group's, which follows the responses.
+ *
+ * <p>Many receivers respond to a wrong secret as they do to a bad entry. So before an entry is
+ * given up as refused, the entries after it are sent, until the receiver accepts one.
+ */
 public final class WebhookTarget implements Target {
-  /** These are about a request's content. Any other failure would hit every entry alike. */
-  private static final Set<Integer> REFUSALS = Set.of(400, 409, 413, 422);
+  /** A longer run of refusals is an outage, unless the receiver accepts a later entry. */
+  private static final int MAX_RUN = 3;
 
-  private static final Duration MAX_RETRY_AFTER = Duration.ofDays(1);
-  private static final int SHOWN_CHARS = 150;
+  /** One try sends at most so many later entries, and begins none after this time. */
+  private static final int MAX_PROBES = 32;
 
-  private final SinkDefinition.Webhook webhook;
-  private final Path folder;
-  private final EntryFormat format;
-  private final Poster poster;
+  private static final long MAX_PROBE_MICROS = TimeUnit.SECONDS.toMicros(2);
+
+  private final int batch;
+  private final Endpoint endpoint;
   private final LongSupplier time;
-  private @Nullable Secrets secrets;
+
+  /** The receiver has these entries, but the cursor has not passed them. */
+  private final Set<EntryRef> arrived = new HashSet<>();
+
+  /** The entries that were given up since the receiver last accepted one. */
+  private final Set<EntryRef> run = new HashSet<>();
+
+  private List<Message> page = List.of();
+  private Predicate<Message> erased = message -> false;
+  private long epoch;
+
+  /** How many of the later entries the previous tries have covered. */
+  private int probed;
 
   /**
    * @param folder has the secret files
@@ -51,129 +60,143 @@ public final class WebhookTarget implements Target {
       EntryFormat format,
       Poster poster,
       LongSupplier time) {
-    this.webhook = webhook;
-    this.folder = folder;
-    this.format = format;
-    this.poster = poster;
+    this.batch = webhook.batch();
+    this.endpoint = new Endpoint(webhook, folder, format, poster, time);
     this.time = time;
   }
 
   @Override
   public int batch() {
-    return webhook.batch();
+    return batch;
   }
 
   @Override
   public VersionVector open(long epoch, VersionVector acknowledged, Past past) {
     // Each page reads the files again, so a rotation needs no restart.
-    secrets = null;
+    endpoint.forgetSecrets();
+    page = List.of();
+    if (epoch != this.epoch) {
+      this.epoch = epoch;
+      arrived.clear();
+    }
     return acknowledged;
   }
 
   @Override
+  public void expect(List<Message> messages, Predicate<Message> erased) {
+    this.page = messages;
+    this.erased = erased;
+    if (!arrived.isEmpty()) {
+      // Another node may have passed them meanwhile.
+      arrived.retainAll(messages.stream().map(WebhookTarget::ref).collect(Collectors.toSet()));
+    }
+  }
+
+  @Override
   public void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException {
-    if (messages.isEmpty()) {
+    List<Message> due = messages.stream().filter(one -> !arrived.contains(ref(one))).toList();
+    if (!due.isEmpty()) {
+      Reply reply = post(due);
+      if (reply.is(Verdict.FAILED)) {
+        throw endpoint.outage(reply);
+      }
+      if (reply.is(Verdict.REFUSED)) {
+        // A batch is halved first. No wrong secret makes an entry too large.
+        if (messages.size() == 1 && reply.response().status() != 413) {
+          requireWorkingReceiver(ref(due.get(0)), reply);
+        }
+        throw new TargetException(TargetException.Kind.REFUSED, endpoint.quote(reply));
+      }
+    }
+    messages.forEach(one -> arrived.remove(ref(one)));
+  }
+
+  private Reply post(List<Message> messages) throws TargetException {
+    Reply reply = endpoint.post(messages);
+    List<Message> taken =
+        reply.is(Verdict.ACCEPTED)
+            ? messages
+            : reply.receipt().taken().stream().map(messages::get).toList();
+    if (!taken.isEmpty()) {
+      taken.forEach(one -> arrived.add(ref(one)));
+      run.clear();
+      probed = 0;
+    }
+    return reply;
+  }
+
+  /** Throws an outage if the receiver seems to refuse every entry, and not only this one. */
+  private void requireWorkingReceiver(EntryRef refused, Reply reply) throws TargetException {
+    List<Message> rest = page.stream().dropWhile(one -> !ref(one).equals(refused)).toList();
+    // A replayed entry is not on the page, and is parked already.
+    if (rest.isEmpty() || hasAnyArrived(rest)) {
       return;
     }
-    Poster.Response response = post(messages);
-    if (REFUSALS.contains(response.status())) {
-      throw new TargetException(TargetException.Kind.REFUSED, withBody(response));
+    int refusals = probe(rest.subList(1, rest.size()));
+    if (hasAnyArrived(rest)) {
+      return;
     }
-    if (response.status() / 100 != 2) {
-      throw new TargetException(
-          TargetException.Kind.OUTAGE, describe(response), retryAfter(response), null);
+    if (run.size() + (run.contains(refused) ? 0 : 1) + refusals > MAX_RUN) {
+      throw TargetException.outage(
+          Endpoint.describe(reply.response())
+              + " and refuses one entry after another, so no more are parked until it accepts one."
+              + " Check the secret, the headers and the format. Testing the sink shows the response",
+          null);
+    }
+    run.add(refused);
+  }
+
+  private boolean hasAnyArrived(List<Message> messages) {
+    return messages.stream().anyMatch(one -> arrived.contains(ref(one)));
+  }
+
+  /**
+   * Sends later entries one by one while they are refused, and returns how many were. After the
+   * first few, it continues where the previous try has ended.
+   */
+  private int probe(List<Message> later) {
+    long deadline = time.getAsLong() + MAX_PROBE_MICROS;
+    int refusals = 0;
+    int next = 0;
+    while (next < later.size() && refusals < MAX_PROBES) {
+      Message message = later.get(next++);
+      if (erased.test(message)) {
+        continue;
+      }
+      if (!isRefused(message)) {
+        return refusals;
+      }
+      refusals++;
+      if (refusals == MAX_RUN && probed < later.size()) {
+        next = Math.max(next, probed);
+      }
+      if (refusals > MAX_RUN && time.getAsLong() > deadline) {
+        break;
+      }
+    }
+    probed = next;
+    return refusals;
+  }
+
+  private boolean isRefused(Message message) {
+    try {
+      return post(List.of(message)).is(Verdict.REFUSED);
+    } catch (TargetException e) {
+      // The outage is reported when it is this entry's turn.
+      return false;
     }
   }
 
   @Override
   public String test(Message sample) throws TargetException {
-    Poster.Response response = post(List.of(sample));
-    if (response.status() / 100 != 2) {
-      throw TargetException.outage(withBody(response), null);
+    Reply reply = endpoint.post(List.of(sample));
+    if (!reply.is(Verdict.ACCEPTED)) {
+      throw TargetException.outage(endpoint.quote(reply), null);
     }
-    return describe(response);
+    return Endpoint.describe(reply.response());
   }
 
-  private Poster.Response post(List<Message> messages) throws TargetException {
-    boolean array = webhook.batch() > 1;
-    List<String> ids = new ArrayList<>();
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (Message message : messages) {
-      if (array) {
-        out.write(ids.isEmpty() ? '[' : ',');
-      }
-      String id = "msg_" + message.id();
-      ids.add(id);
-      out.writeBytes(format.write(message, id, webhook.format()));
-    }
-    if (array) {
-      out.write(']');
-    }
-    byte[] body = out.toByteArray();
-    String id = array ? "batch_" + Message.idOfAll(ids) : ids.get(0);
-    Map<String, String> headers =
-        secrets().headers(id, TimeUnit.MICROSECONDS.toSeconds(time.getAsLong()), body);
-    headers.put("Content-Type", mediaType(array));
-    try {
-      return poster.post(webhook.url(), headers, body, webhook.timeout());
-    } catch (IOException e) {
-      String cause = e instanceof UnknownHostException ? "the host is unknown" : e.getMessage();
-      throw TargetException.outage(
-          "The request to %s has failed: %s"
-              .formatted(webhook.origin(), cause == null ? e : secrets().hide(cause)),
-          e);
-    }
-  }
-
-  private String mediaType(boolean array) {
-    if (webhook.format() == SinkDefinition.Format.JSON) {
-      return "application/json";
-    }
-    return array ? "application/cloudevents-batch+json" : "application/cloudevents+json";
-  }
-
-  private Secrets secrets() throws TargetException {
-    if (secrets == null) {
-      try {
-        secrets = new Secrets(folder, webhook);
-      } catch (IllegalArgumentException e) {
-        throw TargetException.outage(String.valueOf(e.getMessage()), e);
-      }
-    }
-    return secrets;
-  }
-
-  private static String describe(Poster.Response response) {
-    String text = "The receiver responded with status " + response.status();
-    return response.status() / 100 == 3 ? text + ", and redirects are not followed" : text;
-  }
-
-  private String withBody(Poster.Response response) throws TargetException {
-    String body = secrets().hide(response.body()).strip().replaceAll("[\\s\\p{Cc}]+", " ");
-    int length = Math.min(SHOWN_CHARS, body.codePointCount(0, body.length()));
-    return describe(response)
-        + (body.isEmpty() ? "" : ": " + body.substring(0, body.offsetByCodePoints(0, length)));
-  }
-
-  private Duration retryAfter(Poster.Response response) {
-    String text = Objects.toString(response.retryAfter(), "").strip();
-    Duration asked;
-    if (text.matches("[0-9]+")) {
-      asked = text.length() > 9 ? MAX_RETRY_AFTER : Duration.ofSeconds(Long.parseLong(text));
-    } else {
-      // A date is on the receiver's clock.
-      Instant now = date(response.date()).orElseGet(() -> EventTime.instant(time.getAsLong()));
-      asked = Duration.between(now, date(text).orElse(now));
-    }
-    return asked.isNegative() ? Duration.ZERO : Collections.min(List.of(asked, MAX_RETRY_AFTER));
-  }
-
-  private static Optional<Instant> date(@Nullable String text) {
-    try {
-      return Optional.ofNullable(text)
-          .map(one -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(one, Instant::from));
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
+  private static EntryRef ref(Message message) {
+    return EntryRef.of(message.entry());
   }
 }

@@ -158,8 +158,8 @@ class WebhookSinkTest {
   }
 
   @Test
-  void aReceiverThatRefusesEverythingStopsTheSinkAtTheLimit() {
-    receiver.behavior = request -> status(400);
+  void parkingStopsTheSinkAtTheLimit() {
+    receiver.behavior = request -> status(413);
     append(IntStream.range(0, 300).toArray());
     a.put(SINK, definition(""));
     run(4);
@@ -298,6 +298,8 @@ class WebhookSinkTest {
           'hook' | '../hook' | name of a file
           'hook' | 'other' | does not exist
           'hook' | 'whsec_AAAA' | may be a secret itself
+          'hook' | 'hook','format':'datadog' | splunk or elastic
+          'secret':'hook' | 'format':'json' | webhook.secret
           'hook' | 'hook','batch':0 | webhook.batch
           'hook' | 'hook','timeout':'1h' | webhook.timeout
           'hook' | 'hook','headers':{'Webhook-Id':'hook'} | webhook.headers
