@@ -9343,9 +9343,9 @@ components:
       additionalProperties: false
       properties:
         url: {type: string, description: Must begin with a prefix in `parley.sinks.urls`}
-        secret: {type: string, description: The name of the file in `parley.sinks.secrets` with the signing secrets. A `PUT` needs it}
-        format: {type: string, enum: [json, cloudevents], description: '`json` by default'}
-        batch: {type: integer, minimum: 1, maximum: 1000, description: 'The most entries in a request; 1 by default. Above 1, the body is an array'}
+        secret: {type: string, description: The name of the file in `parley.sinks.secrets` with the signing secrets. A `PUT` needs it for `json` and `cloudevents`}
+        format: {type: string, enum: [json, cloudevents, splunk, elastic], description: '`json` by default'}
+        batch: {type: integer, minimum: 1, maximum: 1000, description: 'The most entries in a request; 1 by default. Above 1, a body of `json` or `cloudevents` is an array'}
         headers: {type: object, additionalProperties: {type: string}, description: 'For each extra header, the name of the secret file with its value'}
         timeout: {type: string, description: From 100 ms to 2 minutes; 15 s by default, example: PT15S}
     SinkTable:

@@ -77,10 +77,10 @@ function webhookFields({url, secret, format, batch, timeout, headers = {}}) {
   const lines = Object.entries(headers).map(([header, file]) => `${header}: ${file}`);
   return [
     field('URL', text('url', {type: 'url', value: url}), 'It must begin with a prefix in the setting parley.sinks.urls'),
-    field('Secret file', text('secret', {value: secret}), 'The name of a file in the folder parley.sinks.secrets, with a line whsec_… that signs the requests'),
+    field('Secret file', text('secret', {value: secret ?? '', required: false}), 'The name of a file in the folder parley.sinks.secrets, with a line whsec_… that signs the requests. Splunk and Elasticsearch need none'),
     row(
       field('Format', select(Object.entries(FORMATS), format, {name: 'format'})),
-      field('Batch size', input('batch', {type: 'number', min: 1, value: batch}), 'Above 1, the body is an array'),
+      field('Batch size', input('batch', {type: 'number', min: 1, value: batch}), 'Above 1, JSON and CloudEvents are arrays'),
       field('Timeout', text('timeout', {value: timeout})),
     ),
     field(
@@ -108,7 +108,7 @@ const sqlOf = form => ({dataSource: textOf(form, 'dataSource'), schema: textOf(f
 /** @type {(form: FormData) => Webhook} */
 const webhookOf = form => ({
   url: textOf(form, 'url'),
-  secret: textOf(form, 'secret'),
+  secret: textOf(form, 'secret') || undefined,
   format: textOf(form, 'format'),
   batch: Number(form.get('batch')),
   timeout: textOf(form, 'timeout'),

@@ -36,7 +36,7 @@ import {badge, keyed, notice, timestamp} from '../../ui.js';
 const TONES = {running: 'good', waiting: 'info', paused: 'neutral', failing: 'bad'};
 
 /** @type {Record<string, string>} */
-export const FORMATS = {json: 'JSON', cloudevents: 'CloudEvents'};
+export const FORMATS = {json: 'JSON', cloudevents: 'CloudEvents', splunk: 'Splunk', elastic: 'Elasticsearch'};
 
 /** @param {Sink} sink */
 export const stateOf = ({state}) => badge(TONES[state] ?? 'neutral', capitalised(state));
