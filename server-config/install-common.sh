@@ -116,6 +116,21 @@ encrypted() { # address, HTTPS port, proxies
     esac
 }
 
+# Whether the JVM keeps to IPv4. With IPv6, a server on 0.0.0.0 also listens on every IPv6 address, which a firewall may not cover.
+keeps_to_ipv4() { # address, IPV6
+    case $2 in
+        true) echo false ;;
+        false)
+            case $1 in
+                *:*) fail "IPV6: got false with HTTP_ADDRESS $1, want true, or an IPv4 address" ;;
+            esac
+            echo true
+            ;;
+        '') if [ "$1" = 0.0.0.0 ]; then echo true; else echo false; fi ;;
+        *) fail "IPV6: got $2, want true or false" ;;
+    esac
+}
+
 # The processes of servers on a folder: it is among their arguments. Other users may write there what they like.
 servers_on() {
     for process in $(find /proc -maxdepth 1 -name '[0-9]*' \( -user "$user" -o -user root \) 2> /dev/null); do
@@ -201,6 +216,7 @@ common() {
     [ "${version:-0}" -ge 17 ] || fail "JAVA_HOME: got Java ${version:-?}, want 17 or newer"
 
     http_address=$(required HTTP_ADDRESS 'an address of this machine')
+    ipv4_only=$(keeps_to_ipv4 "$http_address" "$(setting IPV6)")
     http_port=$(port HTTP_PORT)
     admin_port=$(port ADMIN_PORT)
     [ "$http_port" != "$admin_port" ] || fail "ADMIN_PORT: got $admin_port, which is HTTP_PORT too, want another"
@@ -230,7 +246,8 @@ common() {
             fail "PARLEY_CLUSTER_SECRET_FILE: others may read $secret: chown root:$group $secret; chmod 640 $secret"
     fi
     for name in PARLEY_CLUSTER_SECRET_FILE PARLEY_CLUSTER_CERTIFICATE PARLEY_CLUSTER_KEY PARLEY_CLUSTER_AUTHORITIES \
-        PARLEY_ADMIN_PASSWORD_FILE PARLEY_USERS_FILE PARLEY_JWT_KEYS PARLEY_LINK_AUTHORITIES; do
+        PARLEY_ADMIN_PASSWORD_FILE PARLEY_USERS_FILE PARLEY_JWT_KEYS PARLEY_LINK_AUTHORITIES \
+        PARLEY_LINK_PROXY_LOGIN_FILE PARLEY_SINKS_PROXY_LOGIN_FILE; do
         case $(setting "$name") in
             '' | https:* | http:*) ;;
             *) readable "$(setting "$name")" ;;

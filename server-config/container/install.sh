@@ -27,6 +27,7 @@ cp "$here"/console.asadmin "$here/../payara/dedicated/90-console.asadmin"
 mkdir -m 700 /etc/parley
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=parley \
     -keyout /etc/parley/https.key -out /etc/parley/https.pem 2> /dev/null
+# Every image has the data source jdbc/dwh. It connects only when a sink uses it, with the values that start.sh gets.
 cat > /etc/parley/parley.env << END
 JAVA_HOME='$JAVA_HOME'
 HTTP_ADDRESS='0.0.0.0'
@@ -40,6 +41,9 @@ PARLEY_NODE_ID='container'
 PARLEY_DB_URL='$url'
 PARLEY_DB_USER='parley'
 PARLEY_DB_PASSWORD='told when it starts'
+DWH_URL='jdbc:postgresql://localhost/dwh'
+DWH_USER='parley'
+DWH_PASSWORD='told when it starts'
 END
 chmod 600 /etc/parley/parley.env
 "$here/../$server/install.sh" "$home" /parley/parley.war /parley/libraries /etc/parley/parley.env

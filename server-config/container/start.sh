@@ -4,6 +4,8 @@
 #   HEAP               of the JVM, 512m if left out
 #   ADMIN_PASSWORD     of the user admin; left out, a random one is in data/admin-password
 #   START              seconds after which a node that has not started is ended, 300 if left out: more for the migration of a large database
+#   IPV6               true to listen and connect over IPv6 too
+#   DWH_URL            the PostgreSQL database behind jdbc/dwh, with DWH_USER and DWH_PASSWORD
 #   /run/parley/tls    tls.crt and tls.key, PEM, for HTTPS; without them the node signs a certificate itself
 set -eu
 umask 077
@@ -40,6 +42,24 @@ if [ -z "${PARLEY_USERS_FILE:-}${PARLEY_ADMIN_PASSWORD_FILE:-}" ]; then
     export PARLEY_ADMIN_PASSWORD_FILE="$PWD/data/admin-password"
 fi
 unset ADMIN_PASSWORD
+
+refuse() {
+    echo "$*" >&2
+    exit 1
+}
+case ${DWH_URL:-} in
+    '') ;;
+    jdbc:postgresql:*) [ -n "${DWH_PASSWORD:-}" ] || refuse 'DWH_PASSWORD: not set, want the password of DWH_USER' ;;
+    *) refuse 'DWH_URL: got another kind of URL, want one that begins with jdbc:postgresql:' ;;
+esac
+# The server's configuration names these, whether or not a sink uses them.
+export DWH_URL="${DWH_URL:-jdbc:postgresql://127.0.0.1:5432/dwh}" DWH_USER="${DWH_USER:-parley}" DWH_PASSWORD="${DWH_PASSWORD:-unset}"
+
+case ${IPV6:-false} in
+    true) stack='s/preferIPv4Stack=true/preferIPv4Stack=false/' ;;
+    false) stack='s/preferIPv4Stack=false/preferIPv4Stack=true/' ;;
+    *) refuse "IPV6: got $IPV6, want true or false" ;;
+esac
 
 certificate=/run/parley/tls/tls.crt
 key=/run/parley/tls/tls.key
@@ -94,10 +114,10 @@ if [ -d /opt/wildfly ]; then
     key_store "$server/configuration/https.p12" \
         "$(sed -n 's/.*clear-text="\([0-9a-f]*\)".*/\1/p' "$server/configuration/standalone.xml" | head -n 1)"
     export RUN_CONF="$server/configuration/standalone.conf" LAUNCH_JBOSS_IN_BACKGROUND=1
-    sed -i "s/^JAVA_OPTS=\"-Xms.*/JAVA_OPTS=\"-Xms${HEAP:=512m} -Xmx$HEAP\"/" "$RUN_CONF"
+    sed -i "s/^JAVA_OPTS=\"-Xms.*/JAVA_OPTS=\"-Xms${HEAP:=512m} -Xmx$HEAP\"/; $stack" "$RUN_CONF"
     run /opt/wildfly/bin/standalone.sh --server-config=standalone.xml "-Djboss.server.base.dir=$server"
 fi
 key_store "$server/config/keystore.p12" changeit
-sed -i "s/>-Xm\([sx]\)[0-9]*[kKmMgG]</>-Xm\1${HEAP:=512m}</" "$server/config/domain.xml"
+sed -i "s/>-Xm\([sx]\)[0-9]*[kKmMgG]</>-Xm\1${HEAP:=512m}</; $stack" "$server/config/domain.xml"
 export AS_JAVA="$JAVA_HOME"
 run /opt/payara6/bin/asadmin start-domain --verbose --domaindir "$PWD" server

@@ -35,7 +35,7 @@ as_owner sh -c 'sed -i "/^[^#]/d" "$1"/*-users.properties "$1"/*-groups.properti
 as_owner rm -rf "$new/configuration/standalone_xml_history"
 
 # For the server's start script; systemd's unit names it.
-sed "s|@HEAP@|$heap|g; s|@LOG@|$base/log|g; s|@DATA@|$base/data|g" "$here/standalone.conf" | put "$new/configuration/standalone.conf"
+sed "s|@HEAP@|$heap|g; s|@IPV4_ONLY@|$ipv4_only|; s|@LOG@|$base/log|g; s|@DATA@|$base/data|g" "$here/standalone.conf" | put "$new/configuration/standalone.conf"
 
 key_store_password=$(random_password)
 [ -z "$https_port" ] || key_store "$new/configuration/https.p12" "$key_store_password"

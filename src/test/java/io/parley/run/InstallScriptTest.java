@@ -59,6 +59,16 @@ class InstallScriptTest {
   }
 
   @Test
+  void ipv6IsOnUnlessItWouldOpenMoreAddressesUnasked() throws Exception {
+    assertEquals(new Result(0, "false"), sh("keeps_to_ipv4 127.0.0.1 ''"));
+    assertEquals(new Result(0, "true"), sh("keeps_to_ipv4 127.0.0.1 false"));
+    assertEquals(new Result(0, "true"), sh("keeps_to_ipv4 0.0.0.0 ''"));
+    assertEquals(new Result(0, "false"), sh("keeps_to_ipv4 0.0.0.0 true"));
+    assertEquals(1, sh("keeps_to_ipv4 ::1 false").code());
+    assertEquals(1, sh("keeps_to_ipv4 127.0.0.1 yes").code());
+  }
+
+  @Test
   void theFolderIsRootsAndWhatLiesInItTheNodes() throws Exception {
     // Set up the folder as older releases left it.
     Path base = Files.createDirectories(folder.resolve("parley"));
