@@ -165,7 +165,7 @@ function rewind(view, api, {name, assignments, statistics}) {
     assignments.some(one => one.checkpoint?.states.length) && el('fieldset', {}, consent),
   ];
   view.dialog({title: `Rewind ${name}`, verb: 'Rewind', danger: true, content}, async form => {
-    await api.change('POST', '/rewind', {start: startOf(form), discardState: form.has('discardState')});
-    return `Rewound ${name}.`;
+    const {skipped} = await api.change('POST', '/rewind', {start: startOf(form), discardState: form.has('discardState')});
+    return `Rewound ${name}.${skipped ? ` It skips ${count(skipped.entries, 'entry', 'entries')} that it had not handled.` : ''}`;
   });
 }

@@ -1,5 +1,6 @@
 package io.parley.sink;
 
+import java.util.Optional;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.MovedRanges;
@@ -11,8 +12,22 @@ public interface Target {
   /** What a node knows of changes to the past. Read {@code moved} first. */
   record Past(MovedRanges moved, RemovalSet.Erasures erasures) {}
 
+  /**
+   * What a table has kept of writes that the log has lost.
+   *
+   * @param rows those whose entries the log no longer has
+   * @param erasures whether it was just found to have had erasures that the log has lost
+   */
+  record Loss(long rows, boolean erasures) {}
+
   /** The most messages of one {@link #send}. */
   int batch();
+
+  /**
+   * Makes {@link #open} fail as {@link TargetException.Kind#EMPTIED} if the target keeps entries,
+   * and has lost some of those that were delivered up to this cursor, before a rewind.
+   */
+  default void expectEntriesUpTo(VersionVector delivered) {}
 
   /**
    * The cursor to continue from.
@@ -35,6 +50,14 @@ public interface Target {
 
   /** Takes note of an entry that the group has parked, before the cursor passes it. */
   default void parked(EntryRef entry) {}
+
+  /** Takes note that nothing is left to send. */
+  default void caughtUp() throws TargetException {}
+
+  /** What it has found since the last call. It does not block. */
+  default Optional<Loss> takeLoss() {
+    return Optional.empty();
+  }
 
   /** Removes what these erasures cover, if the target keeps entries and lets that be done. */
   default void erase(Past past) throws TargetException {}

@@ -8,12 +8,14 @@ public final class TargetException extends Exception {
   private static final long serialVersionUID = 1;
 
   public enum Kind {
-    /** No entry is at fault. The message quotes none, because it outlives erasures. */
+    /** The target fails, perhaps only for one entry. The message quotes none, because it outlives erasures. */
     OUTAGE,
     /** The target will not take one of the entries. */
     REFUSED,
     /** Another sender has moved the target's cursor. */
-    OVERTAKEN
+    OVERTAKEN,
+    /** The target has lost entries from before the sink's start. */
+    EMPTIED
   }
 
   private final Kind kind;

@@ -13,7 +13,7 @@ import {edit} from './form.js';
 
 /** @type {(view: View, api: GroupApi, sink: Sink) => unknown[]} */
 export function adminTools(view, api, sink) {
-  const {name, state, error, definition: {streams, webhook} = {}} = sink;
+  const {name, state, error, stoppedAt, definition: {streams, webhook} = {}} = sink;
 
   /** @type {(label: string, onclick: (event: Event) => unknown, attributes?: object) => HTMLElement} keyed, so that none turns into another under the focus */
   const tool = (label, onclick, attributes) => keyed(label, button(label, onclick, attributes));
@@ -24,6 +24,7 @@ export function adminTools(view, api, sink) {
   const isPaused = state === 'paused';
   return [
     !isPaused && error?.current && tool('Retry now', post('/resume', `Asked ${name} to try again.`), {class: 'primary'}),
+    stoppedAt && tool('Park entry', () => park(view, api, stoppedAt)),
     keyed('/pause', isPaused ? button('Resume', post('/resume', `Resumed ${name}.`), {class: 'primary'}) : button('Pause', post('/pause', `Paused ${name}.`))),
     tool('Test', view.action(() => test(api)), {title: 'Sends one made-up entry from this node. A table does not keep it.'}),
     webhook && tool('Edit', () => edit(view, api, {name, streams, webhook})),
@@ -41,12 +42,21 @@ async function test(api) {
   return `The test passed in ${number(millis)} ms. ${message}`;
 }
 
+/** @type {(view: View, api: GroupApi, entry: NonNullable<Sink['stoppedAt']>) => void} */
+function park(view, api, {ref, origin, sequence, stream}) {
+  const content = el('p', {}, `The sink sets aside entry ${origin}/${sequence} of ${stream}, and goes on with the next. You can replay it later.`);
+  view.dialog({title: 'Park entry', verb: 'Park', content}, async () => {
+    await api.change('POST', '/parked', {ref});
+    return 'Asked the sink to park the entry.';
+  });
+}
+
 /** @type {(view: View, api: GroupApi, sink: Sink) => void} */
 function rewind(view, api, {name, definition}) {
   const effect = definition?.sql ? 'The table keeps its rows, and gets no entry twice.' : 'The receiver gets entries that it already has a second time.';
   const content = [
     el('p', {}, `The sink delivers everything from the new start again. ${effect}`),
-    el('p', {}, 'It skips earlier entries that it has not delivered yet.'),
+    el('p', {}, 'It skips earlier entries that it has not delivered yet, and then shows their number.'),
     startFields(),
   ];
   view.dialog({title: `Rewind ${name}`, verb: 'Rewind', danger: true, content}, async form => {

@@ -53,11 +53,16 @@ const sinkTable = all =>
   });
 
 /** @param {Sink} sink */
-function lastError({error, problem, overrun}) {
+function lastError({error, problem, overrun, skipped, lost}) {
   const hasRecovered = !problem && error?.current === false;
   const text = problem ?? error?.message;
-  const marks = [overrun && [badge('warning', 'Entries missed'), ' '], hasRecovered && [badge('neutral', 'Recovered'), ' ']];
-  return text || overrun ? el('span', {class: 'excerpt', title: text}, marks, text) : '–';
+  const marks = [
+    overrun && [badge('warning', 'Entries missed'), ' '],
+    skipped && [badge('warning', 'Entries skipped'), ' '],
+    lost && [badge('warning', 'Log has lost writes'), ' '],
+    hasRecovered && [badge('neutral', 'Recovered'), ' '],
+  ];
+  return text || overrun || skipped || lost ? el('span', {class: 'excerpt', title: text}, marks, text) : '–';
 }
 
 /** @param {boolean} isAdmin */

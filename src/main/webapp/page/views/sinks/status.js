@@ -30,6 +30,9 @@ import {badge, keyed, notice, timestamp} from '../../ui.js';
  * @property {Failure} [error]
  * @property {string} [problem]
  * @property {string} [overrun]
+ * @property {{ref: string, stream: string, origin: string, sequence: number}} [stoppedAt]
+ * @property {{entries: number, exact: boolean, oldest: string}} [skipped]
+ * @property {{rows: number, erasures: boolean}} [lost]
  */
 
 /** @type {Record<string, Tone>} */
@@ -59,11 +62,27 @@ const note = (key, tone, title, ...paragraphs) => keyed(key, notice(tone, el('st
  * @param {Sink} sink
  * @param {string} self the node that has responded
  */
-export function notices({state, error, problem, overrun}, self) {
+export function notices({state, error, problem, overrun, stoppedAt, skipped, lost}, self) {
   const isPaused = state === 'paused';
   return [
     isPaused && note('/paused', 'info', 'The sink is paused', 'New entries wait in the log until an administrator resumes it.'),
     error?.current && outage(error, isPaused),
+    stoppedAt &&
+      note('/stopped', 'neutral', 'The sink has stopped at one entry', [
+        `It is entry ${stoppedAt.origin}/${stoppedAt.sequence} of ${stoppedAt.stream}. `,
+        'If the target fails only for this entry, an administrator can park it.',
+      ]),
+    skipped &&
+      note('/skipped', 'warning', `Rewinds have skipped ${skipped.exact ? '' : 'about '}${count(skipped.entries, 'entry', 'entries')}`, [
+        'The oldest is from ',
+        timestamp(skipped.oldest),
+        '. Rewind the sink to that time to deliver them.',
+      ]),
+    lost &&
+      note('/lost', 'warning', 'The log has lost writes that the table has had', [
+        lost.rows > 0 && `It lacks the entries of ${count(lost.rows, 'row')}, whose _version is 0. Append them again, or delete the rows. `,
+        lost.erasures && 'It lacks erasures. Repeat them, and then rewind the sink.',
+      ]),
     problem && note('/problem', 'bad', `Node ${self} cannot serve this sink`, problem),
     overrun &&
       note('/overrun', 'warning', 'The target is missing entries', [

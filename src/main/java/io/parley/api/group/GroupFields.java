@@ -1,5 +1,6 @@
 package io.parley.api.group;
 
+import java.util.OptionalLong;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
@@ -126,8 +127,14 @@ public final class GroupFields {
 
   /** The least timestamp that a start selects. */
   static ToLongFunction<WriteBatch> timestamp(String start) {
+    OptionalLong time = time(start);
+    return batch -> time.orElseGet(batch::nextTimestamp);
+  }
+
+  /** As {@link #timestamp}, but empty for "now". */
+  static OptionalLong time(String start) {
     if (start.equals("now")) {
-      return WriteBatch::nextTimestamp;
+      return OptionalLong.empty();
     }
     long time =
         start.equals("beginning")
@@ -138,6 +145,6 @@ public final class GroupFields {
                     () ->
                         RequestException.invalid(
                             "start: got %s, want %s".formatted(Quoted.of(start), START)));
-    return batch -> time;
+    return OptionalLong.of(time);
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.api.group;
 
+import io.parley.node.group.Skipped;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
@@ -52,6 +53,13 @@ public final class GroupJson {
         .add("entries", lag.entries())
         .add("seconds", lag.seconds())
         .add("exact", lag.exact());
+  }
+
+  public static JsonObjectBuilder skipped(Skipped skipped) {
+    return Json.object()
+        .add("entries", skipped.entries())
+        .add("exact", skipped.exact())
+        .add("oldest", Times.rfc3339(skipped.oldest()));
   }
 
   static JsonObjectBuilder member(Group group, MemberCell lease) {

@@ -1,5 +1,9 @@
 package io.parley.api.group;
 
+import io.parley.crdt.VersionVector;
+import io.parley.node.group.Skipped;
+import io.parley.node.sink.Rewinds;
+import jakarta.json.JsonObjectBuilder;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
@@ -110,12 +114,23 @@ public final class GroupWrites {
     ToLongFunction<WriteBatch> from = GroupFields.timestamp(start);
     boolean discardState = fields.flag("discardState").orElse(false);
     EntryTimes times = request.data().groups().parkedTimes(group);
+    Skipped.Count count =
+        request.data().groupLag().skippedBy(group, GroupFields.time(start).orElse(Long.MAX_VALUE));
     return request.once(
         group,
         List.of("group-rewind", group.name(), start, discardState),
         batch -> {
-          Groups.rewind(batch, group.name(), from.applyAsLong(batch), discardState, times);
-          return GroupJson.summary(Group.get(batch, group.name()));
+          long time = from.applyAsLong(batch);
+          Group ended = Group.get(batch, group.name());
+          VersionVector cursor = ended.partition(0).latest().cursor();
+          Skipped skipped = count.finish(batch, time);
+          batch.together(
+              () -> {
+                Groups.rewind(batch, group.name(), time, discardState, times);
+                Rewinds.record(batch, ended, cursor, Math.max(0, time), skipped);
+              });
+          JsonObjectBuilder json = GroupJson.summary(Group.get(batch, group.name()));
+          return skipped.entries() == 0 ? json : json.add("skipped", GroupJson.skipped(skipped));
         });
   }
 

@@ -65,7 +65,24 @@ record SinkJson(SinkStatus sink, Rights rights, boolean admin) implements Defini
     json.add("lag", GroupJson.lag(sink.lag())).add("parked", sink.parked());
     Optional.ofNullable(sink.failure()).ifPresent(failure -> json.add("error", error(failure)));
     Optional.ofNullable(sink.problem()).ifPresent(problem -> json.add("problem", shown(problem)));
+    sink.blocker().ifPresent(entry -> json.add("stoppedAt", entry(entry)));
+    if (sink.skipped().entries() > 0) {
+      json.add("skipped", GroupJson.skipped(sink.skipped()));
+    }
+    if (sink.loss().rows() > 0 || sink.loss().erasures()) {
+      json.add(
+          "lost",
+          Json.object().add("rows", sink.loss().rows()).add("erasures", sink.loss().erasures()));
+    }
     return sink.overrun() == 0 ? json : json.add("overrun", Times.rfc3339(sink.overrun()));
+  }
+
+  private static JsonObjectBuilder entry(SinkStatus.Blocker entry) {
+    return Json.object()
+        .add("ref", entry.ref().toString())
+        .add("stream", entry.stream())
+        .add("origin", entry.ref().origin().toString())
+        .add("sequence", entry.sequence());
   }
 
   private JsonObjectBuilder error(SinkStatus.Failure failure) {

@@ -1,5 +1,7 @@
 package io.parley.api.sink;
 
+import io.parley.replica.EntryRef;
+import io.parley.api.group.GroupFields;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.api.definition.Definitions;
@@ -172,6 +174,24 @@ public class SinkResource {
     Rights rights =
         new Rights(caller().rights().readStreams(), List.of(), List.of(group), List.of());
     return Responses.json(new GroupReads(data.get(), rights).parked(group, limit, after));
+  }
+
+  @POST
+  @Path("{sink}/parked")
+  public void park(
+      @PathParam("sink") String sink,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    Definitions definitions = new Definitions(type(sink));
+    EntryRef ref = GroupFields.ref(GroupFields.body(body, headers).read(List.of("ref")));
+    writes.respond(
+        new DataWrite<>(
+            sinks.get().settingAside(sink, ref),
+            done -> Json.object(),
+            List.of("sink-park", sink, ref)),
+        uri,
+        none -> Responses.json(definitions.one(sink)));
   }
 
   @POST

@@ -1,5 +1,6 @@
 package io.parley.cli.sink;
 
+import io.parley.cli.remote.EntryName;
 import io.parley.cli.group.GroupTables;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
@@ -42,6 +43,15 @@ final class SinkTables {
     facts.row("parked", Units.number(sink.number("parked")));
     if (sink.has("error")) {
       addError(facts, sink.object("error"));
+    }
+    if (sink.has("stoppedAt")) {
+      facts.row("stopped at", stoppedAt(sink) + " (see sinks park)");
+    }
+    if (sink.has("skipped")) {
+      facts.row("skipped", skipped(sink));
+    }
+    if (sink.has("lost")) {
+      facts.row("lost", lost(sink.object("lost")));
     }
     if (sink.has("problem")) {
       facts.row("problem", sink.text("problem"));
@@ -99,7 +109,38 @@ final class SinkTables {
     if (sink.has("overrun")) {
       problems.add(overrun(sink));
     }
+    if (sink.has("skipped")) {
+      problems.add("rewinds have skipped " + skipped(sink));
+    }
+    if (sink.has("lost")) {
+      problems.add(lost(sink.object("lost")));
+    }
     return String.join("; ", problems);
+  }
+
+  static String stoppedAt(Fields sink) {
+    Fields entry = sink.object("stoppedAt");
+    return "entry %s of %s".formatted(EntryName.textOf(entry), entry.text("stream"));
+  }
+
+  static String skipped(Fields sink) {
+    Fields skipped = sink.object("skipped");
+    return "%s%s, the oldest from %s"
+        .formatted(
+            skipped.flag("exact") ? "" : "about ",
+            Units.entries(skipped.number("entries")),
+            Units.time(skipped.text("oldest")));
+  }
+
+  private static String lost(Fields lost) {
+    List<String> parts = new ArrayList<>();
+    if (lost.number("rows") > 0) {
+      parts.add(Units.entries(lost.number("rows")));
+    }
+    if (lost.flag("erasures")) {
+      parts.add("erasures");
+    }
+    return "the log has lost " + String.join(" and ", parts) + " that the table has had";
   }
 
   private static String overrun(Fields sink) {

@@ -1,5 +1,6 @@
 package io.parley.cli.sink;
 
+import io.parley.cli.remote.EntryName;
 import io.parley.cli.group.ParkedChange;
 import io.parley.cli.group.ParkedCommand;
 import io.parley.cli.remote.ApiException;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Parameters;
       SinksCommand.Pause.class,
       SinksCommand.Resume.class,
       SinksCommand.Rewind.class,
+      SinksCommand.Park.class,
       ParkedCommand.ListAll.class,
       ParkedChange.Replay.class,
       ParkedChange.Discard.class,
@@ -125,7 +127,7 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
       name = "rewind",
       description = {
         "Continues from another point in the log.",
-        "A webhook gets the entries from there on again, and a table keeps each entry once. Earlier entries that are not delivered yet are skipped.%n"
+        "A webhook gets the entries from there on again, and a table keeps each entry once. Earlier entries that are not delivered yet are skipped, and the sink shows their number until a rewind includes them.%n"
       })
   static final class Rewind extends OneSink {
     @Parameters(index = "1", paramLabel = "START", description = "One of " + Start.HELP + ".")
@@ -143,6 +145,37 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
                   name,
                   sink.has("start") ? Units.time(sink.text("start")) : "the beginning",
                   SinkTables.ifPaused(sink)));
+      if (sink.has("skipped")) {
+        terminal()
+            .error(
+                "warning: the sink has skipped %s; rewind it to that time to deliver them"
+                    .formatted(SinkTables.skipped(sink)));
+      }
+      return Exit.OK;
+    }
+  }
+
+  @Command(
+      name = "park",
+      description = "Sets aside the entry at which a sink has stopped, so that it can go on.")
+  static final class Park extends OneSink {
+    @Parameters(index = "1", paramLabel = "ENTRY", description = "As the command show names it.")
+    String entry = "";
+
+    @Override
+    protected Exit run() {
+      Fields sink = api().get(path());
+      Fields stopped = sink.object("stoppedAt");
+      if (!sink.has("stoppedAt")
+          || !(entry.equals(EntryName.textOf(stopped)) || entry.equals(stopped.text("ref")))) {
+        throw new CommandException(
+            Exit.REFUSED,
+            "the sink %s has stopped at %s, and not at %s"
+                .formatted(
+                    name, sink.has("stoppedAt") ? SinkTables.stoppedAt(sink) : "no entry", entry));
+      }
+      Fields after = api().postOnce(path() + "/parked", Fields.of("ref", stopped.text("ref")));
+      print(after, "Asked the sink to park " + SinkTables.stoppedAt(sink) + SinkTables.ifPaused(after));
       return Exit.OK;
     }
   }

@@ -62,6 +62,15 @@ public final class GroupLag {
     return groups.stream().map(group -> report(group, budget, archived)).toList();
   }
 
+  /**
+   * Begins to count what a rewind will skip.
+   *
+   * @param start the new one; for "now", {@link Long#MAX_VALUE}
+   */
+  public Skipped.Count skippedBy(Group group, long start) {
+    return Skipped.count(group, start, log, writer.state().version());
+  }
+
   private Report report(Group group, Backlog.Budget budget, ArchivedCounts archived) {
     ReplicaState state = writer.state();
     // Only the headers above the cut can be counted.

@@ -84,6 +84,11 @@ public final class GroupService {
             .anyMatch(cell -> definitions.read(cell) != null);
   }
 
+  /** The sink that has this name for its group. */
+  public static Optional<String> sinkOf(Group.Cells cells, String group) {
+    return isOfSink(cells, group) ? Optional.of(sinkOf(group)) : Optional.empty();
+  }
+
   private static String sinkOf(String group) {
     return group.substring(OF_SINK.length());
   }
@@ -100,6 +105,11 @@ public final class GroupService {
           "Group \"%s\" belongs to a sink, which alone may consume or change it. Use /sinks/%s"
               .formatted(name, sinkOf(name)));
     }
+  }
+
+  /** The log that the groups read. */
+  public WholeLog log() {
+    return log;
   }
 
   /** The entry as this node's database has it. */

@@ -1,5 +1,9 @@
 package io.parley.node.sink;
 
+import org.jspecify.annotations.Nullable;
+import io.parley.group.Groups;
+import io.parley.group.internal.EntryTimes;
+import io.parley.node.group.Skipped;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -39,9 +43,14 @@ final class Delivery {
   /** A slow target's progress is stored this often, which limits what a crash repeats. */
   private static final long MAX_MICROS = TimeUnit.SECONDS.toMicros(2);
 
+  /** After so many failures in a row, it looks for a single entry that causes them. */
+  private static final int TRIES_OF_A_BATCH = 2;
+
   private final Sinks.Parts parts;
   private final String sink;
   private final Group group;
+  private final Notes notes;
+  private final boolean searching;
   private final Target target;
   private final BooleanSupplier wanted;
   private final Partition partition;
@@ -52,14 +61,18 @@ final class Delivery {
   private boolean overrun;
   private boolean progressed;
   private int delivered;
+  private SinkStatus.@Nullable Blocker blocker;
 
   /**
    * @param wanted whether this node should still send
    */
-  Delivery(Sinks.Parts parts, String sink, Group group, Target target, BooleanSupplier wanted) {
+  Delivery(Sinks.Parts parts, String sink, Group group, Notes notes, Target target, BooleanSupplier wanted) {
     this.parts = parts;
     this.sink = sink;
     this.group = group;
+    this.notes = notes;
+    this.searching =
+        notes.outage().filter(one -> one.tries() >= TRIES_OF_A_BATCH || one.entry() != null).isPresent();
     this.target = target;
     this.wanted = wanted;
     this.partition = group.partition(0);
@@ -68,6 +81,11 @@ final class Delivery {
 
   int delivered() {
     return delivered;
+  }
+
+  /** After a failure, the entry that was being sent alone. */
+  SinkStatus.@Nullable Blocker blocker() {
+    return blocker;
   }
 
   /**
@@ -79,6 +97,11 @@ final class Delivery {
     Target.Past past = parts.past();
     moved = past.moved();
     VersionVector acknowledged = moved.correct(partition.latest().cursor());
+    Rewinds rewinds = notes.rewinds();
+    target.expectEntriesUpTo(
+        rewinds.earliest() < group.definition().from()
+            ? moved.correct(rewinds.delivered()).minimum(rewinds.delivered())
+            : VersionVector.EMPTY);
     VersionVector start = target.open(group.cell().began(), acknowledged, past);
     if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
       // The cursor may be of a side that this node has yet to take over.
@@ -88,6 +111,9 @@ final class Delivery {
     VersionVector passed = start.merge(acknowledged);
     List<EntryRef> replay = requested.stream().filter(ref -> ref.isCoveredBy(passed)).toList();
     PollService.Result page = read(start, replay);
+    if (page.items().isEmpty() && !page.more() && storeIdle) {
+      target.caughtUp();
+    }
     if (page.items().isEmpty()
         && page.replayed().isEmpty()
         && !page.more()
@@ -96,7 +122,7 @@ final class Delivery {
       return false;
     }
     overrun =
-        hasExpired(start)
+        hasExpired(start, group.definition().from(), group.cell().began())
             || page.replayed().size() > page.items().stream().filter(Item::replay).count();
     cursor = start;
     Set<EntryRef> parked = refs(partition.latest().parked());
@@ -105,10 +131,13 @@ final class Delivery {
             .filter(item -> !parked.contains(ref(item)) || requested.contains(ref(item)))
             .toList();
     try {
-      for (int from = 0; from < items.size(); from += target.batch()) {
-        if (!send(items.subList(from, Math.min(items.size(), from + target.batch())))) {
+      for (int from = 0; from < items.size(); ) {
+        // A target that is down then gets only one request.
+        int to = Math.min(items.size(), from + (searching && delivered == 0 ? 1 : target.batch()));
+        if (!send(items.subList(from, to))) {
           return true;
         }
+        from = to;
       }
       advance(List.of(), Objects.requireNonNull(page.cursors().get(0)), past);
       replayed.addAll(page.replayed());
@@ -118,6 +147,24 @@ final class Delivery {
         acknowledge(acknowledged);
       }
     }
+  }
+
+  /** Rewinds the sink to its earliest start, because its table has lost rows from back then. */
+  void refill() {
+    long start = notes.rewinds().earliest();
+    boolean expired = hasExpired(VersionVector.EMPTY, start, 0);
+    EntryTimes times = parts.groups().parkedTimes(group);
+    parts.commit(
+        batch ->
+            batch.together(
+                () -> {
+                  Group.get(batch, group.name()).requireEpoch(group.epoch().toString());
+                  Groups.rewind(batch, group.name(), start, false, times);
+                  Rewinds.record(batch, group, VersionVector.EMPTY, start, Skipped.NONE);
+                  if (expired) {
+                    Notes.overrun(batch, sink);
+                  }
+                }));
   }
 
   private PollService.Result read(VersionVector start, List<EntryRef> replay) {
@@ -130,7 +177,7 @@ final class Delivery {
   /**
    * Ask after the read. Besides a hard limit, a table that was restored or dropped can cause it.
    */
-  private boolean hasExpired(VersionVector start) {
+  private boolean hasExpired(VersionVector start, long from, long since) {
     EntryFilter filter = group.definition().filter();
     long latest =
         parts
@@ -139,13 +186,13 @@ final class Delivery {
             .expiries()
             .latest(
                 one ->
-                    one.timestamp() > group.cell().began()
+                    one.timestamp() > since
                         && filter.matchesStream(one.name())
                         && !one.upTo().isCoveredBy(start));
-    return latest >= Math.max(1, filter.from());
+    return latest >= Math.max(1, from);
   }
 
-  /** Halves what is refused until one entry remains. Returns false if it has stopped early. */
+  /** Halves what fails until one entry remains. Returns false if it has stopped early. */
   private boolean send(List<Item> items) throws TargetException {
     if (!wanted.getAsBoolean() || (progressed && parts.time().getAsLong() > deadline)) {
       return false;
@@ -168,10 +215,26 @@ final class Delivery {
       }
     }
     VersionVector next = cursor.merge(VersionVector.of(ends));
+    boolean setAside = messages.stream().anyMatch(one -> EntryRef.of(one.entry()).equals(notes.aside()));
+    Entry first = items.get(0).entry();
+    if (items.size() == 1 && messages.size() == 1) {
+      blocker = new SinkStatus.Blocker(EntryRef.of(first), first.stream(), first.sequence());
+    }
     try {
+      if (setAside) {
+        throw new TargetException(
+            TargetException.Kind.REFUSED,
+            "Set aside by an administrator"
+                + (notes.failure() == null ? "" : ". " + notes.failure().message()));
+      }
       advance(messages, next, past);
     } catch (TargetException e) {
-      if (e.kind() != TargetException.Kind.REFUSED) {
+      boolean suspect =
+          searching
+              && items.size() > 1
+              && e.kind() == TargetException.Kind.OUTAGE
+              && e.retryAfter().isZero();
+      if (e.kind() != TargetException.Kind.REFUSED && !suspect) {
         throw e;
       }
       if (items.size() > 1) {
@@ -181,6 +244,7 @@ final class Delivery {
       park(ref(items.get(0)), e.getMessage());
       advance(List.of(), next, past);
     }
+    blocker = null;
     if (!partition.toReplay().isEmpty()) {
       // The group ignores those that were not requested, or have failed again.
       items.forEach(item -> replayed.add(ref(item)));
@@ -205,7 +269,13 @@ final class Delivery {
     Operation<FailedEntry> failing =
         parts.groups().failing(group, group.epoch().toString(), parts.self(), entry, error);
     try {
-      parts.commit(failing::stage);
+      parts.commit(
+          batch -> {
+            failing.stage(batch);
+            if (entry.equals(notes.aside())) {
+              Notes.setAside(batch, sink, null);
+            }
+          });
     } catch (GroupRefusedException e) {
       if (e.reason() != GroupRefusedException.Reason.TOO_MANY) {
         throw e;

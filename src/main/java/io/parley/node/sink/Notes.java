@@ -1,5 +1,9 @@
 package io.parley.node.sink;
 
+import io.parley.replica.EntryRef;
+import io.parley.sink.Target;
+import java.util.ArrayList;
+import java.util.function.UnaryOperator;
 import io.parley.node.view.DefinitionService;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
@@ -16,14 +20,26 @@ import org.jspecify.annotations.Nullable;
  * What the cluster records about a sink beside its definition, so that every node shows it and the
  * next sender respects it. Each note is a cell of its own, because different nodes write them.
  *
- * @param switched when it was last paused or resumed
+ * @param switched when it was last paused or resumed, or an entry was set aside
  * @param overrun when a sender last found that entries were gone before it had delivered them; or 0
+ * @param aside the entry that an administrator has asked the sender to park
  */
-record Notes(boolean paused, long switched, SinkStatus.@Nullable Failure failure, long overrun) {
+record Notes(
+    boolean paused,
+    long switched,
+    SinkStatus.@Nullable Failure failure,
+    long overrun,
+    @Nullable EntryRef aside,
+    Rewinds rewinds,
+    Target.Loss loss) {
   private static final String KIND = "sink-note";
   private static final String PAUSE = ".pause";
   private static final String FAILURE = ".failure";
   private static final String OVERRUN = ".overrun";
+  private static final String ASIDE = ".aside";
+  private static final String REWINDS = ".rewinds";
+  private static final String LOST_ROWS = ".lost-rows";
+  private static final String LOST_ERASURES = ".lost-erasures";
   private static final int MAX_ERROR_CHARS = 1500;
 
   /**
@@ -35,11 +51,22 @@ record Notes(boolean paused, long switched, SinkStatus.@Nullable Failure failure
     Definition pause = all.get(sink + PAUSE);
     Definition failure = all.get(sink + FAILURE);
     Definition overrun = all.get(sink + OVERRUN);
+    Definition aside = all.get(sink + ASIDE);
+    Definition rewinds = all.get(sink + REWINDS);
+    Definition rows = all.get(sink + LOST_ROWS);
+    Definition erasures = all.get(sink + LOST_ERASURES);
     return new Notes(
         pause != null && pause.json().equals("true"),
-        pause == null ? 0 : pause.time(),
+        Math.max(pause == null ? 0 : pause.time(), aside == null ? 0 : aside.time()),
         failure == null || failure.time() < epoch ? null : failure(failure.json()),
-        overrun == null || overrun.time() < epoch ? 0 : overrun.time());
+        overrun == null || overrun.time() < epoch ? 0 : overrun.time(),
+        aside == null || aside.time() < epoch
+            ? null
+            : EntryRef.parse(String.valueOf(DefinitionJson.parse(aside.json()).get("ref"))),
+        rewinds == null ? Rewinds.NONE : Rewinds.read(rewinds.json()),
+        new Target.Loss(
+            rows == null ? 0 : Long.parseLong(rows.json()),
+            erasures != null && erasures.time() >= epoch));
   }
 
   private static SinkStatus.Failure failure(String json) {
@@ -51,7 +78,13 @@ record Notes(boolean paused, long switched, SinkStatus.@Nullable Failure failure
         number.applyAsLong("time"),
         number.applyAsLong("since"),
         number.applyAsLong("tries"),
-        number.applyAsLong("retry"));
+        number.applyAsLong("retry"),
+        all.get("ref") == null
+            ? null
+            : new SinkStatus.Blocker(
+                EntryRef.parse(String.valueOf(all.get("ref"))),
+                String.valueOf(all.get("stream")),
+                number.applyAsLong("sequence")));
   }
 
   static void pause(WriteBatch batch, String sink, boolean paused) {
@@ -69,6 +102,12 @@ record Notes(boolean paused, long switched, SinkStatus.@Nullable Failure failure
             .add("since", failure.since())
             .add("tries", failure.tries())
             .add("retry", failure.retry());
+    SinkStatus.Blocker entry = failure.entry();
+    if (entry != null) {
+      json.add("ref", entry.ref().toString())
+          .add("stream", entry.stream())
+          .add("sequence", entry.sequence());
+    }
     DefinitionService.record(batch, KIND, sink + FAILURE, json.build().toString());
   }
 
@@ -76,12 +115,53 @@ record Notes(boolean paused, long switched, SinkStatus.@Nullable Failure failure
     DefinitionService.record(batch, KIND, sink + OVERRUN, "true");
   }
 
+  /**
+   * @param entry null: the request is settled
+   */
+  static void setAside(WriteBatch batch, String sink, @Nullable EntryRef entry) {
+    String json =
+        entry == null
+            ? null
+            : DefinitionJson.object().add("ref", entry.toString()).build().toString();
+    DefinitionService.record(batch, KIND, sink + ASIDE, json);
+  }
+
+  static void rewound(WriteBatch batch, String sink, UnaryOperator<Rewinds> change) {
+    Rewinds before =
+        DefinitionService.present(batch, KIND, sink + REWINDS)
+            .map(note -> Rewinds.read(note.json()))
+            .orElse(Rewinds.NONE);
+    DefinitionService.record(batch, KIND, sink + REWINDS, change.apply(before).json());
+  }
+
+  static void lost(WriteBatch batch, String sink, Target.Loss loss) {
+    DefinitionService.record(batch, KIND, sink + LOST_ROWS, Long.toString(loss.rows()));
+    if (loss.erasures()) {
+      DefinitionService.record(batch, KIND, sink + LOST_ERASURES, "true");
+    }
+  }
+
   static void delete(WriteBatch batch, String sink) {
-    for (String note : List.of(PAUSE, FAILURE, OVERRUN)) {
+    for (String note : List.of(PAUSE, FAILURE, OVERRUN, ASIDE, REWINDS, LOST_ROWS, LOST_ERASURES)) {
       if (DefinitionService.present(batch, KIND, sink + note).isPresent()) {
         DefinitionService.record(batch, KIND, sink + note, null);
       }
     }
+  }
+
+  /** Says how the table differs from a log that has lost writes. */
+  Optional<String> lossWarning() {
+    List<String> parts = new ArrayList<>();
+    if (loss.rows() > 0) {
+      parts.add(
+          "The log has lost the entries of %s of its table's rows, which have _version 0. Append them again, or delete the rows"
+              .formatted(loss.rows()));
+    }
+    if (loss.erasures()) {
+      parts.add(
+          "The log has lost erasures that its table has had. Repeat them, and then rewind the sink");
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", parts));
   }
 
   /** The failure, unless a delivery has succeeded since. */

@@ -21,7 +21,7 @@ record Setup(
     @Nullable Target target,
     @Nullable String refusal) {
 
-  static Setup of(Definition stored, Targets targets) {
+  static Setup of(Definition stored, Targets targets, Sinks.Parts parts) {
     SinkDefinition definition;
     try {
       definition = SinkDefinition.read(stored.json());
@@ -30,7 +30,7 @@ record Setup(
       return new Setup(stored, null, null, why + e.getMessage());
     }
     try {
-      return new Setup(stored, definition, targets.of(stored.name(), definition), null);
+      return new Setup(stored, definition, targets.of(stored.name(), definition, parts), null);
     } catch (InvalidInputException e) {
       return new Setup(stored, definition, null, e.getMessage());
     }

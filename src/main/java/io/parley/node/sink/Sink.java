@@ -87,7 +87,7 @@ final class Sink {
     return Group.find(parts.store()::named, Sinks.groupOf(name), parts.time().getAsLong());
   }
 
-  private Notes notes(@Nullable Group group) {
+  Notes notes(@Nullable Group group) {
     return Notes.of(parts.views().definitions(), name, group == null ? 0 : group.cell().began());
   }
 
@@ -102,6 +102,7 @@ final class Sink {
             .or(
                 () ->
                     notes.outage().filter(one -> !notes.paused()).map(SinkStatus.Failure::message))
+            .or(notes::lossWarning)
             .map(text -> "sink \"" + name + "\": " + text)
             .orElse(null);
     sending =
@@ -150,6 +151,14 @@ final class Sink {
       erasureProblem = "This node cannot erase rows. " + e.getMessage();
       nextErasure = parts.time().getAsLong() + IDLE;
     }
+    recordLoss(target);
+  }
+
+  private void recordLoss(Target target) {
+    target
+        .takeLoss()
+        .filter(loss -> loss.erasures() || loss.rows() != notes(null).loss().rows())
+        .ifPresent(loss -> parts.commit(batch -> Notes.lost(batch, name, loss)));
   }
 
   /** Also if the clock has gone back. */
@@ -184,7 +193,7 @@ final class Sink {
     idleAt = List.of();
     nextIdle = storeIdle ? group.now() + IDLE : nextIdle;
     Delivery delivery =
-        new Delivery(parts, name, group, target, () -> isSending() && setup.equals(used));
+        new Delivery(parts, name, group, notes, target, () -> isSending() && setup.equals(used));
     try {
       boolean more = delivery.run(storeIdle);
       idleAt = more ? List.of() : seen;
@@ -194,8 +203,10 @@ final class Sink {
       }
       return more;
     } catch (TargetException e) {
-      if (e.kind() != TargetException.Kind.OVERTAKEN) {
-        failed(e.getMessage(), e.retryAfter(), outage.filter(one -> delivery.delivered() == 0));
+      if (e.kind() == TargetException.Kind.EMPTIED) {
+        delivery.refill();
+      } else if (e.kind() != TargetException.Kind.OVERTAKEN) {
+        failed(e.getMessage(), e.retryAfter(), outage.filter(one -> delivery.delivered() == 0), delivery.blocker());
       }
     } catch (GroupRefusedException | ReplicationException | StoreException e) {
       // The group has changed meanwhile, or readiness reports the cause.
@@ -204,14 +215,15 @@ final class Sink {
       if (outage.isEmpty()) {
         LOG.log(System.Logger.Level.WARNING, "Sink " + name + " has failed", e);
       }
-      failed(Objects.toString(e.getMessage(), e.toString()), Duration.ZERO, outage);
+      failed(Objects.toString(e.getMessage(), e.toString()), Duration.ZERO, outage, delivery.blocker());
     } finally {
       delivered.addAndGet(delivery.delivered());
+      recordLoss(target);
     }
     return false;
   }
 
-  private void failed(String message, Duration retryAfter, Optional<SinkStatus.Failure> before) {
+  private void failed(String message, Duration retryAfter, Optional<SinkStatus.Failure> before, SinkStatus.@Nullable Blocker entry) {
     if (retired) {
       return;
     }
@@ -223,11 +235,11 @@ final class Sink {
             Math.min(MAX_BACKOFF, SECOND << Math.min(tries - 1, 10)),
             TimeUnit.MICROSECONDS.convert(retryAfter));
     long since = before.map(SinkStatus.Failure::since).orElse(now);
-    record(new SinkStatus.Failure(message, parts.self(), now, since, tries, now + wait));
+    record(new SinkStatus.Failure(message, parts.self(), now, since, tries, now + wait, entry));
   }
 
   private void recovered(SinkStatus.Failure last) {
-    record(new SinkStatus.Failure(last.message(), last.node(), last.time(), last.since(), 0, 0));
+    record(new SinkStatus.Failure(last.message(), last.node(), last.time(), last.since(), 0, 0, null));
   }
 
   private void record(SinkStatus.Failure failure) {
@@ -272,6 +284,8 @@ final class Sink {
         notes.failure(),
         problem == null ? erasureProblem : problem,
         notes.overrun(),
+        notes.rewinds().skipped(),
+        notes.loss(),
         delivered.get(),
         failures.get());
   }

@@ -1,5 +1,9 @@
 package io.parley.node.sink;
 
+import java.util.Optional;
+import io.parley.replica.EntryRef;
+import io.parley.sink.Target;
+import io.parley.node.group.Skipped;
 import io.parley.group.Group;
 import io.parley.node.group.GroupLag;
 import io.parley.replica.internal.Definition;
@@ -15,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param failure the last one since the sink was created or rewound
  * @param problem why this node cannot deliver, or cannot erase in the sink's table
  * @param overrun when entries were last found to be gone before their delivery; or 0
+ * @param skipped the entries that rewinds have passed over
+ * @param loss what its table has kept of writes that the log has lost
  * @param delivered the entries that this node has handed over since it started
  * @param failures the deliveries that have failed at this node since it started
  */
@@ -29,8 +35,15 @@ public record SinkStatus(
     @Nullable Failure failure,
     @Nullable String problem,
     long overrun,
+    Skipped skipped,
+    Target.Loss loss,
     long delivered,
     long failures) {
+
+  /** The entry at which it has stopped, if it has. */
+  public Optional<Blocker> blocker() {
+    return Optional.ofNullable(failure).filter(Failure::isCurrent).map(Failure::entry);
+  }
 
   public enum State {
     RUNNING,
@@ -40,15 +53,19 @@ public record SinkStatus(
     FAILING
   }
 
+  /** The entry at which a sink has stopped. */
+  public record Blocker(EntryRef ref, String stream, long sequence) {}
+
   /**
    * A delivery that has failed.
    *
    * @param since the time of the outage's first failure
    * @param tries the failures in a row; 0 once a delivery has succeeded
    * @param retry when the next try is due
+   * @param entry the one that the target has failed to take when it was sent alone
    */
   public record Failure(
-      String message, String node, long time, long since, long tries, long retry) {
+      String message, String node, long time, long since, long tries, long retry, @Nullable Blocker entry) {
     public boolean isCurrent() {
       return tries > 0;
     }

@@ -1,5 +1,7 @@
 package io.parley.node.sink;
 
+import io.parley.replica.EntryRef;
+import io.parley.replica.PartitionCheckpoint;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
 import io.parley.group.Groups;
@@ -129,7 +131,7 @@ public final class Sinks {
     for (Definition one : definitions.all(KIND)) {
       Sink sink = sinks.get(one.name());
       if (sink == null || !sink.setup().stored().equals(one)) {
-        Setup setup = Setup.of(one, targets);
+        Setup setup = Setup.of(one, targets, parts);
         // A table that is another one now has had no erasure yet.
         if (sink == null || setup.mayHaveTable()) {
           sink = new Sink(parts, setup, threads);
@@ -178,7 +180,7 @@ public final class Sinks {
     }
     SinkDefinition.Request request = SinkDefinition.Request.parse(json, this::view);
     SinkDefinition definition = request.definition();
-    targets.check(name, definition);
+    targets.check(name, definition, parts);
     requireNoConflict(name, definition);
     Write<DefinitionService.Stored> put = definitions.putting(KIND, name, definition.stored(), MAX);
     return new Write<>(
@@ -190,6 +192,8 @@ public final class Sinks {
                 boolean created = stored.get(0).created();
                 createGroup(batch, name, request, created);
                 if (created) {
+                  // An older release may have deleted a sink of this name, and left notes.
+                  Notes.delete(batch, name);
                   Notes.pause(batch, name, request.paused());
                 }
               });
@@ -301,9 +305,30 @@ public final class Sinks {
         WEIGHT);
   }
 
+  /** Asks the sender to park the entry at which the sink has stopped, and to go on at once. */
+  public Write<EntryRef> settingAside(String name, EntryRef entry) {
+    SinkStatus status = status(name);
+    return new Write<>(
+        batch -> {
+          if (status.blocker().filter(one -> one.ref().equals(entry)).isEmpty()) {
+            throw new MergeConflictException(
+                "sink \"%s\": it has not stopped at entry %s. Only the entry that its status names can be set aside"
+                    .formatted(name, entry));
+          }
+          if (status.parked() >= PartitionCheckpoint.MAX_FAILED) {
+            throw new MergeConflictException(
+                "sink \"%s\": it has %d parked entries, which is the limit. Replay or discard some first"
+                    .formatted(name, status.parked()));
+          }
+          Notes.setAside(batch, name, entry);
+          return entry;
+        },
+        WEIGHT);
+  }
+
   /** Sends an entry that is not in the log from this node, also while the sink is paused. */
   public CompletableFuture<Tested> test(String name) {
-    Setup setup = Setup.of(get(name).setup().stored(), targets);
+    Setup setup = Setup.of(get(name).setup().stored(), targets, parts);
     Target target = setup.target();
     if (target == null) {
       return CompletableFuture.completedFuture(

@@ -31,7 +31,7 @@ public record Targets(
     LongSupplier time) {
 
   /** Connects to nothing. Throws an {@link InvalidInputException} if the settings forbid it. */
-  Target of(String name, SinkDefinition definition) {
+  Target of(String name, SinkDefinition definition, Sinks.Parts parts) {
     if (definition.destination() instanceof SinkDefinition.Webhook webhook) {
       if (!new AllowedUrls(settings.get(SinkSettings.URLS)).allow(webhook.url())) {
         throw new InvalidInputException(
@@ -49,12 +49,12 @@ public record Targets(
           "one in this node's setting %s, which has %s"
               .formatted(SinkSettings.DATA_SOURCES.name(), allowed.isEmpty() ? "none" : allowed));
     }
-    return new SqlTarget(name, sql, definition.reads(), dataSources);
+    return new SqlTarget(name, sql, definition.reads(), dataSources, new SinkLog(parts, definition));
   }
 
   /** As {@link #of}, and also reads the secret files. */
-  void check(String name, SinkDefinition definition) {
-    of(name, definition);
+  void check(String name, SinkDefinition definition, Sinks.Parts parts) {
+    of(name, definition, parts);
     if (definition.destination() instanceof SinkDefinition.Webhook webhook) {
       Path folder = secrets();
       try {

@@ -1,5 +1,8 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.Origin;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.MovedRanges;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.CursorText;
 import java.nio.BufferUnderflowException;
@@ -22,18 +25,35 @@ record Positions(Session session, String table) {
 
   /**
    * @param refused covers the entries that were parked
+   * @param times for each origin, a timestamp that no write up to {@code reached} exceeds. Older
+   *     releases store none
    */
-  record Cursor(VersionVector reached, VersionVector refused) {}
+  record Cursor(VersionVector reached, VersionVector refused, VersionVector times) {
+    /** Goes back to a version, up to which no write is later than {@code time}. */
+    Cursor lowered(Origin origin, long version, long time) {
+      return new Cursor(
+          MovedRanges.lowered(reached, origin, version),
+          MovedRanges.lowered(refused, origin, version),
+          times.merge(VersionVector.EMPTY.with(origin, Math.max(1, time))));
+    }
+  }
 
   /**
    * @param sink the sink's name and the kind of its rows
-   * @param erased no row is covered by an erasure whose stamp this covers
+   * @param erased no row is covered by an erasure whose stamp this and {@code times} cover
+   * @param times the timestamps of those erasures, because a restored node uses versions again
    * @param moves how many forks and restampings {@code erased} takes into account
    */
-  record Owner(String sink, VersionVector erased, int moves) {}
+  record Owner(String sink, VersionVector erased, VersionVector times, int moves) {
+    boolean hasHad(ErasureCell erasure) {
+      return erasure.version() <= erased.get(erasure.origin())
+          && erasure.timestamp() <= times.get(erasure.origin());
+    }
+  }
 
   record State(Owner owner, SortedMap<Long, Cursor> cursors) {}
 
+  /** Older releases ignore the owner's {@code refused} and a cursor's {@code sink}. */
   private record Row(
       long epoch, String sink, VersionVector reached, VersionVector refused, int moves) {}
 
@@ -67,9 +87,10 @@ record Positions(Session session, String table) {
                     row.getInt(5)),
             table)) {
       if (one.epoch() == OWNER) {
-        owner = new Owner(one.sink(), one.reached(), one.moves());
+        owner = new Owner(one.sink(), one.reached(), one.refused(), one.moves());
       } else {
-        cursors.put(one.epoch(), new Cursor(one.reached(), one.refused()));
+        VersionVector times = one.sink().isEmpty() ? VersionVector.EMPTY : decode(one.sink());
+        cursors.put(one.epoch(), new Cursor(one.reached(), one.refused(), times));
       }
     }
     return Optional.ofNullable(owner).map(one -> new State(one, cursors));
@@ -97,15 +118,15 @@ record Positions(Session session, String table) {
   /** Forgets all about the table, and gives it to a sink. */
   void claim(String sink) throws SQLException {
     session.update(sql("DELETE FROM # WHERE target = ?"), table);
-    put(new Owner(sink, VersionVector.EMPTY, 0));
+    put(new Owner(sink, VersionVector.EMPTY, VersionVector.EMPTY, 0));
   }
 
   void put(Owner owner) throws SQLException {
-    put(new Row(OWNER, owner.sink(), owner.erased(), VersionVector.EMPTY, owner.moves()));
+    put(new Row(OWNER, owner.sink(), owner.erased(), owner.times(), owner.moves()));
   }
 
   void put(long epoch, Cursor cursor) throws SQLException {
-    put(new Row(epoch, "", cursor.reached(), cursor.refused(), 0));
+    put(new Row(epoch, CursorText.encode(cursor.times()), cursor.reached(), cursor.refused(), 0));
   }
 
   private void put(Row row) throws SQLException {

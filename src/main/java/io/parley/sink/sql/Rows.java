@@ -169,6 +169,10 @@ final class Rows {
     return intact && text.indexOf('\0') < 0 ? text : null;
   }
 
+  List<String> names() {
+    return columns.stream().map(Column::name).toList();
+  }
+
   /** Differs between sinks whose rows must not share a table. */
   String fingerprint() {
     return view == null ? "entries" : Hash.sha256(view.json().toString().getBytes(UTF_8)).hex();

@@ -1,5 +1,6 @@
 package io.parley.sink.sql;
 
+import java.math.BigDecimal;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,17 +16,34 @@ import java.util.stream.Collectors;
 final class Schema {
   private static final int MICROSECOND_DIGITS = 6;
   private static final int NAME_CHARS = 128;
+  private static final int ANY_SCALE = Integer.MAX_VALUE;
+
+  /** PostgreSQL's driver reports a negative scale as an unsigned number of 11 bits. */
+  private static final int SCALE_RANGE = 2048;
 
   /**
    * A column that exists.
    *
-   * @param scale -1 if it takes any number of decimal places
+   * @param scale its decimal places, which are negative if it rounds to tens or more
    * @param required whether an insert must give it a value
    */
   record Found(String name, int type, String typeName, int size, int scale, boolean required) {
     /** PostgreSQL's types, which parse their text. */
     boolean isJson() {
       return typeName.equals("json") || typeName.equals("jsonb");
+    }
+
+    /** Whether the database would store another number, which it does without an error. */
+    boolean rounds(BigDecimal number) {
+      BigDecimal digits = number.stripTrailingZeros();
+      return number.signum() != 0
+          && (digits.scale() > scale || (typeName.equals("DECFLOAT") && digits.precision() > size));
+    }
+
+    /** Whether a text is too long. PostgreSQL would cut off blanks without an error. */
+    boolean cuts(String text) {
+      return type == Types.VARCHAR && size > 0 && text.length() > size
+          && text.codePointCount(0, text.length()) > size;
     }
   }
 
@@ -55,12 +73,15 @@ final class Schema {
     String typeName = row.getString("TYPE_NAME");
     int scale = row.getInt("DECIMAL_DIGITS");
     boolean anyScale = row.wasNull() || typeName.equals("DECFLOAT");
+    if (typeName.equals("numeric") && scale >= SCALE_RANGE / 2) {
+      scale = (scale % SCALE_RANGE) - SCALE_RANGE;
+    }
     return new Found(
         row.getString("COLUMN_NAME"),
         row.getInt("DATA_TYPE"),
         typeName,
         row.getInt("COLUMN_SIZE"),
-        anyScale ? -1 : scale,
+        anyScale ? ANY_SCALE : scale,
         row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls
             && row.getString("COLUMN_DEF") == null
             && !"YES".equals(row.getString("IS_AUTOINCREMENT"))
@@ -113,14 +134,18 @@ final class Schema {
                 misfits.add(
                     "column %s is NOT NULL, want a default, because the sink does not fill it"
                         .formatted(Session.quoted(one.name()))));
-    List<String> primaryKey =
-        Session.all(
-            session.connection.getMetaData().getPrimaryKeys(null, session.schema(), table),
-            row -> row.getString("COLUMN_NAME"));
-    if (!primaryKey.equals(List.of(Rows.ID))) {
-      misfits.add("its primary key is %s, want [%s]".formatted(primaryKey, Rows.ID));
+    // The primary key of a partitioned table must include the columns that divide it.
+    List<String> primaryKey = primaryKey(session, table);
+    if (!primaryKey.contains(Rows.ID)) {
+      misfits.add("its primary key is %s, want one with %s".formatted(primaryKey, Rows.ID));
     }
     return misfits;
+  }
+
+  static List<String> primaryKey(Session session, String table) throws SQLException {
+    return Session.all(
+        session.connection.getMetaData().getPrimaryKeys(null, session.schema(), table),
+        row -> row.getString("COLUMN_NAME"));
   }
 
   private static boolean fits(Column.Type type, Found found) {
@@ -133,7 +158,7 @@ final class Schema {
           Set.of(Types.NUMERIC, Types.DECIMAL, Types.BIGINT, Types.INTEGER).contains(found.type());
       case TIME ->
           (found.type() == Types.TIMESTAMP_WITH_TIMEZONE || found.typeName().equals("timestamptz"))
-              && (found.scale() < 0 || found.scale() >= MICROSECOND_DIGITS);
+              && found.scale() >= MICROSECOND_DIGITS;
       case BYTES ->
           found.typeName().equals("bytea")
               || Set.of(Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB).contains(found.type());

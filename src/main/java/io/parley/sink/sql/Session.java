@@ -19,6 +19,7 @@ final class Session implements AutoCloseable {
   }
 
   final Connection connection;
+  final String product;
   final boolean h2;
   final boolean postgres;
   private final @Nullable String schema;
@@ -26,7 +27,7 @@ final class Session implements AutoCloseable {
 
   private Session(Connection connection, @Nullable String schema) throws SQLException {
     this.connection = connection;
-    String product = connection.getMetaData().getDatabaseProductName();
+    this.product = connection.getMetaData().getDatabaseProductName();
     this.h2 = product.equals("H2");
     this.postgres = product.equals("PostgreSQL");
     this.schema = schema;

@@ -1,5 +1,10 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.Origin;
+import io.parley.replica.ReplicaState;
+import io.parley.sink.NodeLog;
+import java.util.Optional;
+import java.util.Set;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.sink.Message;
@@ -25,11 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqlTarget implements Target {
   private static final int BATCH = 1000;
-  private static final int ERASURES_AT_ONCE = 256;
   private static final String DUPLICATE_KEY = "23505";
 
-  /** Invalid data, a violated constraint, a value too large for an index, a trigger's exception. */
-  private static final List<String> REFUSALS = List.of("22", "23", "54", "P0001");
+  /** Invalid data, a violated constraint, a view's check, a value too large for an index, a trigger's exception. */
+  private static final List<String> REFUSALS = List.of("22", "23", "44", "54", "P0001");
 
   /** Finds a server's data source by its name. */
   public interface DataSources {
@@ -44,31 +48,56 @@ public final class SqlTarget implements Target {
   private final DataSources sources;
   private final Rows rows;
   private final String sink;
+  private final NodeLog log;
+  private final Restores restores;
 
-  /** Empty until the table is known to fit, and again after an outage. */
+  /** As of the last time that the table was found to fit. */
   private Map<String, Schema.Found> columns = Map.of();
 
+  /** False until the table is known to fit, and again after an outage. */
+  private boolean prepared;
+
   private long epoch;
-  private Cursor expected = new Cursor(VersionVector.EMPTY, VersionVector.EMPTY);
+  private Cursor expected = new Cursor(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY);
   private VersionVector refused = VersionVector.EMPTY;
 
   /** Whether ids were taken last time, so that the next rows look for theirs first. */
   private boolean overlaps;
 
+  /** Whether the primary key rules out a second row with an id. That of a partitioned table cannot. */
+  private boolean uniqueIds;
+
+  private VersionVector deliveredEarlier = VersionVector.EMPTY;
+
+  /** Whether the table's detached rows must be counted again. */
+  private boolean detached = true;
+
+  /** Whether the table has rows of a fork's given-up side. */
+  private boolean moved;
+
+  private @Nullable Loss loss;
+
   /**
    * @param view null: whole entries
    */
   public SqlTarget(
-      String name, SinkDefinition.Sql sql, @Nullable ViewDefinition view, DataSources sources) {
+      String name, SinkDefinition.Sql sql, @Nullable ViewDefinition view, DataSources sources, NodeLog log) {
     this.sql = sql;
     this.sources = sources;
     this.rows = new Rows(view);
     this.sink = name + " " + rows.fingerprint();
+    this.log = log;
+    this.restores = new Restores(log);
   }
 
   @Override
   public int batch() {
     return BATCH;
+  }
+
+  @Override
+  public void expectEntriesUpTo(VersionVector delivered) {
+    deliveredEarlier = delivered;
   }
 
   @Override
@@ -80,15 +109,21 @@ public final class SqlTarget implements Target {
             session -> {
               // Someone may have dropped the table, or altered a column so that it would round.
               boolean fits =
-                  !columns.isEmpty() && columns.equals(Schema.read(session, sql.table()));
+                  prepared && columns.equals(Schema.read(session, sql.table()));
               State state = fits ? positions(session).read().orElse(null) : null;
               if (state == null || !state.owner().sink().equals(sink)) {
                 state = prepare(session);
               }
-              while (!state.cursors().containsKey(epoch) || !Upkeep.isDone(state, past)) {
-                state = keepUp(session, past, true);
+              uniqueIds = Schema.primaryKey(session, sql.table()).size() == 1;
+              state = keepUp(session, state, past);
+              if (!state.cursors().containsKey(epoch)) {
+                state = beginEpoch(session, past);
               }
-              return Objects.requireNonNull(state.cursors().get(epoch));
+              Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
+              if (detached || !cursor.equals(expected)) {
+                countDetached(session, state);
+              }
+              return cursor;
             });
     refused = expected.refused();
     // The node that has parked an entry may be gone before its peers have heard of that.
@@ -99,6 +134,12 @@ public final class SqlTarget implements Target {
 
   /** Creates the table or checks it, and makes it this sink's. */
   private State prepare(Session session) throws SQLException, TargetException {
+    if (!session.h2 && !session.postgres) {
+      throw TargetException.outage(
+          "Data source \"%s\" is a database of %s, but a sink needs PostgreSQL or H2"
+              .formatted(sql.dataSource(), session.product),
+          null);
+    }
     Positions positions = positions(session);
     Map<String, Schema.Found> found = Schema.read(session, sql.table());
     if (found.isEmpty()) {
@@ -130,23 +171,97 @@ public final class SqlTarget implements Target {
     State state = locked(session);
     session.connection.commit();
     columns = found;
+    prepared = true;
     return state;
   }
 
-  /** Commits one step of the work that is due, and returns the state after it. */
-  private State keepUp(Session session, Past past, boolean sending)
+  /** Follows forks, restores and erasures, with a commit for each step. Returns the new state. */
+  private State keepUp(Session session, State before, Past past)
       throws SQLException, TargetException {
     Positions positions = positions(session);
+    State state = before;
+    // First, because an erasure must find the rows whose versions now name other entries.
+    if (Upkeep.hasFollowedForks(state, past)) {
+      state = followRestores(session, state, past);
+    }
+    while (!Upkeep.isDone(state, past)) {
+      Upkeep.step(locked(session), past, table(session), positions, log);
+      state = positions.read().orElseThrow();
+      session.connection.commit();
+      if (detached || !past.moved().all().isEmpty()) {
+        countDetached(session, state);
+      }
+    }
+    return followRestores(session, state, past);
+  }
+
+  private State followRestores(Session session, State before, Past past)
+      throws SQLException, TargetException {
+    if (restores.due(before).isEmpty()) {
+      return before;
+    }
+    locked(session);
+    Restores.Finding finding = restores.compare(table(session), positions(session), past);
+    State state = positions(session).read().orElseThrow();
+    session.connection.commit();
+    restores.committed(finding);
+    if (finding.lostErasures()) {
+      loss = new Loss(0, true);
+    }
+    countDetached(session, state);
+    return state;
+  }
+
+  private void countDetached(Session session, State state) throws SQLException {
+    Set<Origin> origins = restores.origins(state);
+    long lost = table(session).countDetached(origins, Table.LOST);
+    moved = table(session).countDetached(origins, Table.MOVED) > 0;
+    detached = lost > 0;
+    loss = new Loss(lost, loss != null && loss.erasures());
+  }
+
+  @Override
+  public Optional<Loss> takeLoss() {
+    Optional<Loss> found = Optional.ofNullable(loss);
+    loss = null;
+    return found;
+  }
+
+  /** Deletes the rows of a fork's given-up side that no copy has taken over. */
+  @Override
+  public void caughtUp() throws TargetException {
+    if (moved) {
+      moved =
+          connected(
+              session -> {
+                table(session).deleteDetached(restores.origins(locked(session)), Table.MOVED);
+                session.connection.commit();
+                return false;
+              });
+    }
+  }
+
+  private State beginEpoch(Session session, Past past) throws SQLException, TargetException {
+    Positions positions = positions(session);
     State state = locked(session);
-    Upkeep.step(state, past, table(session), positions, ERASURES_AT_ONCE);
-    if (sending && !state.cursors().containsKey(epoch)) {
+    if (!state.cursors().containsKey(epoch)) {
+      VersionVector reached = VersionVector.EMPTY;
+      VersionVector times = VersionVector.EMPTY;
+      for (Cursor other : state.cursors().values()) {
+        reached = reached.merge(other.reached());
+        times = times.merge(other.times());
+      }
+      if (!reached.covers(deliveredEarlier)) {
+        throw new TargetException(
+            TargetException.Kind.EMPTIED, about("was dropped or restored from a backup"));
+      }
       positions.deleteBefore(epoch);
       positions.put(
-          epoch, new Cursor(past.moved().correct(VersionVector.EMPTY), VersionVector.EMPTY));
+          epoch, new Cursor(past.moved().correct(VersionVector.EMPTY), VersionVector.EMPTY, times));
+      state = positions.read().orElseThrow();
     }
-    State next = positions.read().orElseThrow();
     session.connection.commit();
-    return next;
+    return state;
   }
 
   private State locked(Session session) throws SQLException, TargetException {
@@ -167,7 +282,7 @@ public final class SqlTarget implements Target {
 
   @Override
   public void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException {
-    Cursor next = new Cursor(expected.reached().merge(cursor), refused);
+    Cursor next = new Cursor(expected.reached().merge(cursor), refused, timesOf(cursor));
     if (messages.isEmpty() && next.equals(expected)) {
       return;
     }
@@ -178,9 +293,15 @@ public final class SqlTarget implements Target {
               while (!write(session, all, next, past)) {
                 session.connection.rollback();
               }
-              session.connection.commit();
               return next;
             });
+  }
+
+  private VersionVector timesOf(VersionVector cursor) {
+    ReplicaState here = log.state();
+    Map<Origin, Long> times = cursor.above(expected.reached());
+    times.replaceAll((origin, version) -> here.of(origin).timestamp());
+    return expected.times().merge(VersionVector.of(times));
   }
 
   /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
@@ -193,15 +314,15 @@ public final class SqlTarget implements Target {
     positions(session).put(epoch, next);
     Upkeep.inserting(state.owner(), past, positions(session));
     Table table = table(session);
-    boolean careful = overlaps;
+    boolean careful = overlaps || !uniqueIds;
     try {
-      Collection<Rows.Source> fresh = all;
       if (careful) {
-        Table.Displaced displaced = table.displace(all);
-        fresh = displaced.rows();
-        overlaps = displaced.any();
+        overlaps = new Placing(table, rows).write(all);
+      } else {
+        table.insert(all);
       }
-      table.insert(rows.columns, columns, fresh);
+      // Deferred constraints are checked only now.
+      session.connection.commit();
       return true;
     } catch (SQLException e) {
       String code = String.valueOf(cause(e).getSQLState());
@@ -231,8 +352,8 @@ public final class SqlTarget implements Target {
             positions.claim(sink);
             state = locked(session);
           }
-          while (state.owner().sink().equals(sink) && !Upkeep.isDone(state, past)) {
-            state = keepUp(session, past, false);
+          if (state.owner().sink().equals(sink)) {
+            keepUp(session, state, past);
           }
           return true;
         });
@@ -243,7 +364,7 @@ public final class SqlTarget implements Target {
     return connected(
         session -> {
           prepare(session);
-          table(session).insert(rows.columns, columns, List.of(rows.sample(sample)));
+          table(session).insert(List.of(rows.sample(sample)));
           return about("took a sample row, which was rolled back");
         });
   }
@@ -255,7 +376,7 @@ public final class SqlTarget implements Target {
       throw TargetException.outage(
           "The server has no data source \"%s\"".formatted(sql.dataSource()), e);
     } catch (SQLException e) {
-      columns = Map.of();
+      prepared = false;
       throw TargetException.outage(sql.dataSource() + ": " + describe(e), e);
     }
   }
@@ -286,6 +407,6 @@ public final class SqlTarget implements Target {
   }
 
   private Table table(Session session) {
-    return new Table(session, sql.table());
+    return new Table(session, sql.table(), rows.columns, columns);
   }
 }

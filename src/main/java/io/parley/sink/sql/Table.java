@@ -1,5 +1,7 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.Origin;
+import java.util.ArrayList;
 import static io.parley.sink.sql.Session.quoted;
 
 import io.parley.replica.EntryRef;
@@ -22,15 +24,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The statements on a sink's table, within the caller's transaction. */
-record Table(Session session, String name) {
-  private static final int LOOKUP_IDS = 200;
+/**
+ * The statements on a sink's table, within the caller's transaction. A row that stays is changed in
+ * place, because its other columns and the rows that refer to it are not the sink's.
+ *
+ * @param columns the sink's own
+ * @param found all that the table has
+ */
+record Table(Session session, String name, List<Column> columns, Map<String, Schema.Found> found) {
+  /** The version of a row whose entry the log has lost. */
+  static final long LOST = 0;
 
-  /**
-   * @param rows those to insert
-   * @param any whether an id was taken
-   */
-  record Displaced(Collection<Rows.Source> rows, boolean any) {}
+  /** The version of a row of a fork's given-up side, until its copy takes it over. */
+  static final long MOVED = -1;
+
+  private static final int LOOKUP_VALUES = 200;
+
+  /** What ties a row to its entry. */
+  record Mark(long version, @Nullable String digest) {}
 
   private String target() {
     return session.qualified(name);
@@ -40,45 +51,59 @@ record Table(Session session, String name) {
     return session.query("SELECT 1 FROM " + target() + " FETCH FIRST ROW ONLY", row -> 1).isEmpty();
   }
 
-  /**
-   * @param found the table's columns
-   */
-  void insert(List<Column> columns, Map<String, Schema.Found> found, Collection<Rows.Source> rows)
+  void insert(Collection<Rows.Source> rows) throws SQLException {
+    String sql = "INSERT INTO %s (%s) VALUES (%s)";
+    write(sql.formatted(target(), names(columns, ""), marks(columns.size())), columns, rows);
+  }
+
+  /** Sets the sink's columns in the rows with these ids. */
+  void update(Collection<Rows.Source> rows) throws SQLException {
+    List<Column> set = columns.stream().filter(one -> !one.name().equals(Rows.ID)).toList();
+    write(
+        "UPDATE %s SET %s WHERE %s = ?".formatted(target(), names(set, " = ?"), quoted(Rows.ID)),
+        Stream.concat(set.stream(), columns.stream().filter(one -> !set.contains(one))).toList(),
+        rows);
+  }
+
+  void delete(Collection<String> ids) throws SQLException {
+    for (String id : ids) {
+      session.update("DELETE FROM %s WHERE %s = ?".formatted(target(), quoted(Rows.ID)), id);
+    }
+  }
+
+  private static String names(List<Column> some, String suffix) {
+    return some.stream().map(one -> quoted(one.name()) + suffix).collect(Collectors.joining(", "));
+  }
+
+  private void write(String sql, List<Column> bound, Collection<Rows.Source> rows)
       throws SQLException {
     if (rows.isEmpty()) {
       return;
     }
     List<Schema.Found> types =
-        columns.stream().map(one -> Objects.requireNonNull(found.get(one.name()))).toList();
-    String sql =
-        "INSERT INTO %s (%s) VALUES (%s)"
-            .formatted(
-                target(),
-                columns.stream().map(one -> quoted(one.name())).collect(Collectors.joining(", ")),
-                marks(columns.size()));
-    try (PreparedStatement insert = session.prepare(sql)) {
+        bound.stream().map(one -> Objects.requireNonNull(found.get(one.name()))).toList();
+    try (PreparedStatement statement = session.prepare(sql)) {
       for (Rows.Source row : rows) {
-        for (int i = 0; i < columns.size(); i++) {
-          Column column = columns.get(i);
-          bind(insert, i + 1, column.type(), types.get(i), column.value().apply(row));
+        for (int i = 0; i < bound.size(); i++) {
+          Column column = bound.get(i);
+          bind(statement, i + 1, column.type(), types.get(i), column.value().apply(row));
         }
-        insert.addBatch();
+        statement.addBatch();
       }
-      insert.executeBatch();
+      statement.executeBatch();
     }
   }
 
   private void bind(
       PreparedStatement insert, int at, Column.Type type, Schema.Found to, @Nullable Object value)
       throws SQLException {
-    // A database would round without an error.
-    if (value instanceof BigDecimal number
-        && to.scale() >= 0
-        && number.stripTrailingZeros().scale() > to.scale()) {
+    if (value instanceof BigDecimal number && to.rounds(number)) {
       throw new SQLDataException(
-          "column %s has %d decimal places, and would round %s"
-              .formatted(quoted(to.name()), to.scale(), number.toPlainString()),
-          "22003");
+          "column %s would round %s".formatted(quoted(to.name()), number.toPlainString()), "22003");
+    }
+    if (value instanceof String text && to.cuts(text)) {
+      throw new SQLDataException(
+          "column %s takes only %d characters".formatted(quoted(to.name()), to.size()), "22001");
     }
     if (session.postgres && value instanceof String text && text.indexOf('\0') >= 0) {
       throw new SQLDataException(
@@ -97,41 +122,52 @@ record Table(Session session, String name) {
     return String.join(", ", Collections.nCopies(count, "?"));
   }
 
-  /**
-   * Makes room for rows whose ids may be taken. Of two entries with an id, the earlier one stays,
-   * as in a view. An entry that is sent again replaces its own row.
-   */
-  Displaced displace(List<Rows.Source> rows) throws SQLException {
-    Map<String, Rows.Source> kept = new LinkedHashMap<>();
-    rows.forEach(
-        row ->
-            kept.merge(
-                row.id(), row, (a, b) -> b.entry().timestamp() < a.entry().timestamp() ? b : a));
-    boolean any = kept.size() < rows.size();
-    List<String> ids = List.copyOf(kept.keySet());
-    String byId = " FROM %s WHERE %s".formatted(target(), quoted(Rows.ID));
-    try (PreparedStatement delete = session.prepare("DELETE" + byId + " = ?")) {
-      for (int from = 0; from < ids.size(); from += LOOKUP_IDS) {
-        List<String> some = ids.subList(from, Math.min(ids.size(), from + LOOKUP_IDS));
-        String sql =
-            "SELECT %s, %s%s IN (%s)"
-                .formatted(quoted(Rows.ID), quoted(Rows.APPENDED), byId, marks(some.size()));
-        for (Map.Entry<String, Long> stored :
-            session.query(
-                sql, row -> Map.entry(row.getString(1), row.getLong(2)), some.toArray())) {
-          any = true;
-          if (stored.getValue()
-              < Objects.requireNonNull(kept.get(stored.getKey())).entry().timestamp()) {
-            kept.remove(stored.getKey());
-          } else {
-            delete.setString(1, stored.getKey());
-            delete.addBatch();
-          }
-        }
-      }
-      delete.executeBatch();
+  /** The rows with these ids. */
+  List<Stored> find(Collection<String> ids) throws SQLException {
+    return among("", List.of(), Rows.ID, List.copyOf(ids));
+  }
+
+  /** The rows of an origin's entries with these versions. */
+  List<Stored> find(Origin origin, List<Long> versions) throws SQLException {
+    return among(
+        quoted(Rows.ORIGIN) + " = ? AND ", List.of(origin.toString()), Rows.VERSION, versions);
+  }
+
+  private List<Stored> among(String condition, List<?> first, String column, List<?> values)
+      throws SQLException {
+    List<Stored> rows = new ArrayList<>();
+    for (int from = 0; from < values.size(); from += LOOKUP_VALUES) {
+      List<?> some = values.subList(from, Math.min(values.size(), from + LOOKUP_VALUES));
+      rows.addAll(
+          select(
+              "%s%s IN (%s)".formatted(condition, quoted(column), marks(some.size())),
+              Stream.concat(first.stream(), some.stream()).toArray()));
     }
-    return new Displaced(kept.values(), any);
+    return rows;
+  }
+
+  /** The first rows after an id, in the database's order. */
+  List<Stored> page(String after, int max) throws SQLException {
+    return select(
+        "%1$s > ? ORDER BY %1$s FETCH FIRST %2$s ROWS ONLY".formatted(quoted(Rows.ID), max), after);
+  }
+
+  private List<Stored> select(String where, Object... values) throws SQLException {
+    return session.query(
+        "SELECT %s FROM %s WHERE %s".formatted(names(columns, ""), target(), where),
+        row -> Stored.read(row, columns, found),
+        values);
+  }
+
+  /** An origin's last rows up to a version, the latest first. */
+  List<Mark> marks(Origin origin, long upTo, int max) throws SQLException {
+    return session.query(
+        "SELECT %1$s, %2$s FROM %3$s WHERE %4$s = ? AND %1$s BETWEEN 1 AND ? ORDER BY %1$s DESC FETCH FIRST %5$s ROWS ONLY"
+            .formatted(
+                quoted(Rows.VERSION), quoted(Rows.DIGEST), target(), quoted(Rows.ORIGIN), max),
+        row -> new Mark(row.getLong(1), row.getString(2)),
+        origin.toString(),
+        upTo);
   }
 
   /** Deletes the rows whose entries {@link ErasureCell#covers} would name. */
@@ -145,9 +181,9 @@ record Table(Session session, String name) {
       values = new Object[] {hash, erasure.absence().time()};
     } else {
       where =
-          "%s = ? AND %s = ? AND %s = ?"
+          "%s = ? AND %s IN (?, ?, ?) AND %s = ?"
               .formatted(quoted(Rows.ORIGIN), quoted(Rows.VERSION), quoted(Rows.DIGEST));
-      values = new Object[] {entry.origin().toString(), entry.version(), hash};
+      values = new Object[] {entry.origin().toString(), entry.version(), LOST, MOVED, hash};
     }
     String stream = quoted(Rows.STREAM);
     String rows = " FROM " + target() + " WHERE " + where;
@@ -162,13 +198,46 @@ record Table(Session session, String name) {
     }
   }
 
-  /** Deletes the rows of versions that may name other entries now. */
-  void remove(MovedRange range) throws SQLException {
+  /**
+   * Takes their versions from rows, because those may name other entries now.
+   *
+   * @param mark {@link #LOST} or {@link #MOVED}
+   */
+  void detach(Origin origin, long after, long upTo, long mark) throws SQLException {
     session.update(
-        "DELETE FROM %s WHERE %s = ? AND %s BETWEEN ? AND ?"
-            .formatted(target(), quoted(Rows.ORIGIN), quoted(Rows.VERSION)),
-        range.origin().toString(),
-        range.after() + 1,
-        range.upTo());
+        "UPDATE %1$s SET %2$s = ? WHERE %3$s = ? AND %2$s BETWEEN ? AND ?"
+            .formatted(target(), quoted(Rows.VERSION), quoted(Rows.ORIGIN)),
+        mark,
+        origin.toString(),
+        after + 1,
+        upTo);
+  }
+
+  long countDetached(Collection<Origin> origins, long mark) throws SQLException {
+    long count = 0;
+    for (Origin origin : origins) {
+      String sql = "SELECT COUNT(*)" + withMark();
+      count += session.query(sql, row -> row.getLong(1), origin.toString(), mark).get(0);
+    }
+    return count;
+  }
+
+  void deleteDetached(Collection<Origin> origins, long mark) throws SQLException {
+    for (Origin origin : origins) {
+      session.update("DELETE" + withMark(), origin.toString(), mark);
+    }
+  }
+
+  private String withMark() {
+    return " FROM %s WHERE %s = ? AND %s = ?"
+        .formatted(target(), quoted(Rows.ORIGIN), quoted(Rows.VERSION));
+  }
+
+  void deleteIfDetached(String id) throws SQLException {
+    session.update(
+        "DELETE FROM %s WHERE %s = ? AND %s <= ?"
+            .formatted(target(), quoted(Rows.ID), quoted(Rows.VERSION)),
+        id,
+        LOST);
   }
 }

@@ -1,5 +1,10 @@
 package io.parley.sink.sql;
 
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.sink.Message;
+import io.parley.sink.NodeLog;
+import java.util.function.Function;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.MovedRange;
@@ -19,48 +24,80 @@ import java.util.stream.Collectors;
  * they are applied again after it is restored from a backup.
  */
 final class Upkeep {
+  private static final int ERASURES_AT_ONCE = 256;
+
   private Upkeep() {}
 
   static boolean isDone(State state, Target.Past past) {
+    return hasFollowedForks(state, past)
+        && past.erasures().all().stream().allMatch(state.owner()::hasHad);
+  }
+
+  static boolean hasFollowedForks(State state, Target.Past past) {
     return state.owner().moves() >= past.moved().all().size()
-        && state.owner().erased().covers(stamps(past.erasures().all()))
         && state.cursors().values().stream()
             .allMatch(one -> past.moved().correct(one.reached()).equals(one.reached()));
   }
 
   /** Call it under the lock. */
-  static void step(State state, Target.Past past, Table table, Positions positions, int maxErasures)
+  static void step(State state, Target.Past past, Table table, Positions positions, NodeLog log)
       throws SQLException {
     for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
       VersionVector reached = one.getValue().reached();
       VersionVector refused = one.getValue().refused();
       for (MovedRanges.Recorded moved : past.moved().all()) {
         MovedRange range = moved.range();
-        // The entries that the log has in their place then arrive like new ones.
+        // The entries that the log has in their place then arrive, and copies take over the rows.
         if (moved.affects(reached)) {
-          table.remove(range);
+          table.detach(range.origin(), range.after(), range.upTo(), Table.MOVED);
           reached = MovedRanges.lowered(reached, range.origin(), range.after());
           refused = MovedRanges.lowered(refused, range.origin(), range.after());
         }
         reached = moved.accept(reached);
       }
-      positions.put(one.getKey(), new Cursor(reached, refused));
+      positions.put(one.getKey(), new Cursor(reached, refused, one.getValue().times()));
     }
     Owner owner = state.owner();
     int moves = past.moved().all().size();
     // After a fork, the same stamps can name other erasures.
-    VersionVector erased = owner.moves() < moves ? VersionVector.EMPTY : owner.erased();
+    Owner known =
+        owner.moves() < moves
+            ? new Owner(owner.sink(), VersionVector.EMPTY, VersionVector.EMPTY, moves)
+            : owner;
     List<ErasureCell> due =
         past.erasures().all().stream()
-            .filter(one -> one.version() > erased.get(one.origin()))
+            .filter(one -> !known.hasHad(one))
             .sorted(Comparator.comparingLong(ErasureCell::version))
-            .limit(maxErasures)
+            .limit(ERASURES_AT_ONCE)
             .toList();
     for (ErasureCell erasure : due) {
       table.erase(erasure);
+      eraseDetached(erasure, past, table, log);
     }
     positions.put(
-        new Owner(owner.sink(), erased.merge(stamps(due)), Math.max(moves, owner.moves())));
+        new Owner(
+            owner.sink(),
+            known.erased().merge(greatest(due, ErasureCell::version)),
+            known.times().merge(greatest(due, ErasureCell::timestamp)),
+            known.moves()));
+  }
+
+  /** An entry may be erased before it has taken over the row of its earlier self. */
+  private static void eraseDetached(ErasureCell erasure, Target.Past past, Table table, NodeLog log)
+      throws SQLException {
+    EntryRef ref = erasure.entry();
+    if (ref == null) {
+      return;
+    }
+    for (MovedRanges.Recorded moved : past.moved().all()) {
+      if (moved.recorder().equals(ref.origin())) {
+        table.deleteDetached(List.of(moved.range().origin()), Table.MOVED);
+      }
+    }
+    Entry entry = log.header(ref).orElse(null);
+    if (entry != null && entry.header().identity() != null && erasure.coversHeader(entry)) {
+      table.deleteIfDetached(new Message(entry, false).idInView());
+    }
   }
 
   /** A sender that lacks an erasure may insert a row that it covers, which makes it due again. */
@@ -68,16 +105,17 @@ final class Upkeep {
     Owner known =
         new Owner(
             owner.sink(),
-            owner.erased().minimum(stamps(past.erasures().all())),
+            owner.erased().minimum(greatest(past.erasures().all(), ErasureCell::version)),
+            owner.times().minimum(greatest(past.erasures().all(), ErasureCell::timestamp)),
             Math.min(owner.moves(), past.moved().all().size()));
     if (!known.equals(owner)) {
       positions.put(known);
     }
   }
 
-  private static VersionVector stamps(List<ErasureCell> erasures) {
+  private static VersionVector greatest(List<ErasureCell> erasures, Function<ErasureCell, Long> number) {
     return VersionVector.of(
         erasures.stream()
-            .collect(Collectors.toMap(ErasureCell::origin, ErasureCell::version, Math::max)));
+            .collect(Collectors.toMap(ErasureCell::origin, number, Math::max)));
   }
 }

@@ -1,5 +1,11 @@
 package io.parley.node.sink;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import jakarta.json.JsonObject;
+import io.parley.access.Rights;
+import io.parley.api.group.GroupFields;
+import io.parley.api.group.GroupRequest;
+import io.parley.api.group.GroupWrites;
 import io.parley.api.sink.WebhookBodies;
 import io.parley.group.Groups;
 import io.parley.identity.PrivateFile;
@@ -32,11 +38,16 @@ final class SinkNode {
   final ViewNode node;
   private final LocalNetwork network;
   private final Targets targets;
+  Sinks.Parts parts;
   Sinks sinks;
 
   SinkNode(String id, LocalNetwork network, Path secrets, Poster poster, DataSource database) {
+    this(ViewNode.inMemory(id, network), network, secrets, poster, database);
+  }
+
+  SinkNode(ViewNode node, LocalNetwork network, Path secrets, Poster poster, DataSource database) {
     this.network = network;
-    this.node = ViewNode.inMemory(id, network);
+    this.node = node;
     writeSecret(secrets, "hook", SECRET);
     Map<String, String> settings =
         Map.of(
@@ -48,7 +59,7 @@ final class SinkNode {
             "jdbc/dwh");
     this.targets =
         new Targets(
-            Settings.read(name -> Optional.ofNullable(settings.get(name)), id),
+            Settings.read(name -> Optional.ofNullable(settings.get(name)), node.local.id()),
             new WebhookBodies(),
             () -> poster,
             name -> database,
@@ -72,18 +83,8 @@ final class SinkNode {
     }
     node.restartViews();
     DataServices data = node.data;
-    sinks =
-        new Sinks(
-            new Sinks.Parts(
-                node.views,
-                node,
-                node.store,
-                data.groups(),
-                data.polls(),
-                data.groupLag(),
-                network::time),
-            targets,
-            Runnable::run);
+    parts = new Sinks.Parts(node.views, node, node.store, data.groups(), data.polls(), data.groupLag(), network::time);
+    sinks = new Sinks(parts, targets, Runnable::run);
   }
 
   boolean put(String name, String json) {
@@ -92,6 +93,13 @@ final class SinkNode {
 
   void rewind(String name) {
     write(batch -> Groups.rewind(batch, Sinks.groupOf(name), 0, false));
+  }
+
+  /** Rewinds as the API does, and returns the response. */
+  JsonObject rewind(String name, String start) {
+    GroupFields.Body body = GroupFields.body(("{\"start\":\"" + start + "\"}").getBytes(UTF_8));
+    GroupRequest request = new GroupRequest(node.data, Rights.ALL, Sinks.groupOf(name), body, null);
+    return GroupWrites.rewind(request).toCompletableFuture().join().body().get().build();
   }
 
   void settleParked(String name, boolean discard) {

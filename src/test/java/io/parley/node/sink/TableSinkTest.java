@@ -1,5 +1,7 @@
 package io.parley.node.sink;
 
+import io.parley.replica.EntryRef;
+import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,6 +46,15 @@ class TableSinkTest {
     Warehouse open() {
       return Warehouse.inMemory();
     }
+
+    @Test
+    void anotherDatabaseIsRefusedByName() {
+      database.product = "MySQL";
+      a.put(SINK, ENTRIES);
+      assertEquals(
+          "Data source \"jdbc/dwh\" is a database of MySQL, but a sink needs PostgreSQL or H2",
+          a.sinks.test(SINK).join().message());
+    }
   }
 
   @Nested
@@ -52,6 +63,83 @@ class TableSinkTest {
     @Override
     Warehouse open() throws SQLException {
       return new Warehouse(Address.postgres());
+    }
+
+    @Test
+    void aRowThatViolatesADeferredConstraintIsParked() {
+      a.put(SINK, ENTRIES);
+      run(3);
+      database.sql("CREATE TABLE known (name VARCHAR PRIMARY KEY); INSERT INTO known VALUES ('k')");
+      database.sql("ALTER TABLE t ADD FOREIGN KEY (key) REFERENCES known INITIALLY DEFERRED");
+      a.node.append("use", "k", null, "1");
+      a.node.append("use", "unknown", null, "2");
+      a.node.append("use", "k", null, "3");
+      run(3);
+      assertEquals(List.of("1", "3"), payloads());
+      assertTrue(a.parked(SINK).get(0).error().contains("foreign key"));
+    }
+
+    @Test
+    void anEntryThatStopsTheSinkIsNamedAndCanBeSetAside() {
+      a.put(SINK, ENTRIES);
+      run(3);
+      database.sql(
+          "CREATE FUNCTION picky() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+              + " IF NEW.payload = '4' THEN RAISE insufficient_privilege; END IF; RETURN NEW; END $$;"
+              + " CREATE TRIGGER picky BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION picky()");
+      List<Entry> all =
+          Stream.of("1", "2", "3", "4", "5").map(n -> a.node.append("use", "k", null, n)).toList();
+      run(8);
+      EntryRef fourth = EntryRef.of(all.get(3));
+      assertEquals(fourth, a.sinks.status(SINK).blocker().orElseThrow().ref());
+      assertThrows(
+          MergeConflictException.class,
+          () -> a.node.write(a.sinks.settingAside(SINK, EntryRef.of(all.get(4)))));
+
+      a.node.write(a.sinks.settingAside(SINK, fourth));
+      run(3);
+      assertEquals(List.of("1", "2", "3", "5"), payloads());
+      assertEquals(fourth, a.parked(SINK).get(0).ref());
+      assertEquals(SinkStatus.State.RUNNING, a.sinks.status(SINK).state());
+
+      database.sql("DROP TRIGGER picky ON t");
+      a.settleParked(SINK, false);
+      run(3);
+      assertEquals(List.of("1", "2", "3", "4", "5"), payloads());
+    }
+
+    @Test
+    void aNegativeScaleRoundsNothing() {
+      a.node.define("v", VIEW);
+      a.put(SINK, ROWS);
+      run(3);
+      database.sql("ALTER TABLE t ALTER `Sum` TYPE NUMERIC(9,-2)");
+      Stream.of("0", "1200", "1250", "0.5").forEach(amount -> use(null, "'x'", amount));
+      run(3);
+      assertEquals(List.of("0", "1200"), database.sql("SELECT `Sum` FROM t ORDER BY 1"));
+      assertEquals(2, a.parked(SINK).size());
+    }
+
+    @Test
+    void aTableThatIsPartitionedByTimeHasEachEntryOnce() {
+      a.put(SINK, ENTRIES);
+      run(3);
+      database.sql(
+          "ALTER TABLE t RENAME TO model;"
+              + " CREATE TABLE t (LIKE model, PRIMARY KEY (_id, time)) PARTITION BY RANGE (time);"
+              + " CREATE TABLE rest PARTITION OF t DEFAULT");
+      a.node.append("use", "k", "one", "1");
+      a.node.append("use", "ann", null, "2");
+      run(3);
+      network.advanceTo(network.time() + TimeUnit.DAYS.toMicros(400));
+      a.node.append("use", "k", "one", "1");
+      run(3);
+      a.rewind(SINK);
+      run(3);
+      assertEquals(List.of("1", "2"), payloads());
+      a.node.erase("ann");
+      run(3);
+      assertEquals(List.of("1"), payloads());
     }
 
     @Test
@@ -98,11 +186,11 @@ class TableSinkTest {
       SinkNode.run(network, seconds, List.of(a));
     }
 
-    private List<String> payloads() {
+    List<String> payloads() {
       return database.sql("SELECT `payload` FROM `t` ORDER BY `payload`");
     }
 
-    private Entry use(String id, String model, String amount) {
+    Entry use(String id, String model, String amount) {
       return a.node.append(
           "use",
           "acme",
@@ -295,9 +383,11 @@ class TableSinkTest {
     void theRowsOfAForksGivenUpSideAreRemovedAndItsVersionsAreReadAgain() throws TargetException {
       Entry common = a.node.append("use", "k", null, "1");
       Entry givenUp = a.node.append("use", "k", null, "2");
+      SinkDefinition definition =
+          SinkDefinition.Request.parse(ENTRIES.replace('\'', '"'), null).definition();
       Target target =
           new SqlTarget(
-              SINK, new SinkDefinition.Sql("jdbc/dwh", null, "t"), null, name -> database.source);
+              SINK, (SinkDefinition.Sql) definition.destination(), null, name -> database.source, new SinkLog(a.parts, definition));
       Target.Past before = new Target.Past(MovedRanges.NONE, RemovalSet.Erasures.NONE);
       target.open(1, VersionVector.EMPTY, before);
       VersionVector read = a.node.state().version();
@@ -310,6 +400,8 @@ class TableSinkTest {
           new MovedRanges(List.of(new MovedRanges.Recorded(new Origin("a", 7), range)));
       assertEquals(
           moved.correct(read), target.open(1, read, new Target.Past(moved, before.erasures())));
+      assertEquals(List.of("1", "2"), payloads(), "a copy may yet take the row over");
+      target.caughtUp();
       assertEquals(List.of("1"), payloads());
     }
   }

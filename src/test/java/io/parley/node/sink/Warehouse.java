@@ -1,5 +1,6 @@
 package io.parley.node.sink;
 
+import java.sql.DatabaseMetaData;
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -30,6 +31,9 @@ final class Warehouse implements AutoCloseable {
   final DataSource source;
   Fault fault = point -> {};
 
+  /** The name that the database reports; null for its own. */
+  String product;
+
   Warehouse(Address address) {
     this.pool = Database.pool(address);
     this.source =
@@ -57,6 +61,14 @@ final class Warehouse implements AutoCloseable {
       real.commit();
       fault.at("committed");
       return null;
+    }
+    if (product != null && method.getName().equals("getMetaData")) {
+      return proxy(
+          DatabaseMetaData.class,
+          (same, called, with) ->
+              called.getName().equals("getDatabaseProductName")
+                  ? product
+                  : called.invoke(real.getMetaData(), with));
     }
     try {
       return method.invoke(real, arguments);

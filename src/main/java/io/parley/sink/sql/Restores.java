@@ -1,0 +1,140 @@
+package io.parley.sink.sql;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ReplicaState;
+import io.parley.sink.NodeLog;
+import io.parley.sink.Target;
+import io.parley.sink.sql.Positions.Cursor;
+import io.parley.sink.sql.Positions.State;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Notices that the log has lost writes that a table has seen, as after a restore. A restored node
+ * may even use their versions again, so the table's cursor must go back. The rows of the lost
+ * entries stay, because they may be the only copy, and are taken over if the entries come again.
+ *
+ * <p>A log changes its history only while its node is stopped, so each origin is compared once.
+ */
+final class Restores {
+  private static final int ROWS_AT_ONCE = 200;
+
+  /**
+   * The result of a comparison, to be {@link #committed}.
+   *
+   * @param lostErasures whether the table has had erasures that the log has lost
+   */
+  record Finding(Set<Origin> compared, boolean lostErasures) {}
+
+  private final NodeLog log;
+  private final Set<Origin> compared = new HashSet<>();
+
+  Restores(NodeLog log) {
+    this.log = log;
+  }
+
+  /** Every origin that the table may have rows of. */
+  Set<Origin> origins(State state) {
+    Set<Origin> origins = new TreeSet<>(log.state().version().asMap().keySet());
+    for (Cursor cursor : state.cursors().values()) {
+      origins.addAll(cursor.reached().merge(cursor.times()).asMap().keySet());
+    }
+    return origins;
+  }
+
+  /** The origins to compare now. It costs no query. */
+  Set<Origin> due(State state) {
+    VersionVector reached = reached(state);
+    Set<Origin> ahead = reached.above(log.state().version()).keySet();
+    compared.removeAll(ahead);
+    Set<Origin> due = log.isForked() ? new TreeSet<>() : origins(state);
+    due.removeAll(compared);
+    due.removeIf(origin -> ahead.contains(origin) && !log.hasLost(origin, reached.get(origin)));
+    return due;
+  }
+
+  private static VersionVector reached(State state) {
+    return state.cursors().values().stream()
+        .map(Cursor::reached)
+        .reduce(VersionVector.EMPTY, VersionVector::merge);
+  }
+
+  /** Call it under the lock, once the table has followed all resolved forks. */
+  Finding compare(Table table, Positions positions, Target.Past past) throws SQLException {
+    State state = positions.read().orElseThrow();
+    boolean lostErasures = false;
+    Set<Origin> due = due(state);
+    for (Origin origin : due) {
+      if (repair(origin, table, positions)) {
+        long erased = state.owner().times().get(origin);
+        lostErasures |=
+            erased > 0
+                && past.erasures().all().stream()
+                    .noneMatch(one -> one.origin().equals(origin) && one.timestamp() == erased);
+      }
+    }
+    return new Finding(due, lostErasures);
+  }
+
+  void committed(Finding finding) {
+    compared.addAll(finding.compared());
+  }
+
+  /** Returns whether the table had seen another history of the origin. */
+  private boolean repair(Origin origin, Table table, Positions positions) throws SQLException {
+    ReplicaState here = log.state();
+    long end = here.version(origin);
+    List<Table.Mark> last = table.marks(origin, Long.MAX_VALUE, 1);
+    // After a rewind, the table has rows beyond its cursor, which this node may yet receive.
+    boolean behind =
+        !last.isEmpty()
+            && last.get(0).version() > end
+            && !log.hasLost(origin, last.get(0).version());
+    boolean lostRows = !last.isEmpty() && !behind && !isInLog(origin, last.get(0), here);
+    if (lostRows) {
+      end = lastInLog(origin, table, here);
+      table.detach(origin, end, Long.MAX_VALUE, Table.LOST);
+    }
+    boolean found = lostRows;
+    for (Map.Entry<Long, Cursor> one : positions.read().orElseThrow().cursors().entrySet()) {
+      Cursor cursor = one.getValue();
+      long valid = Math.min(end, cursor.reached().get(origin));
+      long time = cursor.times().get(origin);
+      if (time > 0 && time < here.of(origin).timestamp()) {
+        valid = log.firstAfter(origin, time, valid).map(entry -> entry.version() - 1).orElse(valid);
+      }
+      if (lostRows || valid < cursor.reached().get(origin)) {
+        positions.put(one.getKey(), cursor.lowered(origin, valid, here.of(origin).timestamp()));
+        found = true;
+      }
+    }
+    return found;
+  }
+
+  /** The version of the last row whose entry the log has. It then has all earlier ones too. */
+  private long lastInLog(Origin origin, Table table, ReplicaState here) throws SQLException {
+    for (long upTo = here.version(origin); upTo > 0; ) {
+      List<Table.Mark> rows = table.marks(origin, upTo, ROWS_AT_ONCE);
+      for (Table.Mark row : rows) {
+        if (isInLog(origin, row, here)) {
+          return row.version();
+        }
+      }
+      upTo = rows.isEmpty() ? 0 : rows.get(rows.size() - 1).version() - 1;
+    }
+    return 0;
+  }
+
+  private boolean isInLog(Origin origin, Table.Mark row, ReplicaState here) {
+    return row.version() <= here.version(origin)
+        && log.header(new EntryRef(origin, row.version()))
+            .map(entry -> entry.digest().hex().equals(row.digest()))
+            .orElseGet(() -> row.version() <= log.state().cuts().get(origin));
+  }
+}
