@@ -4,11 +4,9 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
-import io.parley.view.index.ViewReader;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** Port: what a table asks its node about the log and the view. Thread-safe. */
+/** Port: what a table asks its node about the log. Thread-safe. */
 public interface NodeLog {
   ReplicaState state();
 
@@ -23,10 +21,4 @@ public interface NodeLog {
 
   /** The first entry above the cut that was appended after a time, up to a version. */
   Optional<Entry> firstAfter(Origin origin, long time, long upTo);
-
-  /** An entry of the sink's streams that still has its body, if need be from the archive. */
-  Optional<Entry> entry(EntryRef ref);
-
-  /** Queries the sink's view, once that has reached the end of the log. It may block. */
-  <T> T view(Function<ViewReader, T> query);
 }

@@ -1,11 +1,11 @@
 package io.parley.sink;
 
-import java.util.Optional;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.view.index.RemovalSet;
 import java.util.List;
+import java.util.Optional;
 
 /** Where a sink delivers. Its methods may block for a timeout. For one thread at a time. */
 public interface Target {

@@ -8,7 +8,10 @@ public final class TargetException extends Exception {
   private static final long serialVersionUID = 1;
 
   public enum Kind {
-    /** The target fails, perhaps only for one entry. The message quotes none, because it outlives erasures. */
+    /**
+     * The target fails, perhaps only for one entry. The message quotes none, because it outlives
+     * erasures.
+     */
     OUTAGE,
     /** The target will not take one of the entries. */
     REFUSED,

@@ -1,6 +1,5 @@
 package io.parley.api.group;
 
-import java.util.OptionalLong;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;

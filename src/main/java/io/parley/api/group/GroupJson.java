@@ -1,6 +1,5 @@
 package io.parley.api.group;
 
-import io.parley.node.group.Skipped;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
@@ -8,6 +7,7 @@ import io.parley.group.Group;
 import io.parley.group.Members;
 import io.parley.group.Partition;
 import io.parley.node.group.GroupLag;
+import io.parley.node.group.Skipped;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.MemberCell;

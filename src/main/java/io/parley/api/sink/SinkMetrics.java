@@ -46,7 +46,10 @@ public final class SinkMetrics {
         "overrun.timestamp.seconds",
         "When entries were last found to be gone before their delivery; 0 if never",
         status.overrun() / 1e6);
-    gauge("skipped.entries", "Undelivered entries that rewinds have skipped", status.skipped().entries());
+    gauge(
+        "skipped.entries",
+        "Undelivered entries that rewinds have skipped",
+        status.skipped().entries());
     gauge("lost.rows", "Rows of a table whose entries the log has lost", status.loss().rows());
     count("delivered", "Entries that this node has delivered", status.delivered());
     count("failures", "Deliveries that have failed at this node", status.failures());

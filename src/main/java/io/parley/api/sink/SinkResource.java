@@ -1,10 +1,9 @@
 package io.parley.api.sink;
 
-import io.parley.replica.EntryRef;
-import io.parley.api.group.GroupFields;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.api.definition.Definitions;
+import io.parley.api.group.GroupFields;
 import io.parley.api.group.GroupReads;
 import io.parley.api.group.GroupRequests;
 import io.parley.api.group.GroupResponse;
@@ -20,6 +19,7 @@ import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.sink.Sinks;
+import io.parley.replica.EntryRef;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

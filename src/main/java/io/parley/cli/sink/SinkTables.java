@@ -1,7 +1,7 @@
 package io.parley.cli.sink;
 
-import io.parley.cli.remote.EntryName;
 import io.parley.cli.group.GroupTables;
+import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;

@@ -1,9 +1,9 @@
 package io.parley.cli.sink;
 
-import io.parley.cli.remote.EntryName;
 import io.parley.cli.group.ParkedChange;
 import io.parley.cli.group.ParkedCommand;
 import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -175,7 +175,9 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
                     name, sink.has("stoppedAt") ? SinkTables.stoppedAt(sink) : "no entry", entry));
       }
       Fields after = api().postOnce(path() + "/parked", Fields.of("ref", stopped.text("ref")));
-      print(after, "Asked the sink to park " + SinkTables.stoppedAt(sink) + SinkTables.ifPaused(after));
+      print(
+          after,
+          "Asked the sink to park " + SinkTables.stoppedAt(sink) + SinkTables.ifPaused(after));
       return Exit.OK;
     }
   }

@@ -1,11 +1,11 @@
 package io.parley.node.group;
 
-import io.parley.replica.DamagedException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.WholeLog;
+import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Partitions;

@@ -1,16 +1,15 @@
 package io.parley.node.sink;
 
-import org.jspecify.annotations.Nullable;
-import io.parley.group.Groups;
-import io.parley.group.internal.EntryTimes;
-import io.parley.node.group.Skipped;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
+import io.parley.group.Groups;
 import io.parley.group.Partition;
+import io.parley.group.internal.EntryTimes;
 import io.parley.node.group.PollService;
 import io.parley.node.group.PollService.Item;
+import io.parley.node.group.Skipped;
 import io.parley.node.writer.Operation;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
@@ -35,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Sends one page of a sink's entries, and acknowledges as much as has arrived. For one use. */
 final class Delivery {
@@ -66,13 +66,22 @@ final class Delivery {
   /**
    * @param wanted whether this node should still send
    */
-  Delivery(Sinks.Parts parts, String sink, Group group, Notes notes, Target target, BooleanSupplier wanted) {
+  Delivery(
+      Sinks.Parts parts,
+      String sink,
+      Group group,
+      Notes notes,
+      Target target,
+      BooleanSupplier wanted) {
     this.parts = parts;
     this.sink = sink;
     this.group = group;
     this.notes = notes;
     this.searching =
-        notes.outage().filter(one -> one.tries() >= TRIES_OF_A_BATCH || one.entry() != null).isPresent();
+        notes
+            .outage()
+            .filter(one -> one.tries() >= TRIES_OF_A_BATCH || one.entry() != null)
+            .isPresent();
     this.target = target;
     this.wanted = wanted;
     this.partition = group.partition(0);
@@ -215,7 +224,8 @@ final class Delivery {
       }
     }
     VersionVector next = cursor.merge(VersionVector.of(ends));
-    boolean setAside = messages.stream().anyMatch(one -> EntryRef.of(one.entry()).equals(notes.aside()));
+    boolean setAside =
+        messages.stream().anyMatch(one -> EntryRef.of(one.entry()).equals(notes.aside()));
     Entry first = items.get(0).entry();
     if (items.size() == 1 && messages.size() == 1) {
       blocker = new SinkStatus.Blocker(EntryRef.of(first), first.stream(), first.sequence());

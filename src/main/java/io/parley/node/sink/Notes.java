@@ -1,18 +1,18 @@
 package io.parley.node.sink;
 
-import io.parley.replica.EntryRef;
-import io.parley.sink.Target;
-import java.util.ArrayList;
-import java.util.function.UnaryOperator;
 import io.parley.node.view.DefinitionService;
+import io.parley.replica.EntryRef;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
+import io.parley.sink.Target;
 import io.parley.view.DefinitionJson;
 import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.parley.node.sink;
 
 import io.parley.crdt.Origin;
-import java.util.stream.Collectors;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.group.GroupService;
@@ -13,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +28,16 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
 
   private static final int MAX_ORIGINS = 64;
 
-  /** Call it in the batch of a rewind, with the group and its cursor from before. It ignores other groups. */
-  public static void record(WriteBatch batch, Group ended, VersionVector cursor, long start, Skipped skipped) {
+  /**
+   * Call it in the batch of a rewind, with the group and its cursor from before. It ignores other
+   * groups.
+   */
+  public static void record(
+      WriteBatch batch, Group ended, VersionVector cursor, long start, Skipped skipped) {
     GroupService.sinkOf(batch::named, ended.name())
         .ifPresent(
-            sink -> Notes.rewound(batch, sink, before -> before.after(ended, cursor, start, skipped)));
+            sink ->
+                Notes.rewound(batch, sink, before -> before.after(ended, cursor, start, skipped)));
   }
 
   private Rewinds after(Group ended, VersionVector cursor, long start, Skipped more) {
@@ -48,11 +53,6 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
         progressed ? cursor : delivered,
         left.plus(more),
         more.entries() > 0 ? start : Math.min(start, skippedBefore));
-  }
-
-  /** The least timestamp of the entries that the target should have. */
-  long expectedFrom(Group group) {
-    return Math.min(Math.min(earliest, skipped.oldest()), group.definition().from());
   }
 
   static Rewinds read(String json) {

@@ -87,7 +87,7 @@ final class Sink {
     return Group.find(parts.store()::named, Sinks.groupOf(name), parts.time().getAsLong());
   }
 
-  Notes notes(@Nullable Group group) {
+  private Notes notes(@Nullable Group group) {
     return Notes.of(parts.views().definitions(), name, group == null ? 0 : group.cell().began());
   }
 
@@ -206,7 +206,11 @@ final class Sink {
       if (e.kind() == TargetException.Kind.EMPTIED) {
         delivery.refill();
       } else if (e.kind() != TargetException.Kind.OVERTAKEN) {
-        failed(e.getMessage(), e.retryAfter(), outage.filter(one -> delivery.delivered() == 0), delivery.blocker());
+        failed(
+            e.getMessage(),
+            e.retryAfter(),
+            outage.filter(one -> delivery.delivered() == 0),
+            delivery.blocker());
       }
     } catch (GroupRefusedException | ReplicationException | StoreException e) {
       // The group has changed meanwhile, or readiness reports the cause.
@@ -215,7 +219,11 @@ final class Sink {
       if (outage.isEmpty()) {
         LOG.log(System.Logger.Level.WARNING, "Sink " + name + " has failed", e);
       }
-      failed(Objects.toString(e.getMessage(), e.toString()), Duration.ZERO, outage, delivery.blocker());
+      failed(
+          Objects.toString(e.getMessage(), e.toString()),
+          Duration.ZERO,
+          outage,
+          delivery.blocker());
     } finally {
       delivered.addAndGet(delivery.delivered());
       recordLoss(target);
@@ -223,7 +231,11 @@ final class Sink {
     return false;
   }
 
-  private void failed(String message, Duration retryAfter, Optional<SinkStatus.Failure> before, SinkStatus.@Nullable Blocker entry) {
+  private void failed(
+      String message,
+      Duration retryAfter,
+      Optional<SinkStatus.Failure> before,
+      SinkStatus.@Nullable Blocker entry) {
     if (retired) {
       return;
     }
@@ -239,7 +251,8 @@ final class Sink {
   }
 
   private void recovered(SinkStatus.Failure last) {
-    record(new SinkStatus.Failure(last.message(), last.node(), last.time(), last.since(), 0, 0, null));
+    record(
+        new SinkStatus.Failure(last.message(), last.node(), last.time(), last.since(), 0, 0, null));
   }
 
   private void record(SinkStatus.Failure failure) {

@@ -6,15 +6,11 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.sink.NodeLog;
-import io.parley.sink.SinkDefinition;
-import io.parley.view.index.ViewReader;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** The node's log and view, as one sink reads them. */
-record SinkLog(Sinks.Parts parts, SinkDefinition definition) implements NodeLog {
+/** The node's log, as a sink's table reads it. */
+record SinkLog(Sinks.Parts parts) implements NodeLog {
   @Override
   public ReplicaState state() {
     return parts.writer().state();
@@ -49,22 +45,5 @@ record SinkLog(Sinks.Parts parts, SinkDefinition definition) implements NodeLog 
     return after >= upTo || upTo > state().version(origin)
         ? Optional.empty()
         : parts.groups().log().local().headers(filter, origin, after, upTo, 1).stream().findFirst();
-  }
-
-  @Override
-  public Optional<Entry> entry(EntryRef ref) {
-    if (!ref.isCoveredBy(state().version())) {
-      return Optional.empty();
-    }
-    return parts
-        .groups()
-        .log()
-        .entry(ref, EntryFilter.ALL.inStreams(definition.streams()))
-        .filter(entry -> entry.hasBody() && !parts.views().removals().erasures().covers(entry));
-  }
-
-  @Override
-  public <T> T view(Function<ViewReader, T> query) {
-    return parts.views().get(Objects.requireNonNull(definition.view())).read(false, query).value();
   }
 }

@@ -1,13 +1,13 @@
 package io.parley.node.sink;
 
-import java.util.Optional;
-import io.parley.replica.EntryRef;
-import io.parley.sink.Target;
-import io.parley.node.group.Skipped;
 import io.parley.group.Group;
 import io.parley.node.group.GroupLag;
+import io.parley.node.group.Skipped;
+import io.parley.replica.EntryRef;
 import io.parley.replica.internal.Definition;
 import io.parley.sink.SinkDefinition;
+import io.parley.sink.Target;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,13 @@ public record SinkStatus(
    * @param entry the one that the target has failed to take when it was sent alone
    */
   public record Failure(
-      String message, String node, long time, long since, long tries, long retry, @Nullable Blocker entry) {
+      String message,
+      String node,
+      long time,
+      long since,
+      long tries,
+      long retry,
+      @Nullable Blocker entry) {
     public boolean isCurrent() {
       return tries > 0;
     }

@@ -1,7 +1,5 @@
 package io.parley.node.sink;
 
-import io.parley.replica.EntryRef;
-import io.parley.replica.PartitionCheckpoint;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
 import io.parley.group.Groups;
@@ -13,9 +11,11 @@ import io.parley.node.view.DefinitionService;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Feed;
 import io.parley.replica.GroupCell;
+import io.parley.replica.PartitionCheckpoint;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;

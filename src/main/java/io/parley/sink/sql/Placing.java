@@ -26,7 +26,9 @@ final class Placing {
 
   /** Returns whether an id was taken. */
   boolean write(List<Rows.Source> all) throws SQLException {
-    table.find(all.stream().map(Rows.Source::id).toList()).forEach(row -> present.put(row.id(), row));
+    table
+        .find(all.stream().map(Rows.Source::id).toList())
+        .forEach(row -> present.put(row.id(), row));
     stored.addAll(present.keySet());
     all.forEach(this::place);
     table.update(written.values().stream().filter(row -> stored.contains(row.id())).toList());
@@ -37,7 +39,9 @@ final class Placing {
   /** Of two equal entries, the earlier one stays. An entry that is sent again mends its own row. */
   private void place(Rows.Source source) {
     Stored row = present.get(source.id());
-    if (row == null || row.isDetached() || row.number(Rows.APPENDED) >= source.entry().timestamp()) {
+    if (row == null
+        || row.isDetached()
+        || row.number(Rows.APPENDED) >= source.entry().timestamp()) {
       put(source);
     }
   }

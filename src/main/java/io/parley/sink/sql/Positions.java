@@ -1,10 +1,10 @@
 package io.parley.sink.sql;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.MovedRanges;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.CursorText;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.MovedRanges;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;

@@ -42,7 +42,9 @@ final class Schema {
 
     /** Whether a text is too long. PostgreSQL would cut off blanks without an error. */
     boolean cuts(String text) {
-      return type == Types.VARCHAR && size > 0 && text.length() > size
+      return type == Types.VARCHAR
+          && size > 0
+          && text.length() > size
           && text.codePointCount(0, text.length()) > size;
     }
   }

@@ -1,13 +1,11 @@
 package io.parley.sink.sql;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.ReplicaState;
-import io.parley.sink.NodeLog;
-import java.util.Optional;
-import java.util.Set;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ReplicaState;
 import io.parley.sink.Message;
+import io.parley.sink.NodeLog;
 import io.parley.sink.SinkDefinition;
 import io.parley.sink.Target;
 import io.parley.sink.TargetException;
@@ -16,10 +14,11 @@ import io.parley.sink.sql.Positions.State;
 import io.parley.view.ViewDefinition;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,10 @@ public final class SqlTarget implements Target {
   private static final int BATCH = 1000;
   private static final String DUPLICATE_KEY = "23505";
 
-  /** Invalid data, a violated constraint, a view's check, a value too large for an index, a trigger's exception. */
+  /**
+   * Invalid data, a violated constraint, a view's check, a value too large for an index, a
+   * trigger's exception.
+   */
   private static final List<String> REFUSALS = List.of("22", "23", "44", "54", "P0001");
 
   /** Finds a server's data source by its name. */
@@ -58,13 +60,16 @@ public final class SqlTarget implements Target {
   private boolean prepared;
 
   private long epoch;
-  private Cursor expected = new Cursor(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY);
+  private Cursor expected =
+      new Cursor(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY);
   private VersionVector refused = VersionVector.EMPTY;
 
   /** Whether ids were taken last time, so that the next rows look for theirs first. */
   private boolean overlaps;
 
-  /** Whether the primary key rules out a second row with an id. That of a partitioned table cannot. */
+  /**
+   * Whether the primary key rules out a second row with an id. That of a partitioned table cannot.
+   */
   private boolean uniqueIds;
 
   private VersionVector deliveredEarlier = VersionVector.EMPTY;
@@ -81,7 +86,11 @@ public final class SqlTarget implements Target {
    * @param view null: whole entries
    */
   public SqlTarget(
-      String name, SinkDefinition.Sql sql, @Nullable ViewDefinition view, DataSources sources, NodeLog log) {
+      String name,
+      SinkDefinition.Sql sql,
+      @Nullable ViewDefinition view,
+      DataSources sources,
+      NodeLog log) {
     this.sql = sql;
     this.sources = sources;
     this.rows = new Rows(view);
@@ -108,8 +117,7 @@ public final class SqlTarget implements Target {
         connected(
             session -> {
               // Someone may have dropped the table, or altered a column so that it would round.
-              boolean fits =
-                  prepared && columns.equals(Schema.read(session, sql.table()));
+              boolean fits = prepared && columns.equals(Schema.read(session, sql.table()));
               State state = fits ? positions(session).read().orElse(null) : null;
               if (state == null || !state.owner().sink().equals(sink)) {
                 state = prepare(session);

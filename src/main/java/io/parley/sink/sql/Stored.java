@@ -1,8 +1,5 @@
 package io.parley.sink.sql;
 
-import io.parley.crdt.Origin;
-import io.parley.replica.EntryRef;
-import io.parley.replica.Stamp;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,23 +53,6 @@ record Stored(Map<String, @Nullable Object> values) {
   /** Whether the log is known not to have its entry; see {@link Table#LOST}. */
   boolean isDetached() {
     return number(Rows.VERSION) <= Table.LOST;
-  }
-
-  /** Empty if it is detached, or no sink has written it. */
-  Optional<EntryRef> ref() {
-    try {
-      Origin origin = Origin.parse(String.valueOf(values.get(Rows.ORIGIN)));
-      return Optional.of(new EntryRef(origin, number(Rows.VERSION)));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
-  }
-
-  /** Whether it was made from the entry with this stamp. */
-  boolean isOf(Stamp stamp) {
-    return number(Rows.VERSION) == stamp.version()
-        && number(Rows.APPENDED) == stamp.timestamp()
-        && stamp.origin().toString().equals(values.get(Rows.ORIGIN));
   }
 
   /** Those of the columns whose values are not the other row's. */

@@ -1,22 +1,20 @@
 package io.parley.sink.sql;
 
-import io.parley.crdt.Origin;
-import java.util.ArrayList;
 import static io.parley.sink.sql.Session.quoted;
 
+import io.parley.crdt.Origin;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.internal.MovedRange;
 import io.parley.replica.internal.Patterns;
 import java.math.BigDecimal;
 import java.sql.PreparedStatement;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,12 +61,6 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
         "UPDATE %s SET %s WHERE %s = ?".formatted(target(), names(set, " = ?"), quoted(Rows.ID)),
         Stream.concat(set.stream(), columns.stream().filter(one -> !set.contains(one))).toList(),
         rows);
-  }
-
-  void delete(Collection<String> ids) throws SQLException {
-    for (String id : ids) {
-      session.update("DELETE FROM %s WHERE %s = ?".formatted(target(), quoted(Rows.ID)), id);
-    }
   }
 
   private static String names(List<Column> some, String suffix) {
@@ -124,32 +116,14 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
 
   /** The rows with these ids. */
   List<Stored> find(Collection<String> ids) throws SQLException {
-    return among("", List.of(), Rows.ID, List.copyOf(ids));
-  }
-
-  /** The rows of an origin's entries with these versions. */
-  List<Stored> find(Origin origin, List<Long> versions) throws SQLException {
-    return among(
-        quoted(Rows.ORIGIN) + " = ? AND ", List.of(origin.toString()), Rows.VERSION, versions);
-  }
-
-  private List<Stored> among(String condition, List<?> first, String column, List<?> values)
-      throws SQLException {
+    List<String> all = List.copyOf(ids);
     List<Stored> rows = new ArrayList<>();
-    for (int from = 0; from < values.size(); from += LOOKUP_VALUES) {
-      List<?> some = values.subList(from, Math.min(values.size(), from + LOOKUP_VALUES));
+    for (int from = 0; from < all.size(); from += LOOKUP_VALUES) {
+      List<String> some = all.subList(from, Math.min(all.size(), from + LOOKUP_VALUES));
       rows.addAll(
-          select(
-              "%s%s IN (%s)".formatted(condition, quoted(column), marks(some.size())),
-              Stream.concat(first.stream(), some.stream()).toArray()));
+          select("%s IN (%s)".formatted(quoted(Rows.ID), marks(some.size())), some.toArray()));
     }
     return rows;
-  }
-
-  /** The first rows after an id, in the database's order. */
-  List<Stored> page(String after, int max) throws SQLException {
-    return select(
-        "%1$s > ? ORDER BY %1$s FETCH FIRST %2$s ROWS ONLY".formatted(quoted(Rows.ID), max), after);
   }
 
   private List<Stored> select(String where, Object... values) throws SQLException {

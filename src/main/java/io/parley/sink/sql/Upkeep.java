@@ -1,14 +1,13 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.sink.Message;
-import io.parley.sink.NodeLog;
-import java.util.function.Function;
-import io.parley.crdt.VersionVector;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.MovedRange;
 import io.parley.replica.internal.MovedRanges;
+import io.parley.sink.Message;
+import io.parley.sink.NodeLog;
 import io.parley.sink.Target;
 import io.parley.sink.sql.Positions.Cursor;
 import io.parley.sink.sql.Positions.Owner;
@@ -17,6 +16,7 @@ import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -113,9 +113,9 @@ final class Upkeep {
     }
   }
 
-  private static VersionVector greatest(List<ErasureCell> erasures, Function<ErasureCell, Long> number) {
+  private static VersionVector greatest(
+      List<ErasureCell> erasures, Function<ErasureCell, Long> number) {
     return VersionVector.of(
-        erasures.stream()
-            .collect(Collectors.toMap(ErasureCell::origin, number, Math::max)));
+        erasures.stream().collect(Collectors.toMap(ErasureCell::origin, number, Math::max)));
   }
 }

@@ -1,7 +1,7 @@
 package io.parley.node.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import jakarta.json.JsonObject;
+
 import io.parley.access.Rights;
 import io.parley.api.group.GroupFields;
 import io.parley.api.group.GroupRequest;
@@ -18,6 +18,7 @@ import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.StreamPolicy;
 import io.parley.sink.webhook.Poster;
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -83,7 +84,15 @@ final class SinkNode {
     }
     node.restartViews();
     DataServices data = node.data;
-    parts = new Sinks.Parts(node.views, node, node.store, data.groups(), data.polls(), data.groupLag(), network::time);
+    parts =
+        new Sinks.Parts(
+            node.views,
+            node,
+            node.store,
+            data.groups(),
+            data.polls(),
+            data.groupLag(),
+            network::time);
     sinks = new Sinks(parts, targets, Runnable::run);
   }
 

@@ -45,7 +45,8 @@ class TableAgreementTest {
 
   abstract static class Cases {
     private static final String SINK = "dwh";
-    private static final String VIEW = "{'streams':'sales','time':'/t','values':{'n':{'sum':'/n'}}}";
+    private static final String VIEW =
+        "{'streams':'sales','time':'/t','values':{'n':{'sum':'/n'}}}";
 
     private LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
     private Path secrets;

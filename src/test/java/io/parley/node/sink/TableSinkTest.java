@@ -1,7 +1,5 @@
 package io.parley.node.sink;
 
-import io.parley.replica.EntryRef;
-import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +14,7 @@ import io.parley.persistence.Address;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.MovedRange;
@@ -31,6 +30,7 @@ import io.parley.view.index.RemovalSet;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -383,11 +383,13 @@ class TableSinkTest {
     void theRowsOfAForksGivenUpSideAreRemovedAndItsVersionsAreReadAgain() throws TargetException {
       Entry common = a.node.append("use", "k", null, "1");
       Entry givenUp = a.node.append("use", "k", null, "2");
-      SinkDefinition definition =
-          SinkDefinition.Request.parse(ENTRIES.replace('\'', '"'), null).definition();
       Target target =
           new SqlTarget(
-              SINK, (SinkDefinition.Sql) definition.destination(), null, name -> database.source, new SinkLog(a.parts, definition));
+              SINK,
+              new SinkDefinition.Sql("jdbc/dwh", null, "t"),
+              null,
+              name -> database.source,
+              new SinkLog(a.parts));
       Target.Past before = new Target.Past(MovedRanges.NONE, RemovalSet.Erasures.NONE);
       target.open(1, VersionVector.EMPTY, before);
       VersionVector read = a.node.state().version();

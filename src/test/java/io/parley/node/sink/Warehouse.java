@@ -1,6 +1,5 @@
 package io.parley.node.sink;
 
-import java.sql.DatabaseMetaData;
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -10,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
