@@ -6349,6 +6349,49 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: parkSinkEntry
+      tags: [sinks]
+      summary: Set aside the entry at which the sink has stopped
+      description: Needs `parley-admin`, and is audited. The sending node parks the entry at its next try.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SinkParking'}}}
+      responses:
+        '200':
+          description: Requested
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/sinks/{sink}/parked/replay:
     post:
       operationId: replaySinkParked
@@ -9372,6 +9415,36 @@ components:
         error: {$ref: '#/components/schemas/SinkFailure'}
         problem: {type: string, description: Why the responding node cannot deliver or erase}
         overrun: {type: string, format: date-time, description: When entries were last found to have expired or been lost before their delivery}
+        stoppedAt:
+          type: object
+          description: The entry that the target has failed to take when it was sent alone
+          required: [ref, stream, origin, sequence]
+          properties:
+            ref: {type: string}
+            stream: {type: string}
+            origin: {type: string}
+            sequence: {type: integer, format: int64}
+        skipped: {$ref: '#/components/schemas/SkippedEntries'}
+        lost:
+          type: object
+          description: Present if the log has lost writes that the table has had, as in a restore
+          required: [rows, erasures]
+          properties:
+            rows: {type: integer, format: int64, description: The rows whose entries the log no longer has}
+            erasures: {type: boolean, description: Whether the log has lost erasures. The next rewind resets it}
+    SkippedEntries:
+      type: object
+      description: Unhandled entries before the start. A group reports those of one rewind in its response, and a sink shows them until a rewind includes them
+      required: [entries, exact, oldest]
+      properties:
+        entries: {type: integer, format: int64}
+        exact: {type: boolean, description: False for a lower limit or an estimate}
+        oldest: {$ref: '#/components/schemas/Time'}
+    SinkParking:
+      type: object
+      required: [ref]
+      properties:
+        ref: {type: string, description: The `ref` of the sink's `stoppedAt`}
     SinkFailure:
       type: object
       description: The last delivery that has failed
@@ -9590,6 +9663,7 @@ components:
         members: {type: array, items: {$ref: '#/components/schemas/GroupMember'}}
         assignments: {type: array, items: {$ref: '#/components/schemas/PartitionAssignment'}}
         overrun: {type: boolean, description: True if a partition is overrun}
+        skipped: {$ref: '#/components/schemas/SkippedEntries'}
     GroupPage:
       type: object
       required: [items]
@@ -10086,7 +10160,7 @@ components:
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state, or the group belongs to a sink.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SinkConflict:
-      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, a sink with a table is deleted without `force`,
+      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, a sink with a table is deleted without `force`, an entry cannot be set aside,
         or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SiteConflict:
