@@ -7,6 +7,7 @@ import io.parley.group.Group;
 import io.parley.group.Members;
 import io.parley.group.Partition;
 import io.parley.node.group.GroupLag;
+import io.parley.node.group.Skipped;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.MemberCell;
@@ -52,6 +53,13 @@ public final class GroupJson {
         .add("entries", lag.entries())
         .add("seconds", lag.seconds())
         .add("exact", lag.exact());
+  }
+
+  public static JsonObjectBuilder skipped(Skipped skipped) {
+    return Json.object()
+        .add("entries", skipped.entries())
+        .add("exact", skipped.exact())
+        .add("oldest", Times.rfc3339(skipped.oldest()));
   }
 
   static JsonObjectBuilder member(Group group, MemberCell lease) {

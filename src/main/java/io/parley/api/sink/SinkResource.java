@@ -3,6 +3,7 @@ package io.parley.api.sink;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.api.definition.Definitions;
+import io.parley.api.group.GroupFields;
 import io.parley.api.group.GroupReads;
 import io.parley.api.group.GroupRequests;
 import io.parley.api.group.GroupResponse;
@@ -18,6 +19,7 @@ import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.sink.Sinks;
+import io.parley.replica.EntryRef;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -177,6 +179,24 @@ public class SinkResource {
             List.of(),
             caller().rights().statements());
     return Responses.json(new GroupReads(data.get(), rights).parked(group, limit, after));
+  }
+
+  @POST
+  @Path("{sink}/parked")
+  public void park(
+      @PathParam("sink") String sink,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    Definitions definitions = new Definitions(type(sink));
+    EntryRef ref = GroupFields.ref(GroupFields.body(body, headers).read(List.of("ref")));
+    writes.respond(
+        new DataWrite<>(
+            sinks.get().settingAside(sink, ref),
+            done -> Json.object(),
+            List.of("sink-park", sink, ref)),
+        uri,
+        none -> Responses.json(definitions.one(sink)));
   }
 
   @POST

@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -29,6 +30,9 @@ final class Warehouse implements AutoCloseable {
   private final HikariDataSource pool;
   final DataSource source;
   Fault fault = point -> {};
+
+  /** The name that the database reports; null for its own. */
+  String product;
 
   Warehouse(Address address) {
     this.pool = Database.pool(address);
@@ -57,6 +61,14 @@ final class Warehouse implements AutoCloseable {
       real.commit();
       fault.at("committed");
       return null;
+    }
+    if (product != null && method.getName().equals("getMetaData")) {
+      return proxy(
+          DatabaseMetaData.class,
+          (same, called, with) ->
+              called.getName().equals("getDatabaseProductName")
+                  ? product
+                  : called.invoke(real.getMetaData(), with));
     }
     try {
       return method.invoke(real, arguments);
