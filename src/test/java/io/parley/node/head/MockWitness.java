@@ -122,6 +122,8 @@ public final class MockWitness implements AutoCloseable {
           .getResponseHeaders()
           .set("Content-Type", reply.status() == 409 ? "text/x.tlog.size" : "text/plain");
       exchange.getResponseHeaders().set("Location", "/elsewhere");
+      // Unless the response says so, Java's client reuses a connection that this server closes.
+      exchange.getResponseHeaders().set("Connection", "close");
       exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);
     } catch (InterruptedException | GeneralSecurityException e) {
