@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedDataIT {
   /**
    * What belongs to one node, and so differs at the node that imports its export. The statistics
-   * count only the streams of which a node has had a body.
+   * count only the streams of which a node has had a body, and a period waits only for its peers.
    */
   private static final Pattern NOT_EXPORTED =
       Pattern.compile(
@@ -59,6 +59,7 @@ class ReleasedDataIT {
               "|",
               "^/(audit|events|users|gossip|peers|tlog/keys|checkpoints/policy)",
               "^/replica \\S*json\\.origin:",
+              "^/views/\\w+/periods \\S+\\.missing:",
               "^/stats \\S*log\\.streams:"));
 
   @ArquillianResource private ContainerController containers;
