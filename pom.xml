@@ -1829,6 +1829,19 @@
                 <include>io/parley/tlog/**</include>
                 <!-- ReplicationLevelsTest runs it on the core. -->
                 <include>io/parley/node/writer/ReplicationWaits.java</include>
+                <!-- The tests of forks use these. The compiler finds what they need. -->
+                <include>io/parley/api/log/FeedPages.java</include>
+                <include>io/parley/api/log/LogEvents.java</include>
+                <include>io/parley/api/problem/RequestException.java</include>
+                <include>io/parley/api/stream/EventSource.java</include>
+                <include>io/parley/node/DataServices.java</include>
+                <include>io/parley/node/config/Settings.java</include>
+                <include>io/parley/node/error/MergeConflictException.java</include>
+                <include>io/parley/node/group/PollService.java</include>
+                <include>io/parley/node/state/CursorExpiredException.java</include>
+                <include>io/parley/node/state/FeedService.java</include>
+                <include>io/parley/node/writer/Operation.java</include>
+                <include>io/parley/node/writer/Writes.java</include>
               </includes>
               <testIncludes>
                 <testInclude>io/parley/Trials.java</testInclude>
