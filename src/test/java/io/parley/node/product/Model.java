@@ -1,0 +1,154 @@
+package io.parley.node.product;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What was acknowledged, and which of it is one event. It uses no code of the product. */
+final class Model {
+  /** Short waits add up to much less than this, and long ones are much longer. */
+  static final Duration ID_RETENTION = Duration.ofHours(1);
+
+  /**
+   * What a till sends. A retry sends the same again.
+   *
+   * @param number is in the payload, so that every answer shows which sales it counts
+   * @param time null if it is unreadable, as is the amount
+   */
+  record Sale(int number, String site, String id, String key, Long time, BigDecimal amount) {
+    String payload() {
+      return "{\"sale\":%d,\"time\":\"%s\",\"amount\":\"%s\"}"
+          .formatted(
+              number, time == null ? "noon" : Clock.instant(time), amount == null ? "1,5" : amount);
+    }
+
+    @Override
+    public String toString() {
+      return "%s (%s, id %s, key %s)".formatted(payload(), site, id, key);
+    }
+  }
+
+  enum State {
+    LIVE,
+    ERASED,
+    /** The rules allow both, as after a restore that has undone an erasure at one end. */
+    EITHER
+  }
+
+  /** A sale that a node has acknowledged as a new entry. */
+  static final class Copy {
+    final Sale sale;
+    final long appended;
+    State state = State.LIVE;
+
+    /** How many entries headquarters has stored for it. */
+    int stored;
+
+    /** Whether a restore has taken it from the cluster that acknowledged it. */
+    boolean rolledBack;
+
+    Copy(Sale sale, long appended) {
+      this.sale = sale;
+      this.appended = appended;
+    }
+
+    /** Whether a restore has taken it from every log. */
+    boolean isUndone() {
+      return rolledBack && stored == 0;
+    }
+
+    @Override
+    public String toString() {
+      return "%s %s, appended %s, stored %d times"
+          .formatted(state, sale, Clock.instant(appended), stored);
+    }
+  }
+
+  /** In the order of their appends. */
+  final List<Copy> copies = new ArrayList<>();
+
+  /** Whether a step has let entries expire that no statement has billed. */
+  boolean allowsLoss;
+
+  private final boolean hasTime;
+
+  Model(boolean hasTime) {
+    this.hasTime = hasTime;
+  }
+
+  boolean isReadable(Sale sale) {
+    return sale.amount() != null && (!hasTime || sale.time() != null);
+  }
+
+  /** The time that decides its period. */
+  long time(Copy copy) {
+    return hasTime && copy.sale.time() != null ? copy.sale.time() : copy.appended;
+  }
+
+  boolean isSameEvent(Sale one, Sale other) {
+    return one.equals(other) || (hasTime && Objects.equals(one.time(), other.time()));
+  }
+
+  private boolean countOnce(Copy one, Copy other) {
+    return one.equals(other)
+        || (shareId(one.sale, other.sale)
+            && (isSameEvent(one.sale, other.sale)
+                || Math.abs(one.appended - other.appended) <= Clock.micros(ID_RETENTION)));
+  }
+
+  static boolean shareId(Sale one, Sale other) {
+    return one.id() != null && one.id().equals(other.id()) && one.site().equals(other.site());
+  }
+
+  private List<Copy> eventOf(Copy copy) {
+    return copies.stream().filter(other -> !other.isUndone() && countOnce(copy, other)).toList();
+  }
+
+  /** The groups of copies of which one counts. */
+  List<List<Copy>> events() {
+    return copies.stream().filter(one -> !one.isUndone()).map(this::eventOf).distinct().toList();
+  }
+
+  /** The rules do not say what counts if a sale joins only a part of an event, or two events. */
+  boolean isAmbiguous(Sale sale, long now) {
+    List<Copy> joined = eventOf(new Copy(sale, now));
+    return joined.stream().anyMatch(one -> !eventOf(one).equals(joined));
+  }
+
+  Copy acknowledged(Sale sale, long appended) {
+    Copy copy = new Copy(sale, appended);
+    // Headquarters may take it for a retry of the erased entry.
+    if (eventOf(copy).stream().anyMatch(one -> one.state != State.LIVE && one.sale.equals(sale))) {
+      copy.state = State.EITHER;
+    }
+    copies.add(copy);
+    return copy;
+  }
+
+  void erase(Predicate<Sale> covered) {
+    copies.stream().filter(one -> covered.test(one.sale)).forEach(one -> one.state = State.ERASED);
+  }
+
+  /**
+   * A cluster has gone back to a time. The other end keeps what it has received or erased since.
+   */
+  void restore(String site, long time) {
+    for (Copy copy : copies) {
+      boolean own = copy.sale.site().equals(site);
+      copy.rolledBack |= own && copy.appended > time;
+      if (copy.state == State.ERASED && (own || site.equals(Company.HQ))) {
+        copy.state = State.EITHER;
+      }
+    }
+  }
+
+  Optional<Copy> find(String site, long appended) {
+    return copies.stream()
+        .filter(one -> one.appended == appended && one.sale.site().equals(site))
+        .findFirst();
+  }
+}

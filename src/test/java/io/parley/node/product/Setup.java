@@ -1,0 +1,55 @@
+package io.parley.node.product;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * What a seed decides before the first step.
+ *
+ * @param nodes of headquarters
+ * @param hasTime whether the view reads an event's own time
+ * @param hasGrace whether periods close by themselves
+ */
+record Setup(
+    long seed, int nodes, int shops, boolean hasTime, boolean hasGrace, Set<Step.Kind> kinds) {
+  private static final int STEPS = 50;
+
+  /** A seed takes only some kinds of step, so that those meet each other often. */
+  static Setup of(long seed, Set<Step.Kind> without) {
+    SplittableRandom random = new SplittableRandom(seed);
+    Set<Step.Kind> kinds = EnumSet.range(Step.Kind.SEND, Step.Kind.CLOSE);
+    int percent = 20 + 20 * random.nextInt(3);
+    Stream.of(Step.Kind.values()).filter(kind -> random.nextInt(100) < percent).forEach(kinds::add);
+    kinds.removeAll(without);
+    return new Setup(
+        seed,
+        List.of(1, 2, 2, 2, 3).get(random.nextInt(5)),
+        List.of(0, 1, 1, 2).get(random.nextInt(4)),
+        seed % 2 == 0,
+        random.nextInt(4) == 0,
+        kinds);
+  }
+
+  boolean has(Step.Kind kind) {
+    return kinds.contains(kind);
+  }
+
+  List<Step> steps() {
+    List<Step.Kind> urn =
+        kinds.stream().flatMap(kind -> Collections.nCopies(kind.weight, kind).stream()).toList();
+    SplittableRandom random = new SplittableRandom(~seed);
+    return Stream.generate(() -> new Step(urn.get(random.nextInt(urn.size())), random.nextLong()))
+        .limit(STEPS)
+        .toList();
+  }
+
+  @Override
+  public String toString() {
+    return "nodes: %d, shops: %d, a view %s time and %s grace"
+        .formatted(nodes, shops, hasTime ? "with" : "without", hasGrace ? "with" : "without");
+  }
+}
