@@ -41,9 +41,9 @@ public final class EntryReader {
    */
   public Optional<Reading> read(Entry entry) {
     boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
-    // An earlier release let users append to the streams of statements.
-    boolean forged = !ofStatement && StatementStreams.includes(entry.stream());
-    if (readsStatements ? forged : ofStatement) {
+    if (readsStatements
+        ? StatementStreams.isForged(entry.stream(), entry.attributes().writer())
+        : ofStatement) {
       return Optional.empty();
     }
     long time = appended(entry);

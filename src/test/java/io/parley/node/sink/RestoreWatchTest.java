@@ -46,6 +46,8 @@ class RestoreWatchTest {
             null,
             null,
             0,
+            null,
+            null,
             0,
             0));
   }

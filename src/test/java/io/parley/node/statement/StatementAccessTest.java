@@ -126,7 +126,12 @@ class StatementAccessTest {
   @Test
   void anUnfinishedStatementKeepsTheRightsOfItsDefinition() {
     ViewDefinition view = a.books().definition();
-    new StatementWriter(a.node, new Heading(VIEW, view, view.periodNamed(PERIOD), 1), true).place();
+    new StatementWriter(
+            a.node,
+            new Heading(VIEW, view, view.periodNamed(PERIOD), 1),
+            true,
+            (batch, opening) -> {})
+        .place();
     define("own.usage");
     assertReads(false, "*.usage");
     assertTrue(caller("*.usage,use").rights().mayReadStream(STREAM));
