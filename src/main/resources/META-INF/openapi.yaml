@@ -5711,6 +5711,9 @@ paths:
             application/json: {schema: {$ref: '#/components/schemas/TotalsPage'}}
             text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
           headers:
+            Parley-Omitted:
+              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `expired` and `includes-erased` follow the counts if they apply. Absent if there is nothing to say'
+              schema: {type: string, example: 'rejected=1, conflicts=0, expired'}
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -5929,7 +5932,7 @@ paths:
       operationId: closePeriod
       tags: [views]
       summary: Make the period's next statement
-      description: Needs `parley-admin`, and is audited. It waits for all nodes to report, and then for the statement to become final.
+      description: Needs `parley-admin`, and is audited. It waits for all nodes to report, and then for the statement to become final. If only rejected, conflicting, erased or lost entries are new, it makes a supplement without lines.
       parameters:
       - $ref: '#/components/parameters/view'
       - $ref: '#/components/parameters/period'
@@ -9261,6 +9264,15 @@ components:
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
         partial: {type: boolean, description: 'True if the view has not reached the end of the log, or if entries have expired and no statement has what was asked'}
+        omitted:
+          type: object
+          description: What the totals of all pages lack. Absent if they lack nothing
+          required: [rejected, conflicts, expired]
+          properties:
+            rejected: {type: integer, format: int64, description: The entries that the view cannot read and that may belong to the selection}
+            conflicts: {type: integer, format: int64, description: The entries that have the identity of a counted entry and other content}
+            expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
+        includesErased: {type: boolean, description: 'True if figures from a statement include entries that were erased since. Otherwise absent'}
     ViewEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -9281,6 +9293,33 @@ components:
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
         partial: {type: boolean, description: True if the view has not reached the end of the log}
+    Fates:
+      type: object
+      description: What has become of entries. Each is in exactly one count. A count that is unknown is null
+      required: [received, billed, unbilled, repeated, rejected, conflicts, erased, lost]
+      properties:
+        received: {type: integer, format: int64, nullable: true, description: 'All entries: the sum of the other counts'}
+        billed: {type: integer, format: int64, nullable: true, description: 'In a statement'}
+        unbilled: {type: integer, format: int64, nullable: true, description: 'Counted, and in no statement yet'}
+        repeated: {type: integer, format: int64, nullable: true, description: 'Another entry with the same identity and content has counted'}
+        rejected: {type: integer, format: int64, nullable: true, description: 'The view cannot read them'}
+        conflicts: {type: integer, format: int64, nullable: true, description: 'Another entry with the same identity and other content has counted'}
+        erased: {type: integer, format: int64, nullable: true, description: 'Erased before a statement had read them'}
+        lost: {type: integer, format: int64, nullable: true, description: 'Taken by a hard limit or a gap before they were billed'}
+    SiteAccount:
+      allOf:
+      - $ref: '#/components/schemas/Fates'
+      - type: object
+        required: [site]
+        properties:
+          site: {type: string, nullable: true, description: Null for the cluster's own entries}
+    Account:
+      allOf:
+      - $ref: '#/components/schemas/Fates'
+      - type: object
+        description: A period's account covers all its entries. A statement's covers those that no earlier statement has read
+        properties:
+          sites: {type: array, items: {$ref: '#/components/schemas/SiteAccount'}, description: Only where one period or one statement is fetched}
     Period:
       type: object
       required: [period, start, end, state, billed, unbilled, rejected, overdue, missing, statements]
@@ -9292,6 +9331,8 @@ components:
         billed: {type: integer, format: int64, description: The entries in its statements}
         unbilled: {type: integer, format: int64, description: The counted entries that are in none of them}
         rejected: {type: integer, format: int64, description: Its entries that the view cannot read. One whose time is unreadable counts when it was appended}
+        partial: {type: boolean, description: True if entries may have been lost before they could be billed}
+        account: {$ref: '#/components/schemas/Account'}
         due: {type: string, format: date-time, description: When its next statement is made without a request}
         overdue: {type: boolean}
         missing: {type: array, items: {type: string}, description: 'The unreachable nodes that it waits for, and the sites, such as `site:berlin`'}
@@ -9325,6 +9366,7 @@ components:
         keys: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
         repeats: {type: integer, format: int64, description: The entries that it leaves out because another period has billed their identity in an entry that has expired}
+        account: {$ref: '#/components/schemas/Account'}
         values: {$ref: '#/components/schemas/StatementValues'}
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64, description: Of the entry with its summary}
