@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 class StatementCommandsTest extends CommandFixture {
   private static final String STATEMENTS = "/views/usage/periods/2020-01/statements";
 
+  private static final String COUNTS =
+      "RECEIVED BILLED UNBILLED REPEATED REJECTED CONFLICTS ERASED LOST";
+
   @BeforeEach
   void define() {
     piped(
@@ -77,6 +80,58 @@ class StatementCommandsTest extends CommandFixture {
     assertEquals(2, rows(parley("statement usage 2020-01 1 --site berlin --by site")).size());
     parley("statement usage 2020-01 3").expect(6, "has the statements 1, 2");
     parley("statement usage 2020-01 --csv").expect(2, "give its NUMBER");
+  }
+
+  private void reject(String time) {
+    piped("{\"at\":\"%s\",\"tokens\":\"many\"}\n".formatted(time), "append usage.eu").expect(0);
+  }
+
+  @Test
+  void theAccountIsShownBeforeClosingAndIsRecorded() {
+    reject("2020-01-06");
+    reject("soon");
+    Run dry = parley("close usage 2020-01 --dry-run");
+    assertEquals(List.of("PERIOD " + COUNTS, "2020-01 4 0 3 0 1 0 0 0"), rows(dry));
+    dry.expect(0, "2020-01 has 1 entry that the view rejected", "2020-01 may lack 1 entry");
+    parley("statement usage 2020-01").expect(6, "no statement yet");
+    parley("totals usage --from 2020-01-07").expect(0, "these totals leave out 1 rejected entry;");
+
+    cluster.next(STATEMENTS, problem(409, "period-open", "Not yet"));
+    parley("close usage 2020-01").expect(6, "RECEIVED", "2020-01 has 1 entry that");
+    assertEquals(1, rows(parley("close usage 2020-01")).size());
+    String billed = "2020-01 4 3 0 0 1 0 0 0";
+    assertEquals(billed, rows(parley("statement usage 2020-01 --account")).get(2));
+    assertEquals(billed, rows(parley("periods usage --account --state closed")).get(1));
+    for (String command : List.of("statement usage 2020-01", "periods usage")) {
+      assertTrue(parley(command).expect(0).err().replaceAll(" +", " ").contains(billed), command);
+    }
+    assertFalse(parley("statement usage 2020-01 --key acme").expect(0).err().contains("RECEIVED"));
+    parley("statement usage 2020-01 --account --csv").expect(2, "--account takes no");
+  }
+
+  @Test
+  void anAccountHasItsSitesAndSaysWhatIsUnknown() {
+    String period =
+        """
+        {'period':'2020-01','start':'2020-01-01','end':'2020-02-01','partial':true,
+         'account':{#,'sites':[{'site':'berlin',#}]}}""";
+    String counts =
+        "'received':null,'billed':0,'unbilled':5,'repeated':0,'rejected':0,'conflicts':2,'erased':3,'lost':null";
+    cluster.next(
+        "/views/usage/periods/2020-01",
+        json(200, period.replace("#", counts)),
+        json(200, "{'period':'2020-01','billed':1,'unbilled':2,'rejected':3}"),
+        problem(403, "forbidden", "No right"));
+    Run run = parley("close usage 2020-01 --dry-run");
+    assertEquals(
+        List.of(
+            "SITE " + COUNTS, "berlin unknown 0 5 0 0 2 3 unknown", "(all) unknown 0 5 0 0 2 3 unknown"),
+        rows(run));
+    run.expect(0, "2 entries in conflict", "3 entries that an erasure", "an unknown number");
+    assertEquals(
+        "2020-01 unknown 1 2 unknown 3 unknown unknown unknown",
+        rows(parley("close usage 2020-01 --dry-run")).get(1));
+    parley("close usage 2020-01").expect(0, "cannot be shown", "Closed as statement 1");
   }
 
   @Test

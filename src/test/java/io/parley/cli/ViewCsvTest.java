@@ -70,6 +70,21 @@ class ViewCsvTest extends ViewFixture {
   }
 
   @Test
+  void whatTheTotalsLackGoesToStandardError() {
+    cluster.next(
+        TOTALS,
+        exchange -> {
+          exchange
+              .getResponseHeaders()
+              .add("Parley-Omitted", "rejected=2, conflicts=1, expired, includes-erased");
+          whole(exchange);
+        });
+    Run run = parley("totals usage --csv");
+    run.expect(0, "leave out 2 rejected entries and 1 conflict", "have expired", "erased since");
+    assertEquals(CSV, run.out());
+  }
+
+  @Test
   void aPipeGetsTheNodesBytesAndATerminalNoControlCodes() {
     viewIs(",'rejected':1");
     cluster.next(

@@ -29,6 +29,11 @@ public final class Table {
     lines(terminal::print);
   }
 
+  /** Prints it on standard error, for a table that is not the command's result. */
+  public void report(Terminal terminal) {
+    lines(terminal::error);
+  }
+
   /** Prints the rows that were added since the last call. Later ones can only widen a column. */
   public void flush(Terminal terminal) {
     lines(terminal::text);

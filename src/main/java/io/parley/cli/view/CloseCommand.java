@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
 /** Closes a period, and waits for its statement. */
 @Command(
     name = "close",
-    description = "Closes a period into a statement, or its late entries into a supplement.")
+    description = {
+      "Closes a period into a statement, or its late entries into a supplement.",
+      "It first shows the period's account on standard error.%n"
+    })
 public final class CloseCommand extends OnePeriod {
   @Option(
       names = "--force",
@@ -22,8 +25,58 @@ public final class CloseCommand extends OnePeriod {
           "Close it although it has not ended or nodes or sites are missing. The rest goes into a supplement.")
   boolean force;
 
+  @Option(names = "--dry-run", description = "Only show the period's account, and close nothing.")
+  boolean dryRun;
+
   @Override
   void execute() {
+    if (dryRun) {
+      Fields status = get(periodPath());
+      print(status, () -> Accounts.bySite(period, Accounts.ofPeriod(status)).print(terminal()));
+      warn(status);
+    } else {
+      preview();
+      close();
+    }
+  }
+
+  private void preview() {
+    Fields status;
+    try {
+      status = get(periodPath());
+    } catch (ApiException e) {
+      // The closing decides whether the command fails, and gives its own reason.
+      terminal().error("warning: the account cannot be shown: " + CommandException.reason(e));
+      return;
+    }
+    Accounts.bySite(period, Accounts.ofPeriod(status)).report(terminal());
+    warn(status);
+  }
+
+  private void warn(Fields status) {
+    Accounts.warnings(name, status, status.has("account") ? rejectedInTotals(status) : 0)
+        .forEach(terminal()::error);
+  }
+
+  /** Only the totals count the entries without a readable time. Those of one hour cost least. */
+  private long rejectedInTotals(Fields status) {
+    Query query = new Query();
+    query.add("from", status.text("start"));
+    query.add("to", status.text("end"));
+    try {
+      return get(path() + "/totals?window=hour&limit=1&" + query)
+          .object("omitted")
+          .number("rejected");
+    } catch (ApiException e) {
+      terminal()
+          .error(
+              "warning: the entries without a readable time cannot be counted: "
+                  + CommandException.reason(e));
+      return 0;
+    }
+  }
+
+  private void close() {
     Backoff backoff = new Backoff(limit);
     Api.Reply reply = post();
     boolean waited = reply.status() == 202;

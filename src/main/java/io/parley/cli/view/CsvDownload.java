@@ -1,6 +1,8 @@
 package io.parley.cli.view;
 
+import com.google.gson.JsonObject;
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -20,6 +22,7 @@ public final class CsvDownload {
   private final Api api;
   private final @Nullable Filling filling;
   private final String path;
+  private String omitted = "";
 
   /** {@code path} has the query. */
   public CsvDownload(Api api, String path) {
@@ -72,6 +75,18 @@ public final class CsvDownload {
       throw new CommandException(
           Exit.UNAVAILABLE, "%s: got %s, want %s".formatted(response.uri(), type, CSV));
     }
+    omitted = response.headers().firstValue("Parley-Omitted").orElse("");
     return response;
+  }
+
+  /** What the downloaded totals lack, in the members with which a page of JSON says it. */
+  Fields omissions() {
+    JsonObject items = new JsonObject();
+    for (String item : omitted.split(",", -1)) {
+      String[] parts = item.strip().split("=", 2);
+      items.addProperty(parts[0], parts.length == 2 ? parts[1] : "true");
+    }
+    Fields all = new Fields(items);
+    return Fields.of("omitted", all, "includesErased", all.flag("includes-erased"));
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.Fields;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,11 +15,29 @@ public final class PeriodsCommand extends PeriodicView {
       description = "Only open, waiting or closed ones.")
   @Nullable String state;
 
+  @Option(
+      names = "--account",
+      description = "Print what has become of each period's entries instead.")
+  boolean account;
+
   @Override
   void execute() {
     Query query = new Query();
     query.add("state", state);
     Fields periods = Pages.all(this::get, path() + "/periods", query, 1000);
-    print(periods, () -> StatementTables.periods(periods.objects("items")).print(terminal()));
+    print(periods, () -> printTables(periods.objects("items")));
+  }
+
+  private void printTables(List<Fields> periods) {
+    if (account) {
+      Accounts.byPeriod(periods).print(terminal());
+      return;
+    }
+    StatementTables.periods(periods).print(terminal());
+    List<Fields> uneven = periods.stream().filter(Accounts::leavesOut).toList();
+    if (!uneven.isEmpty()) {
+      terminal().error("note: these periods have, or may have, entries that are not billable:");
+      Accounts.byPeriod(uneven).report(terminal());
+    }
   }
 }

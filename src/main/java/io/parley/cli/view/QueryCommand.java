@@ -104,15 +104,10 @@ abstract class QueryCommand extends OneView {
     String path = path() + "/" + resource + "?" + query;
     Fields before = api().get(path());
     Filling filling = new Filling(api(), terminal(), path(), limit);
-    if (!csv) {
-      printPages(filling, path, layout(before.object("definition")));
-    } else if (file.isPresent()) {
-      try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
-        new CsvDownload(api(), filling, path).save(file.get(), bar);
-      }
-    } else {
-      new CsvDownload(api(), filling, path).print(terminal());
-    }
+    Fields last =
+        csv
+            ? download(new CsvDownload(api(), filling, path), file)
+            : printPages(filling, path, layout(before.object("definition")));
     // Only now has the view read all that the result covers.
     Fields after = api().get(path());
     if (!csv && !after.text("defined").equals(before.text("defined"))) {
@@ -120,8 +115,19 @@ abstract class QueryCommand extends OneView {
           Exit.REFUSED, "the view was replaced while it was read; run the command again");
     }
     if (omitsRejected()) {
-      noteRejected(after);
+      noteOmissions(last, after);
     }
+  }
+
+  private Fields download(CsvDownload download, Optional<OutputFile> file) {
+    if (file.isEmpty()) {
+      download.print(terminal());
+    } else {
+      try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
+        download.save(file.get(), bar);
+      }
+    }
+    return download.omissions();
   }
 
   private void checkArguments() {
@@ -140,17 +146,19 @@ abstract class QueryCommand extends OneView {
     }
   }
 
-  private void printPages(Filling filling, String path, Layout layout) {
+  /** Returns the last page. */
+  private Fields printPages(Filling filling, String path, Layout layout) {
     long left = lines == null ? Long.MAX_VALUE : lines;
     String after = "";
     boolean incomplete = false;
+    Fields page;
     do {
       String url =
           path
               + (path.endsWith("?") ? "limit=" : "&limit=")
               + Math.min(left, pageSize)
               + (after.isEmpty() ? "" : "&after=" + Api.encode(after));
-      Fields page = filling.await(() -> api().send(api().request(url)).body());
+      page = filling.await(() -> api().send(api().request(url)).body());
       List<Fields> items = page.objects("items");
       left -= items.size();
       after = page.text("next");
@@ -167,6 +175,7 @@ abstract class QueryCommand extends OneView {
                   ? "warning: the view has not read the whole log, or entries have expired, so the result is partial"
                   : "warning: entries have expired and their statements lack what was asked, so the result is partial");
     }
+    return page;
   }
 
   private void printItems(List<Fields> items, Layout layout) {
@@ -179,21 +188,38 @@ abstract class QueryCommand extends OneView {
     terminal().requireOutput();
   }
 
-  private void noteRejected(Fields view) {
+  /** Searches, and nodes of earlier releases, have only the counts of the whole view. */
+  private void noteOmissions(Fields page, Fields view) {
+    Fields omitted = page.object("omitted");
+    if (!uncounted(omitted).isEmpty()) {
+      terminal()
+          .error(
+              "note: these totals leave out %s; see parley views rejected %s"
+                  .formatted(uncounted(omitted), name));
+    } else if (!uncounted(view).isEmpty()) {
+      terminal()
+          .error(
+              "note: the view has %s, which no total or search includes; see parley views rejected %s"
+                  .formatted(uncounted(view), name));
+    }
+    if (omitted.flag("expired") && !page.flag("partial")) {
+      terminal().error("warning: these totals may lack entries that have expired or were lost");
+    }
+    if (page.flag("includesErased")) {
+      terminal().error("note: these totals include billed entries that were erased since");
+    }
+  }
+
+  private static String uncounted(Fields counts) {
     List<String> parts = new ArrayList<>();
-    long rejected = view.number("rejected");
-    long conflicts = view.number("conflicts");
+    long rejected = counts.number("rejected");
+    long conflicts = counts.number("conflicts");
     if (rejected > 0) {
       parts.add(Units.number(rejected) + (rejected == 1 ? " rejected entry" : " rejected entries"));
     }
     if (conflicts > 0) {
       parts.add(Units.number(conflicts) + (conflicts == 1 ? " conflict" : " conflicts"));
     }
-    if (!parts.isEmpty()) {
-      terminal()
-          .error(
-              "note: the view has %s, which no total or search includes; see parley views rejected %s"
-                  .formatted(String.join(" and ", parts), name));
-    }
+    return String.join(" and ", parts);
   }
 }

@@ -9,6 +9,7 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.OutputOptions;
 import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import io.parley.tlog.VerificationException;
 import java.io.IOException;
@@ -58,6 +59,11 @@ public final class StatementCommand extends OnePeriod {
 
   @Option(names = "--unbilled", description = "Print what the next statement would hold.")
   boolean unbilled;
+
+  @Option(
+      names = "--account",
+      description = "Print each statement's account, by site, instead of its lines.")
+  boolean account;
 
   @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
   boolean csv;
@@ -114,6 +120,9 @@ public final class StatementCommand extends OnePeriod {
     refuse(number != null && number < 1, "NUMBER: got %s, want 1 or more".formatted(number));
     refuse("".equals(key), "--key: got an empty value");
     refuse(unbilled && number != null, "--unbilled takes no NUMBER");
+    refuse(
+        account && (csv || unbilled || key != null || site != null || !by.isEmpty()),
+        "--account takes no --csv, --unbilled, --key, --site or --by");
     refuse(csv && wantsJson(), "give either --csv or --json");
     refuse(
         !csv && (separator != null || output.path != null), "--separator and --output need --csv");
@@ -187,7 +196,7 @@ public final class StatementCommand extends OnePeriod {
     Fields status = get(periodPath());
     List<Fields> named = select(status);
     for (int i = 0; i < named.size(); i++) {
-      Fields statement = Pages.all(this::get, pathOf(named.get(i)), query(), PAGE);
+      Fields statement = read(pathOf(named.get(i)));
       boolean first = i == 0;
       print(
           statement,
@@ -196,11 +205,34 @@ public final class StatementCommand extends OnePeriod {
               terminal().print("");
             }
             terminal().print(StatementTables.title(statement) + "; " + identity(statement));
-            printLines(statement, statement.object("definition"));
+            printContent(statement);
           });
       StatementTables.warnings(statement).forEach(terminal()::error);
     }
     noteUnbilled(status);
+  }
+
+  private Fields read(String path) {
+    if (!account) {
+      return Pages.all(this::get, path, query(), PAGE);
+    }
+    Fields statement = get(path + "?limit=1");
+    List.of("items", "erased", "next", "more").forEach(statement.json()::remove);
+    return statement;
+  }
+
+  private void printContent(Fields statement) {
+    Table recorded = Accounts.bySite(period, Accounts.ofStatement(statement));
+    if (account) {
+      recorded.print(terminal());
+      return;
+    }
+    printLines(statement, statement.object("definition"));
+    // The account is about all keys.
+    if (key == null && Accounts.leavesOut(statement)) {
+      terminal().error("note: statement %s has this account:".formatted(statement.text("number")));
+      recorded.report(terminal());
+    }
   }
 
   /** Nodes of earlier releases do not send the time. */

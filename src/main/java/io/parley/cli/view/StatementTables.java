@@ -85,6 +85,8 @@ final class StatementTables {
           "leaves out %s of its period that the view rejected; see parley views rejected %s"
               .formatted(Units.entries(statement.number("rejected")), statement.text("view")));
     }
+    Accounts.losses(statement.text("view"), statement.object("account"))
+        .forEach(loss -> warnings.add("leaves out " + loss));
     if (statement.number("erased") > 0) {
       warnings.add(
           "has lost %s of its lines to an erasure or to expiry"

@@ -1,0 +1,119 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What has become of the entries of periods and statements, as people read it. */
+final class Accounts {
+  private static final List<String> COUNTS =
+      List.of(
+          "received", "billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost");
+
+  private Accounts() {}
+
+  /** A node of an earlier release sends no account, but has three of its counts. */
+  static Fields ofPeriod(Fields period) {
+    return period.has("account")
+        ? period.object("account")
+        : Fields.of(
+            "billed", period.number("billed"),
+            "unbilled", period.number("unbilled"),
+            "rejected", period.number("rejected"));
+  }
+
+  /** As {@link #ofPeriod}. */
+  static Fields ofStatement(Fields statement) {
+    return statement.has("account")
+        ? statement.object("account")
+        : Fields.of("billed", statement.number("entries"), "unbilled", 0);
+  }
+
+  /** Whether a period or a statement has an account in which an entry may be left out. */
+  static boolean leavesOut(Fields about) {
+    Fields account = about.object("account");
+    return about.has("account")
+        && (!account.has("received")
+            || account.number("received") > account.number("billed") + account.number("unbilled"));
+  }
+
+  static Table byPeriod(List<Fields> periods) {
+    Table table = table("PERIOD");
+    periods.forEach(period -> table.row(cells(period.text("period"), ofPeriod(period))));
+    return table;
+  }
+
+  /** It has a row for each site, if any has sent entries, and then one for all entries. */
+  static Table bySite(String period, Fields account) {
+    List<Fields> sites = account.objects("sites");
+    if (sites.stream().noneMatch(site -> site.has("site"))) {
+      Table table = table("PERIOD");
+      table.row(cells(period, account));
+      return table;
+    }
+    Table table = table("SITE");
+    sites.forEach(site -> table.row(cells(site.text("site"), site)));
+    table.row(cells("(all)", account));
+    return table;
+  }
+
+  private static Table table(String first) {
+    return new Table(
+        Stream.concat(Stream.of(first), COUNTS.stream().map(one -> ">" + EntryColumns.heading(one)))
+            .toArray(String[]::new));
+  }
+
+  private static String[] cells(String name, Fields counts) {
+    return Stream.concat(
+            Stream.of(name),
+            COUNTS.stream().map(one -> counts.has(one) ? Units.number(counts.number(one)) : "unknown"))
+        .toArray(String[]::new);
+  }
+
+  /**
+   * What an administrator must know before closing a period.
+   *
+   * @param rejectedInTotals also counts the entries of other periods whose time is unreadable
+   */
+  static List<String> warnings(String view, Fields period, long rejectedInTotals) {
+    List<String> warnings = new ArrayList<>();
+    long rejected = period.number("rejected");
+    if (rejected > 0) {
+      warnings.add(
+          "has %s that the view rejected; see parley views rejected %s"
+              .formatted(Units.entries(rejected), view));
+    }
+    if (rejectedInTotals > rejected) {
+      warnings.add(
+          "may lack %s that the view rejected, perhaps for an unreadable time; see parley views rejected %s"
+              .formatted(Units.entries(rejectedInTotals - rejected), view));
+    }
+    Fields account = period.object("account");
+    losses(view, account).forEach(loss -> warnings.add("has " + loss));
+    if (period.flag("partial") && account.number("lost") == 0) {
+      warnings.add("may have lost an unknown number of entries to a hard limit or a gap");
+    }
+    return warnings.stream().map(one -> "warning: " + period.text("period") + " " + one).toList();
+  }
+
+  /** A phrase each for the conflicting, the erased and the lost entries, if there are any. */
+  static List<String> losses(String view, Fields account) {
+    List<String> losses = new ArrayList<>();
+    if (account.number("conflicts") > 0) {
+      losses.add(
+          "%s in conflict with a counted one; see parley views rejected %s"
+              .formatted(Units.entries(account.number("conflicts")), view));
+    }
+    if (account.number("erased") > 0) {
+      losses.add(Units.entries(account.number("erased")) + " that an erasure took before billing");
+    }
+    if (account.number("lost") > 0) {
+      losses.add(
+          Units.entries(account.number("lost")) + " that a hard limit or a gap took before billing");
+    }
+    return losses;
+  }
+}
