@@ -3,7 +3,7 @@
 import {Mismatch, Unsupported, hex} from '../proof.js';
 import {verifyReceipt} from '../tlog/receipt.js';
 import {isSame, parseJson, shown} from './json.js';
-import {STATEMENT_WRITER, isKnown, measuresOf, readerOf} from './reading.js';
+import {RULES, STATEMENT_WRITER, isKnown, measuresOf, readerOf} from './reading.js';
 import {Sums} from './sums.js';
 import {parseEventTime} from './time.js';
 
@@ -13,7 +13,7 @@ import {parseEventTime} from './time.js';
 /** @import {Definition} from '../views/views/draft.js' */
 /** @typedef {Pick<Policy, 'verify'>} Verifier */
 /** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
-/** @typedef {{view: string, period: string, number: number, start: string, end: string, definition: Definition}} Opening */
+/** @typedef {{view: string, period: string, number: number, start: string, end: string, definition: Definition & {'rules of a later release'?: unknown}}} Opening */
 /** @typedef {{key: string | null, entries: number, values: Record<string, string | null>}} Line */
 /** @typedef {(done: number, all: number) => Promise<void>} Progress is awaited after each entry, and may fail to end the check */
 
@@ -31,6 +31,9 @@ import {parseEventTime} from './time.js';
 const FORMAT = 'parley-statement@v1';
 const TITLE = ['view', 'period', 'number'];
 const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', 'values', 'receipts', 'entryReceipts'];
+
+/** Under these rules, an id that is reused for another event counts again. */
+const REUSE_RULES = 2;
 
 /** @type {(text: string, policy: Policy, progress: Progress) => Promise<Checked>} */
 export async function checkStatement(text, policy, progress) {
@@ -56,6 +59,10 @@ export async function checkStatement(text, policy, progress) {
 
   /** @type {Checked} */
   const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp};
+  const {[RULES]: rules = 1} = checked.opening.definition;
+  if (rules !== 1 && rules !== REUSE_RULES) {
+    throw new Unsupported('The statement follows the rules of a later release than this page.');
+  }
   return file.has('entryReceipts') ? {...checked, recount: await recount(file.get('entryReceipts'), checked, verifier, progress)} : checked;
 }
 
@@ -178,7 +185,7 @@ async function recount(receipts, {opening, line}, verifier, progress) {
       } else if (reading.time < start || reading.time >= end) {
         throw new Mismatch('time', new Date(Number(reading.time / 1000n)).toJSON(), `one in the period ${opening.period}`);
       }
-      requireNew(entry, i, seen);
+      requireNew(entry, opening.definition[RULES] === REUSE_RULES ? reading.event : '', i, seen);
       sums.add(entry, reading);
     });
     await progress(i + 1, receipts.length);
@@ -197,11 +204,11 @@ async function recount(receipts, {opening, line}, verifier, progress) {
   return {absent, undated, uncheckedLatest, uncheckedUnique};
 }
 
-/** @type {(entry: ProvedEntry, index: number, seen: Map<string, number>) => void} */
-function requireNew({origin, sequence, stream, id, source, sourceSequence}, index, seen) {
+/** @type {(entry: ProvedEntry, event: string, index: number, seen: Map<string, number>) => void} */
+function requireNew({origin, sequence, stream, id, source, sourceSequence}, event, index, seen) {
   const marks = {
     entry: `${origin}/${sequence}`,
-    identity: (id ?? source) !== undefined && JSON.stringify([stream, id, source, String(sourceSequence)]),
+    identity: (id ?? source) !== undefined && JSON.stringify([stream, id, source, String(sourceSequence), event]),
   };
   for (const [what, mark] of Object.entries(marks)) {
     if (mark) {

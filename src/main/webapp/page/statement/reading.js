@@ -8,13 +8,17 @@ import {parseEventTime, zoneOf} from './time.js';
 /** @import {ProvedEntry} from '../tlog/receipt.js' */
 /** @import {Definition} from '../views/views/draft.js' */
 /** @typedef {{name: string, kind: string, path?: string, optional: boolean}} Measure */
-/** @typedef {{time?: bigint, key: string | null, values: string[][]}} Reading without a time if the page cannot read its spelling */
+/** @typedef {{time?: bigint, key: string | null, values: string[][], event: string}} Reading without a time if the page cannot read its spelling */
 
 export const STATEMENT_WRITER = 'parley:statements';
 
+/** The member of a signed definition that names its rules, as in the server's Heading. */
+export const RULES = 'rules of a later release';
+
 /** As in the server's ViewLimits. */
 const LIMITS = {textChars: 512, rowChars: 8192, elements: 256, combinations: 4096};
-const KINDS = ['count', 'sum', 'min', 'max', 'unique', 'latest'];
+const NUMERIC = ['sum', 'min', 'max'];
+const KINDS = ['count', ...NUMERIC, 'unique', 'latest'];
 
 /** @type {(definition: Definition) => Measure[]} */
 export const measuresOf = ({values = {}}) =>
@@ -28,7 +32,7 @@ export const measuresOf = ({values = {}}) =>
  * @param {Definition} definition
  */
 export const isKnown = definition =>
-  Object.keys(definition).every(name => ['streams', 'where', 'time', 'zone', 'period', 'key', 'fields', 'values'].includes(name)) &&
+  Object.keys(definition).every(name => ['streams', 'where', 'time', 'zone', 'period', 'key', 'fields', 'values', RULES].includes(name)) &&
   measuresOf(definition).every(({kind}) => KINDS.includes(kind));
 
 /** @type {(definition: Definition) => (entry: ProvedEntry) => Reading} the reader fails for an entry that the view does not count */
@@ -54,13 +58,20 @@ export function readerOf(definition) {
     if (groups.reduce((all, one) => all * Math.max(1, one.length), 1) > LIMITS.combinations || [groups, values].flat(2).join('').length > LIMITS.rowChars) {
       throw new Error('its fields and values exceed the limits of a view');
     }
-    return {
+    const reading = {
       time: time === undefined ? appended(entry) : parseEventTime(`time at ${time}`, valueAt(tree, time), zone),
       key: (key === undefined ? entry.key : single(`key at ${key}`, valueAt(tree, key))[0]) ?? null,
       values,
     };
+    // As in the server's Sighting, an event is told by its time, or by all that a view without one reads.
+    const all = [...groups, ...values.map((one, i) => (NUMERIC.includes(measures[i].kind) ? one.map(withoutZeros) : one))];
+    const event = time === undefined ? [reading.key, all.map(one => [...one].sort())] : String(reading.time ?? valueAt(tree, time));
+    return {...reading, event: JSON.stringify(event)};
   };
 }
+
+/** @param {string} number 1.50 and 1.5 are one number */
+const withoutZeros = number => (number.includes('.') ? number.replace(/\.?0*$/, '') : number);
 
 /**
  * An entry that was written again, or came from a site, counts at the time of its original.

@@ -54,6 +54,9 @@ final class SampleStatement {
   /** The entries that the line counts. */
   final List<Entry> billed = new ArrayList<>();
 
+  /** Those of the next file. */
+  int rules = Heading.FIRST_RULES;
+
   static String call(String at, String number) {
     return "{\"type\":\"call\",\"user\":\"acme\",\"at\":%s,\"n\":%s}".formatted(at, number);
   }
@@ -98,7 +101,7 @@ final class SampleStatement {
   }
 
   JsonObject file(int number, List<Entry> entries, String writer) {
-    Heading heading = new Heading("usage", VIEW, VIEW.periodNamed("2027-01"), number);
+    Heading heading = new Heading("usage", VIEW, VIEW.periodNamed("2027-01"), number, rules);
     Tally tally = new Tally(VIEW, null, 1);
     billed.forEach(
         one -> tally.add(ViewRow.of(VIEW, one, new EntryReader(VIEW).read(one).orElseThrow())));

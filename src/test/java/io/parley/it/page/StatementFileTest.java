@@ -141,6 +141,17 @@ class StatementFileTest {
   }
 
   @Test
+  void anIdCountsOnceForEachEventUnderTheSecondRules() throws IOException {
+    sample.billed.add(sample.append("usage.eu", "ada", "id-0", call(NOON, "1")));
+    sample.rules = 2;
+    check(sample.file(1, sample.billed), VERIFIED, "its 5 entries again gives the same totals");
+    String sameTime = call("\"2027-01-01T00:00:00+01:00\"", "1");
+    checkWith(sample.append("usage.eu", "ada", "id-0", sameTime), "the same identity");
+    sample.rules = 3;
+    check(sample.file(1, sample.billed), "Not checked", "a later release");
+  }
+
+  @Test
   void timesAreReadAsAtTheServer() {
     List<String> texts =
         List.of(
