@@ -4,6 +4,7 @@ import {Refusal, call, path} from '../../client.js';
 import {el} from '../../dom.js';
 import {count} from '../../text.js';
 import {button} from '../../ui.js';
+import {readAccount} from './account.js';
 import {isSite, missingList, titleOf} from './marks.js';
 
 /** @import {View} from '../../view.js' */
@@ -14,13 +15,17 @@ import {isSite, missingList, titleOf} from './marks.js';
 const TIMEOUT = 120_000;
 
 /** @type {(tab: View, view: string, period: Period, closed: () => void) => HTMLElement} */
-export function closeButton(tab, view, {period, state, unbilled}, closed) {
+export function closeButton(tab, view, listed, closed) {
+  const {period, state} = listed;
   const isSupplement = state === 'closed';
   const where = path('views', view, 'periods', period, 'statements');
 
-  function open() {
-    const text = `This puts the ${count(unbilled, 'unbilled entry', 'unbilled entries')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
-    const content = [el('p', {}, text), !isSupplement && el('p', {}, 'Later entries go into a supplement. Once a view has a statement, only its grace can be edited.')];
+  async function open() {
+    const {period: {unbilled}, content: account} = await readAccount(view, listed, tab.signal);
+    const text = isSupplement && unbilled === 0
+      ? `This records the new rejected, conflicting, erased or lost entries of ${period} in a signed supplement without lines.`
+      : `This puts the ${count(unbilled, 'unbilled entry', 'unbilled entries')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
+    const content = [el('p', {}, text), account, !isSupplement && el('p', {}, 'Later entries go into a supplement. Once a view has a statement, only its grace can be edited.')];
     tab.dialog({title: `Close ${period}`, verb: 'Close period', content}, async () => {
       const message = await close(tab, where).catch(async failure => {
         await tab.confirm('Force closing', consequences(failure));
@@ -31,7 +36,7 @@ export function closeButton(tab, view, {period, state, unbilled}, closed) {
     });
   }
 
-  return button(isSupplement ? 'Add supplement' : 'Close', open);
+  return button(isSupplement ? 'Add supplement' : 'Close', tab.action(open));
 }
 
 /**

@@ -6,6 +6,7 @@ import {badge, keyed, notice} from '../../ui.js';
 import {addressOf} from './query.js';
 
 /** @import {Tone} from '../../ui.js' */
+/** @import {Account} from './account.js' */
 
 /**
  * @typedef {object} Statement
@@ -25,6 +26,7 @@ import {addressOf} from './query.js';
  * @property {number} entries
  * @property {number} keys
  * @property {number} rejected
+ * @property {Account} [account]
  * @property {Record<string, string | null>} values
  */
 

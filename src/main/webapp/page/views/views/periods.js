@@ -3,7 +3,8 @@
 import {el} from '../../dom.js';
 import {table} from '../../table.js';
 import {capitalised, number} from '../../text.js';
-import {badge, hint, panel} from '../../ui.js';
+import {badge, button, hint, panel, toolbar} from '../../ui.js';
+import {lossesOf, needsSupplement, readAccount} from './account.js';
 import {closeButton} from './closing.js';
 import {csvTools} from './csv.js';
 import {lineColumns} from './lines.js';
@@ -14,10 +15,11 @@ import {readable, wallTime} from './times.js';
 
 /** @import {Column} from '../../table.js' */
 /** @import {Tone} from '../../ui.js' */
+/** @import {Account} from './account.js' */
 /** @import {Context, Section} from './detail.js' */
 /** @import {Line} from './lines.js' */
 /** @import {Statement} from './marks.js' */
-/** @typedef {{period: string, state: string, billed: number, unbilled: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[]}} Period */
+/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[]}} Period */
 
 /** @type {Record<string, Tone>} */
 const TONES = {open: 'info', waiting: 'warning', closed: 'good'};
@@ -32,6 +34,13 @@ export function periods({tab, query, definition, isReady, draw}) {
   /** @type {(entries: number, where: Record<string, string>) => unknown} */
   const linked = (entries, where) => (entries > 0 ? el('a', {href: addressOf({view, ...where})}, number(entries)) : '0');
 
+  /** @param {Period} period */
+  async function showAccount(period) {
+    const title = `Account of ${period.period}`;
+    const {content} = await readAccount(view, period, tab.signal);
+    const dialog = tab.modal(title, el('div', {class: 'form'}, el('h2', {}, title), content, toolbar(button('Done', () => dialog.close()))));
+  }
+
   /** @type {Column<Period>[]} */
   const columns = [
     ['Period', one => el('strong', {}, one.period)],
@@ -41,9 +50,13 @@ export function periods({tab, query, definition, isReady, draw}) {
     ['Unbilled', one => linked(one.unbilled, {show: 'unbilled', period: one.period}), 'number'],
     ['Rejected', one => linked(one.rejected, {show: 'rejected'}), 'number'],
     ['Due', ({due}) => (due ? el('time', {datetime: due, title: due}, readable(wallTime(due, zone)).slice(0, 16)) : '–')],
+    ['Actions', actions, 'actions'],
   ];
-  if (tab.user.may('parley-admin')) {
-    columns.push(['Actions', one => (one.state !== 'closed' || one.unbilled > 0) && closeButton(tab, view, one, () => results.refresh()), 'actions']);
+
+  /** @param {Period} one */
+  function actions(one) {
+    const mayClose = tab.user.may('parley-admin') && (one.state !== 'closed' || needsSupplement(one));
+    return [button('Account', tab.action(() => showAccount(one))), ' ', mayClose && closeButton(tab, view, one, () => results.refresh())];
   }
 
   const closes = definition.grace ? `by itself after a grace of ${definition.grace}` : 'only on request';
@@ -58,8 +71,9 @@ export function periods({tab, query, definition, isReady, draw}) {
 }
 
 /** @param {Period} period */
-const stateOf = ({state, overdue, missing}) => [
-  el('div', {class: 'marks'}, badge(TONES[state] ?? 'neutral', capitalised(state)), overdue && badge('bad', 'Overdue')),
+const stateOf = ({state, overdue, missing, partial, account}) => [
+  el('div', {class: 'marks'}, badge(TONES[state] ?? 'neutral', capitalised(state)), overdue && badge('bad', 'Overdue'), partial && badge('warning', 'Partial', 'Entries may have been lost before they could be billed')),
+  lossesOf(account) && hint(`Not billed: ${lossesOf(account)}`),
   missing.length > 0 && hint(`Waits for ${missingList(missing)}`),
 ];
 

@@ -4,9 +4,11 @@ import {isInvalid} from '../../entries.js';
 import {List} from '../../list.js';
 import {badge, empty, keyed, notice} from '../../ui.js';
 import {messageOf} from '../../view.js';
+import {omissionsNote} from './account.js';
 import {isBilling, parametersOf, routeOf, timeProblem} from './query.js';
 
 /** @import {View} from '../../view.js' */
+/** @import {Omissions} from './account.js' */
 
 /** After a read, the page rests this many times as long, so that an open tab does not keep a node busy. */
 const REST = 10;
@@ -26,6 +28,9 @@ export class Results {
   #partial = false;
   #expired = false;
   #due = 0;
+
+  /** @type {Omissions} */
+  #omissions = {};
 
   /** @type {string | undefined} why the query is invalid */
   #problem;
@@ -73,6 +78,7 @@ export class Results {
       // Without being asked for a part, the node gives one only if entries have expired.
       this.#partial = page.partial === true && partial;
       this.#expired = page.partial === true && !partial;
+      this.#omissions = {omitted: page.omitted, includesErased: page.includesErased};
       this.#obstacle = undefined;
       return page;
     };
@@ -134,7 +140,9 @@ export class Results {
     if (this.#obstacle) {
       return empty('Not available', this.#obstacle);
     }
+    const omissions = omissionsNote(this.#omissions, this.#expired);
     return [
+      omissions && el('div', {class: 'form', 'data-key': '/omitted'}, omissions),
       this.#expired && el('div', {class: 'form', 'data-key': '/expired'}, notice('warning', el('strong', {}, 'Expired entries are missing'), el('p', {}, EXPIRED))),
       this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice)),
     ];

@@ -6,6 +6,7 @@ import {save} from '../../payload.js';
 import {table} from '../../table.js';
 import {count, number} from '../../text.js';
 import {button, checkbox, empty, facts, field, footer, heading, hint, input, keyed, notice, panel, submit} from '../../ui.js';
+import {accountTable} from './account.js';
 import {csvTools} from './csv.js';
 import {figureColumns, lineColumns} from './lines.js';
 import {badges, explained, marksOf, statementAddress, titleOf} from './marks.js';
@@ -99,6 +100,7 @@ export function statementPage(tab, query) {
         selection(statement),
         panel({title: 'Details'}, el('div', {class: 'form'}, details(statement, !key))),
         !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition)}))),
+        !key && statement.account && panel({title: 'Account', description: 'What had become of the entries that no earlier statement has read'}, fitted(accountTable(statement.account))),
         lines(statement, title, marks),
       ),
     );

@@ -92,6 +92,25 @@ class StatementPageTest {
   }
 
   @Test
+  void theAccountIsShownBeforeAClosing() throws IOException {
+    String counts =
+        "'received':null,'billed':0,'unbilled':4,'repeated':0,'rejected':0,'conflicts':2,'erased':0,'lost':null";
+    String period =
+        """
+        {'period':'2027-01','start':'2027-01-01','end':'2027-02-01','state':'waiting','billed':0,
+         'unbilled':4,'rejected':0,'partial':true,'missing':[],'statements':[],'account':{%s}}""";
+    respond("periods", "{'items':[" + period.formatted(counts) + "]}");
+    respond("2027-01", period.formatted(counts + ",'sites':[{'site':'berlin'," + counts + "}]"));
+    respond("totals", "{'items':[],'omitted':{'rejected':3,'conflicts':2,'expired':true}}");
+    logIn("&show=periods");
+    page.see(keyed("2027-01"), "Not billed: 2 conflicting");
+    page.press(keyed("2027-01"), "Close");
+    page.seeMatch("dialog", ".*berlin\\s+unknown\\s+0\\s+4.*may lack 3 entries.*unknown number.*");
+    assertEquals(List.of(), page.accessibilityViolations());
+    assertEquals(0, posts());
+  }
+
+  @Test
   void aStatementPrintsAllItsLinesAndMarks() throws IOException {
     respond("2", statement(lines(0, 60), ",'next':'60'"));
     reply("GET " + STATEMENTS + "/2?limit=10000&after=60", 200, statement(lines(60, 120), ""));
@@ -129,8 +148,9 @@ class StatementPageTest {
 
   @Test
   void totalsSayThatExpiredEntriesAreMissing() {
-    respond("totals", "{'items':[],'more':false,'partial':true}");
+    respond("totals", "{'items':[],'more':false,'partial':true,'omitted':{'rejected':3}}");
     logIn("");
+    page.see(keyed("Totals"), "leave out 3 entries that the view cannot read");
     page.see(keyed("Totals"), "Expired entries are missing");
   }
 

@@ -1,0 +1,113 @@
+/** What has become of the entries of a period or a statement, and what totals lack. */
+
+import {get, path} from '../../client.js';
+import {el} from '../../dom.js';
+import {table} from '../../table.js';
+import {capitalised, count, number} from '../../text.js';
+import {hint, notice} from '../../ui.js';
+
+/** @import {Column} from '../../table.js' */
+/** @import {Period} from './periods.js' */
+/** @typedef {typeof COUNTS[number]} Count */
+/** @typedef {Partial<Record<Count, number | null>>} Counts one that is null or absent is unknown */
+/** @typedef {Counts & {sites?: (Counts & {site: string | null})[]}} Account */
+/** @typedef {{omitted?: {rejected: number, conflicts: number, expired: boolean}, includesErased?: boolean}} Omissions */
+
+const COUNTS = /** @type {const} */ (['received', 'billed', 'unbilled', 'repeated', 'rejected', 'conflicts', 'erased', 'lost']);
+const LOSSES = /** @type {const} */ (['conflicts', 'erased', 'lost']);
+
+const MEANINGS = {
+  rejected: 'that the view cannot read',
+  conflicts: 'with the identity of a counted entry, but other content',
+  erased: 'that an erasure took before billing',
+  lost: 'that a hard limit or a gap took before billing',
+};
+
+/** @param {number} amount */
+const entries = amount => count(amount, 'entry', 'entries');
+
+/** @type {(title: string, texts: (string | false | undefined)[]) => HTMLElement | false} */
+const warning = (title, texts) => texts.some(Boolean) && notice('warning', el('strong', {}, title), texts.map(text => text && el('p', {}, text)));
+
+/**
+ * The counts are rows where there are no sites, so that the table fits a dialog and a phone.
+ * @param {Account} account
+ */
+export function accountTable(account) {
+  /** @type {(counts: Counts, name: Count) => string} */
+  const figure = (counts, name) => (typeof counts[name] === 'number' ? number(counts[name]) : 'unknown');
+  const sites = account.sites ?? [];
+  if (sites.every(one => one.site === null)) {
+    return table([...COUNTS], {label: 'Account', columns: [['Fate', capitalised], ['Entries', name => figure(account, name), 'number']]});
+  }
+  /** @type {Column<Counts & {site: string | null}>[]} */
+  const columns = COUNTS.map(name => [capitalised(name), one => figure(one, name), 'number']);
+  const rows = table([...sites, {...account, site: 'All entries'}], {label: 'Account by site', columns: [['Site', one => one.site ?? 'No site'], ...columns]});
+  rows.classList.add('by-site');
+  return rows;
+}
+
+/**
+ * The conflicting, erased and lost entries in a few words. It is empty if none are known.
+ * @param {Account} [account]
+ */
+export const lossesOf = (account = {}) =>
+  LOSSES.filter(name => account[name])
+    .map(name => `${number(account[name] ?? 0)} ${name === 'conflicts' ? 'conflicting' : name}`)
+    .join(', ');
+
+/**
+ * Whether a closed period has entries that a supplement would bill or record.
+ * @param {Period} period
+ */
+export function needsSupplement({unbilled, rejected, partial, account, statements}) {
+  const recorded = (/** @type {Count} */ name) => statements.reduce((sum, one) => sum + (one.account?.[name] ?? 0), 0);
+  const isNewlyPartial = partial && !statements.some(one => one.partial);
+  return unbilled > 0 || Boolean(account && (isNewlyPartial || rejected > (statements.at(-1)?.rejected ?? 0) || LOSSES.some(name => (account[name] ?? 0) > recorded(name))));
+}
+
+/**
+ * Reads a period's account by site, and shows it with its warnings.
+ * @type {(view: string, listed: Period, signal: AbortSignal) => Promise<{period: Period, content: unknown[]}>}
+ */
+export async function readAccount(view, listed, signal) {
+  if (!listed.account) {
+    // A node of an earlier release has only three of the counts.
+    return {period: listed, content: describe(listed, {billed: listed.billed, unbilled: listed.unbilled, rejected: listed.rejected}, 0)};
+  }
+  // Only the totals count the entries without a readable time. Those of one hour cost least.
+  const range = new URLSearchParams({from: listed.start, to: listed.end, window: 'hour', limit: '1'});
+  /** @type {[Period, Omissions | undefined]} */
+  const [period, totals] = await Promise.all([
+    get(path('views', view, 'periods', listed.period), {signal}),
+    get(`${path('views', view, 'totals')}?${range}`, {signal}).catch(() => undefined),
+  ]);
+  const unchecked = !totals && hint('The entries without a readable time could not be counted.');
+  return {period, content: [describe(period, period.account ?? {}, totals?.omitted?.rejected ?? 0), unchecked]};
+}
+
+/** @type {(period: Period, account: Account, rejectedInTotals: number) => unknown[]} */
+const describe = ({rejected, partial}, account, rejectedInTotals) => [
+  accountTable(account),
+  warning('Not every entry is billed', [
+    rejected > 0 && `The period has ${entries(rejected)} ${MEANINGS.rejected}.`,
+    rejectedInTotals > rejected && `It may lack ${entries(rejectedInTotals - rejected)} that the view rejected, perhaps for an unreadable time.`,
+    ...LOSSES.map(name => Boolean(account[name]) && `The period has ${entries(account[name] ?? 0)} ${MEANINGS[name]}.`),
+    partial && !account.lost && 'An unknown number of its entries may have been lost to a hard limit or a gap.',
+  ]),
+];
+
+/**
+ * A note on a page of totals, or false if there is nothing to say.
+ * @param {Omissions} page
+ * @param {boolean} isExpiryShown whether another notice says that entries have expired
+ */
+export function omissionsNote({omitted, includesErased}, isExpiryShown) {
+  const {rejected = 0, conflicts = 0, expired = false} = omitted ?? {};
+  return warning('These totals differ from what was sent', [
+    rejected > 0 && `They leave out ${entries(rejected)} ${MEANINGS.rejected}.`,
+    conflicts > 0 && `They leave out ${entries(conflicts)} ${MEANINGS.conflicts}.`,
+    expired && !isExpiryShown && 'They may lack entries that have expired or were lost.',
+    includesErased && 'They come from statements that include entries which were erased since.',
+  ]);
+}
