@@ -25,6 +25,14 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
    * @param first the size of the first page
    */
   <T> Stream<T> items(int first, Function<JsonObject, T> item) {
+    return pages(first).flatMap(page -> page.objects("items", item).stream());
+  }
+
+  Stream<JsonObject> pages() {
+    return pages(PAGE);
+  }
+
+  private Stream<JsonObject> pages(int first) {
     return Stream.iterate(
             Optional.of(page(first, "")),
             Optional::isPresent,
@@ -32,7 +40,7 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
                 last.orElseThrow()
                     .find("next")
                     .map(after -> page(PAGE, "&after=" + Nodes.segment(after))))
-        .flatMap(page -> page.orElseThrow().objects("items", item).stream());
+        .map(Optional::orElseThrow);
   }
 
   private JsonObject page(int limit, String position) {

@@ -52,6 +52,16 @@ public final class ViewPeriod {
     return period.number("rejected");
   }
 
+  /** What has become of all its entries. */
+  public ViewAccount account() {
+    return new ViewAccount(period.object("account"));
+  }
+
+  /** Whether entries may have been lost before they could be billed. */
+  public boolean partial() {
+    return period.isTrue("partial");
+  }
+
   /** When its next statement will be made without a request; empty if none is planned. */
   public Optional<OffsetDateTime> due() {
     return period.findText("due").map(OffsetDateTime::parse);

@@ -146,15 +146,27 @@ public class ViewQuery {
         by);
   }
 
+  /** What the totals of these entries lack, even if there are no totals. */
+  public ViewOmissions omissions() {
+    return new ViewOmissions(Outcome.of(RepeatableCall.readView(nodes, totalsPath(""))));
+  }
+
   private Stream<ViewTotal> totalsPer(String window, String[] by) {
-    String query =
-        selection
+    return new ViewPages(nodes, totalsPath(window, by), this::requireWhole)
+        .pages()
+        .flatMap(
+            page -> {
+              ViewOmissions omissions = new ViewOmissions(page);
+              return page.objects("items", total -> new ViewTotal(total, this, omissions)).stream();
+            });
+  }
+
+  private String totalsPath(String window, String... by) {
+    return selection
             .with("window", List.of(window))
             .with("by", List.of(String.join(",", names("by", by))))
             .with("values", List.of(String.join(",", values)))
             .addTo(path + "/totals");
-    return new ViewPages(nodes, query, this::requireWhole)
-        .items(total -> new ViewTotal(total, this));
   }
 
   private void requireWhole(JsonObject page) {

@@ -92,6 +92,16 @@ public final class ViewStatement {
     return statement.number("rejected");
   }
 
+  /** What had become of the entries that no earlier statement has read, when it was made. */
+  public ViewAccount account() {
+    return new ViewAccount(statement.object("account"));
+  }
+
+  /** Reads its {@link #account} from a node, with the {@link ViewAccount#sites}. */
+  public ViewAccount accountBySite() {
+    return new ViewAccount(readAgain().object("account"));
+  }
+
   /** The same statement, whose values and lines throw no {@link PartialResultException}. */
   public ViewStatement allowPartial() {
     return new ViewStatement(nodes, statement, true);
@@ -165,8 +175,14 @@ public final class ViewStatement {
 
   private void requireCurrent() {
     if (!isFinal()) {
-      requireSame(Outcome.of(RepeatableCall.readView(nodes, path() + "?limit=1")));
+      readAgain();
     }
+  }
+
+  private JsonObject readAgain() {
+    JsonObject current = Outcome.of(RepeatableCall.readView(nodes, path() + "?limit=1"));
+    requireSame(current);
+    return current;
   }
 
   /** Nodes find a statement by its number, which a rival takes over. */

@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class ViewTotal {
   private final JsonObject total;
   private final ViewQuery query;
+  private final ViewOmissions omissions;
 
-  ViewTotal(JsonObject total, ViewQuery query) {
+  ViewTotal(JsonObject total, ViewQuery query, ViewOmissions omissions) {
     this.total = total;
     this.query = query;
+    this.omissions = omissions;
   }
 
   /** The start of its window, even if the query begins later; empty without a window. */
@@ -65,6 +67,11 @@ public final class ViewTotal {
    */
   public Optional<BigDecimal> number(String value) {
     return ViewValues.number(total.object("values"), value);
+  }
+
+  /** What the whole result that it belongs to lacks. */
+  public ViewOmissions omissions() {
+    return omissions;
   }
 
   /** The entries behind it, newest first, as the view has them now. */

@@ -6,10 +6,26 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.parley.client.testing.InMemoryCluster;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
 class SiteTotalsTest {
+  private static ViewTotal total(String json, View view) {
+    return new ViewTotal(Json.members(json), view, new ViewOmissions(Json.members("{}")));
+  }
+
+  @Test
+  void anUnknownCountIsEmpty() {
+    ViewAccount account =
+        new ViewAccount(
+            Json.members("{\"lost\":null,\"sites\":[{\"site\":\"berlin\",\"billed\":2}]}"));
+    assertEquals(OptionalLong.empty(), account.lost());
+    assertEquals(OptionalLong.empty(), account.erased());
+    assertEquals("berlin", account.sites().get(0).site().orElseThrow());
+    assertEquals(OptionalLong.of(2), account.sites().get(0).billed());
+  }
+
   @Test
   void aTotalOfOneSiteLeadsOnlyToThatSitesEntries() {
     try (InMemoryCluster cluster = InMemoryCluster.start(1)) {
@@ -22,11 +38,11 @@ class SiteTotalsTest {
       assertEquals(0, view.ofSite("berlin").totals().count());
 
       ViewTotal berlin =
-          new ViewTotal(Json.members("{\"site\":\"berlin\",\"fields\":{},\"values\":{}}"), view);
+          total("{\"site\":\"berlin\",\"fields\":{},\"values\":{}}", view);
       assertEquals(Optional.of("berlin"), berlin.site());
       assertEquals(0, berlin.entries().count());
       assertNotEquals(
-          berlin, new ViewTotal(Json.members("{\"site\":null,\"fields\":{},\"values\":{}}"), view));
+          berlin, total("{\"site\":null,\"fields\":{},\"values\":{}}", view));
     }
   }
 }

@@ -6,6 +6,8 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.Download;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,11 @@ public record CsvRequest(Separator separator, boolean raw) {
   @FunctionalInterface
   public interface Table {
     void writeTo(CsvWriter csv) throws IOException;
+
+    /** As {@link Download.Body#headers}. */
+    default Map<String, String> headers() {
+      return Map.of();
+    }
   }
 
   /** Empty unless the client prefers CSV to JSON. */
@@ -47,10 +54,18 @@ public record CsvRequest(Separator separator, boolean raw) {
    * @param name of the file, without its extension
    */
   public Download download(String name, Table table) {
-    return new Download(
-        MEDIA_TYPE,
-        name + ".csv",
-        out -> table.writeTo(new CsvWriter(out, separator, raw)),
-        INCOMPLETE);
+    Download.Body body =
+        new Download.Body() {
+          @Override
+          public void writeTo(OutputStream out) throws IOException {
+            table.writeTo(new CsvWriter(out, separator, raw));
+          }
+
+          @Override
+          public Map<String, String> headers() {
+            return table.headers();
+          }
+        };
+    return new Download(MEDIA_TYPE, name + ".csv", body, INCOMPLETE);
   }
 }

@@ -2,6 +2,7 @@ package io.parley.api.response;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,5 +18,10 @@ public record Download(String mediaType, @Nullable String fileName, Body body, S
   @FunctionalInterface
   public interface Body {
     void writeTo(OutputStream out) throws IOException;
+
+    /** Further headers of the response. They are asked for when the body is first flushed. */
+    default Map<String, String> headers() {
+      return Map.of();
+    }
   }
 }

@@ -49,6 +49,7 @@ public class Downloads {
       response.setContentType(download.mediaType());
       response.addHeader(HttpHeaders.VARY, HttpHeaders.ACCEPT);
       response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+      download.body().headers().forEach(response::setHeader);
       if (download.fileName() != null) {
         response.setHeader(
             HttpHeaders.CONTENT_DISPOSITION,

@@ -8,6 +8,8 @@ import io.parley.node.statement.Statements;
 import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.replica.EntryFilter;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
 import java.util.List;
 
 /** The metrics of the periods that a caller may read, for one scrape. They cost no query. */
@@ -67,6 +69,25 @@ public final class StatementMetrics {
                 .filter(one -> !one.isSealed())
                 .count())
         .register(registry);
+    addFates(periods.stream().map(one -> one.account().total()).toList());
+  }
+
+  /** A sum is a lower bound while some period does not know its count. */
+  private void addFates(List<Fates> accounts) {
+    for (Fate fate : Fate.values()) {
+      gauge(
+              "period.entries",
+              "Entries of a view's periods by what has become of them, as far as that is known",
+              accounts.stream().mapToLong(one -> one.count(fate)).sum())
+          .tag("fate", fate.label())
+          .register(registry);
+      gauge(
+              "unknown.periods",
+              "Periods of a view in which the number of entries with a fate is unknown",
+              accounts.stream().filter(one -> !one.isKnown(fate)).count())
+          .tag("fate", fate.label())
+          .register(registry);
+    }
   }
 
   private Gauge.Builder<?> gauge(String name, String description, long value) {

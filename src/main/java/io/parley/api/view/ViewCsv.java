@@ -19,6 +19,7 @@ import io.parley.view.query.TotalsQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,36 @@ public final class ViewCsv {
         new ArrayList<>(totals.window() == null ? List.of() : List.of("start", "end"));
     totals.by().forEach(dimension -> columns.add(ViewJson.name(view, dimension)));
     totals.values().forEach(index -> columns.add(view.values().get(index).name()));
-    return table(
-        columns,
-        after -> whole(query.totals(totals, after, limit).page()),
-        (csv, total) -> total(csv, totals, total));
+    return new CsvRequest.Table() {
+      private Map<String, String> headers = Map.of();
+
+      @Override
+      public void writeTo(CsvWriter out) throws IOException {
+        table(columns, this::page, (csv, total) -> total(csv, totals, total)).writeTo(out);
+      }
+
+      private ResultPage<Total> page(@Nullable String after) {
+        ViewQuery.Totals page = query.totals(totals, after, limit);
+        headers = headersOf(page.omissions());
+        return whole(page.page());
+      }
+
+      @Override
+      public Map<String, String> headers() {
+        return headers;
+      }
+    };
+  }
+
+  /** A table has no place for what its totals lack, so a header says it. */
+  private static Map<String, String> headersOf(Omissions omissions) {
+    String counts = "rejected=" + omissions.rejected() + ", conflicts=" + omissions.conflicts();
+    String flags =
+        (omissions.expired() ? ", expired" : "")
+            + (omissions.includesErased() ? ", includes-erased" : "");
+    return omissions.rejected() + omissions.conflicts() == 0 && flags.isEmpty()
+        ? Map.of()
+        : Map.of("Parley-Omitted", counts + flags);
   }
 
   private static ResultPage<Total> whole(View.Result<ResultPage<Total>> page) {

@@ -173,6 +173,10 @@ class StatementQueryTest {
     MeterRegistry registry = scrape("usage.*");
     assertEquals(1, registry.get("parley.view.periods").tag("state", "closed").gauge().value());
     assertEquals(1, registry.get("parley.view.unbilled.entries").gauge().value());
+    assertEquals(
+        1, registry.get("parley.view.period.entries").tag("fate", "unbilled").gauge().value());
+    assertEquals(
+        0, registry.get("parley.view.unknown.periods").tag("fate", "lost").gauge().value());
     assertEquals(0, registry.get("parley.view.provisional.statements").gauge().value());
     assertEquals(List.of(), scrape("usage.a").getMeters());
   }

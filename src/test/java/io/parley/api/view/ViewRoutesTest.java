@@ -268,6 +268,15 @@ class ViewRoutesTest {
     assertEquals(List.of("rejected", "conflict"), column(page, "outcome"));
     assertTrue(column(page, "reason").get(0).contains("/tokens"));
     assertTrue(csv(ViewCsv::rejected).contains(";;usage.a;;conflict;\"An earlier entry"));
+    assertEquals(Map.of("Parley-Omitted", "rejected=1, conflicts=1"), headersOfTotals());
+    assertEquals(Map.of(), headersOfTotals("stream=usage.b"));
+  }
+
+  private Map<String, String> headersOfTotals(String... parameters) throws IOException {
+    CsvRequest.Table table = new ViewCsv(query(parameters)).totals();
+    var body = new CsvRequest(Separator.SEMICOLON, false).download("totals", table).body();
+    body.writeTo(new ByteArrayOutputStream());
+    return body.headers();
   }
 
   @Test

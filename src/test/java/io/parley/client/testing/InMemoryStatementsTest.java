@@ -59,6 +59,19 @@ class InMemoryStatementsTest {
   }
 
   @Test
+  void accountsAndTotalsCountWhatIsLeftOut() {
+    use("n1", List.of("acme"));
+    assertEquals(0, view.omissions().rejected());
+    cluster.client().stream("usage").append("{\"at\":\"soon\"}", Codec.json());
+    assertEquals(1, view.omissions().rejected());
+    assertEquals(1, view.totals().findFirst().orElseThrow().omissions().rejected());
+    assertEquals(1, view.period(MONTH).account().unbilled().orElseThrow());
+    ViewStatement statement = view.closePeriod(MONTH);
+    assertEquals(1, statement.account().received().orElseThrow());
+    assertEquals(1, statement.accountBySite().sites().get(0).billed().orElseThrow());
+  }
+
+  @Test
   void linesContinueBeyondAPageAndALateEntryMakesASupplement() {
     List<String> keys = IntStream.range(0, 1001).mapToObj("k%04d"::formatted).toList();
     use("n1", keys);

@@ -1,0 +1,90 @@
+package io.parley.client;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What has become of the entries of a period, or of those that one statement has read. Each entry
+ * is in exactly one count besides {@link #received}. Immutable.
+ *
+ * <p>A count is empty if it is unknown. All are if the node is of a release without accounts.
+ */
+public final class ViewAccount {
+  private final JsonObject account;
+
+  ViewAccount(JsonObject account) {
+    this.account = account;
+  }
+
+  /** The sum of the other counts. */
+  public OptionalLong received() {
+    return count("received");
+  }
+
+  /** The entries that are in a statement, whatever has happened to them since. */
+  public OptionalLong billed() {
+    return count("billed");
+  }
+
+  /** The entries that count, and are in no statement yet. */
+  public OptionalLong unbilled() {
+    return count("unbilled");
+  }
+
+  /** The entries with the identity and the content of one that has counted. */
+  public OptionalLong repeated() {
+    return count("repeated");
+  }
+
+  /** The entries that the view cannot read. */
+  public OptionalLong rejected() {
+    return count("rejected");
+  }
+
+  /** The entries with the identity of one that has counted, but other content. */
+  public OptionalLong conflicts() {
+    return count("conflicts");
+  }
+
+  /** The entries that were erased before a statement had read them. */
+  public OptionalLong erased() {
+    return count("erased");
+  }
+
+  /** The entries that a hard limit or a gap took before they were billed. */
+  public OptionalLong lost() {
+    return count("lost");
+  }
+
+  /**
+   * A part for each site, and one for the cluster's own entries. Only the accounts from {@link
+   * View#period} and {@link ViewStatement#accountBySite} have parts.
+   */
+  public List<ViewAccount> sites() {
+    return account.objects("sites", ViewAccount::new);
+  }
+
+  /** The site of a part; empty for the cluster's own entries, and for a whole account. */
+  public Optional<String> site() {
+    return account.findText("site");
+  }
+
+  private OptionalLong count(String name) {
+    return account.has(name) && account.json(name).equals("null")
+        ? OptionalLong.empty()
+        : account.findNumber(name);
+  }
+
+  @Override
+  public String toString() {
+    return Stream.of(
+            "received", "billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost")
+        .map(name -> name + "=" + (count(name).isPresent() ? account.json(name) : "unknown"))
+        .collect(
+            Collectors.joining(
+                ", ", "ViewAccount[" + site().map(site -> "site=" + site + ", ").orElse(""), "]"));
+  }
+}

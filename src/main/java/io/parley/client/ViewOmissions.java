@@ -1,0 +1,46 @@
+package io.parley.client;
+
+/**
+ * How the totals of a query differ from the entries that were sent. A node of an earlier release
+ * reports no differences. Immutable.
+ */
+public final class ViewOmissions {
+  private final long rejected;
+  private final long conflicts;
+  private final boolean expired;
+  private final boolean includesErased;
+
+  ViewOmissions(JsonObject page) {
+    JsonObject omitted = page.object("omitted");
+    this.rejected = omitted.findNumber("rejected").orElse(0);
+    this.conflicts = omitted.findNumber("conflicts").orElse(0);
+    this.expired = omitted.isTrue("expired");
+    this.includesErased = page.isTrue("includesErased");
+  }
+
+  /** The number of entries that the view cannot read, and that may belong to the query. */
+  public long rejected() {
+    return rejected;
+  }
+
+  /** The number of entries that may belong to the query, and conflict with a counted one. */
+  public long conflicts() {
+    return conflicts;
+  }
+
+  /** Whether entries that belong to the query may have expired or been lost. */
+  public boolean expired() {
+    return expired;
+  }
+
+  /** Whether figures from a statement include entries that were erased since. */
+  public boolean includesErased() {
+    return includesErased;
+  }
+
+  @Override
+  public String toString() {
+    return "ViewOmissions[rejected=%s, conflicts=%s, expired=%s, includesErased=%s]"
+        .formatted(rejected, conflicts, expired, includesErased);
+  }
+}
