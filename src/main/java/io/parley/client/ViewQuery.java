@@ -163,10 +163,10 @@ public class ViewQuery {
 
   private String totalsPath(String window, String... by) {
     return selection
-            .with("window", List.of(window))
-            .with("by", List.of(String.join(",", names("by", by))))
-            .with("values", List.of(String.join(",", values)))
-            .addTo(path + "/totals");
+        .with("window", List.of(window))
+        .with("by", List.of(String.join(",", names("by", by))))
+        .with("values", List.of(String.join(",", values)))
+        .addTo(path + "/totals");
   }
 
   private void requireWhole(JsonObject page) {

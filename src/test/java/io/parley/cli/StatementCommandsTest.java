@@ -125,7 +125,9 @@ class StatementCommandsTest extends CommandFixture {
     Run run = parley("close usage 2020-01 --dry-run");
     assertEquals(
         List.of(
-            "SITE " + COUNTS, "berlin unknown 0 5 0 0 2 3 unknown", "(all) unknown 0 5 0 0 2 3 unknown"),
+            "SITE " + COUNTS,
+            "berlin unknown 0 5 0 0 2 3 unknown",
+            "(all) unknown 0 5 0 0 2 3 unknown"),
         rows(run));
     run.expect(0, "2 entries in conflict", "3 entries that an erasure", "an unknown number");
     assertEquals(

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.parley.client.testing.InMemoryCluster;
 import java.util.Optional;
-import org.jspecify.annotations.NullMarked;
 import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
@@ -37,12 +37,10 @@ class SiteTotalsTest {
       assertEquals(1, own.entries().count());
       assertEquals(0, view.ofSite("berlin").totals().count());
 
-      ViewTotal berlin =
-          total("{\"site\":\"berlin\",\"fields\":{},\"values\":{}}", view);
+      ViewTotal berlin = total("{\"site\":\"berlin\",\"fields\":{},\"values\":{}}", view);
       assertEquals(Optional.of("berlin"), berlin.site());
       assertEquals(0, berlin.entries().count());
-      assertNotEquals(
-          berlin, total("{\"site\":null,\"fields\":{},\"values\":{}}", view));
+      assertNotEquals(berlin, total("{\"site\":null,\"fields\":{},\"values\":{}}", view));
     }
   }
 }

@@ -69,7 +69,8 @@ final class Accounts {
   private static String[] cells(String name, Fields counts) {
     return Stream.concat(
             Stream.of(name),
-            COUNTS.stream().map(one -> counts.has(one) ? Units.number(counts.number(one)) : "unknown"))
+            COUNTS.stream()
+                .map(one -> counts.has(one) ? Units.number(counts.number(one)) : "unknown"))
         .toArray(String[]::new);
   }
 
@@ -112,7 +113,8 @@ final class Accounts {
     }
     if (account.number("lost") > 0) {
       losses.add(
-          Units.entries(account.number("lost")) + " that a hard limit or a gap took before billing");
+          Units.entries(account.number("lost"))
+              + " that a hard limit or a gap took before billing");
     }
     return losses;
   }
