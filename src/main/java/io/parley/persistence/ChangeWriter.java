@@ -24,7 +24,7 @@ import io.parley.replica.LocalRecord;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.Pruning;
-import io.parley.view.index.RowChanges;
+import io.parley.view.rows.RowChanges;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.parley.statement;
 
 import io.parley.view.Sighting;
-import io.parley.view.index.Key;
 import io.parley.view.index.ViewRow;
+import io.parley.view.rows.Key;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.parley.statement;
 
-import io.parley.view.index.Key;
+import io.parley.view.rows.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

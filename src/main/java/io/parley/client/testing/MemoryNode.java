@@ -27,7 +27,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
-import io.parley.view.index.MemoryRows;
+import io.parley.view.rows.MemoryRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

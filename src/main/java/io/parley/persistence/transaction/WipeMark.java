@@ -5,7 +5,7 @@ import io.parley.replica.BodyChange;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
-import io.parley.view.index.RowChanges;
+import io.parley.view.rows.RowChanges;
 import jakarta.persistence.EntityManager;
 import java.util.Optional;
 import java.util.UUID;

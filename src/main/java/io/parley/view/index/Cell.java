@@ -1,6 +1,8 @@
 package io.parley.view.index;
 
 import io.parley.view.Measure;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,10 @@
 package io.parley.view.index;
 
 import io.parley.view.Sighting;
+import io.parley.view.index.ViewRow.Identified;
 import io.parley.view.index.ViewRow.Status;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

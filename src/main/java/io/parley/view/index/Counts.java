@@ -1,5 +1,7 @@
 package io.parley.view.index;
 
+import io.parley.view.rows.Bytes;
+
 /** How many of a view's entries have each {@link ViewRow.Status}. */
 public record Counts(long entries, long duplicates, long conflicts, long rejected) {
   public static final Counts NONE = new Counts(0, 0, 0, 0);

@@ -1,6 +1,11 @@
 package io.parley.view.index;
 
-import io.parley.view.index.SortedRows.Row;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Draft;
+import io.parley.view.rows.Key;
+import io.parley.view.rows.RowChanges;
+import io.parley.view.rows.SortedRows;
+import io.parley.view.rows.SortedRows.Row;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -6,6 +6,8 @@ import io.parley.view.ViewLimits;
 import io.parley.view.query.Selection;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -11,6 +11,13 @@ import io.parley.replica.ReplicaState;
 import io.parley.view.ClosedBounds;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.RemovalSet.Erasures;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Draft;
+import io.parley.view.rows.Key;
+import io.parley.view.rows.RowChanges;
+import io.parley.view.rows.SortedRows;
+import java.time.Instant;
+import java.time.zone.ZoneRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +82,8 @@ public final class Indexer {
   private volatile boolean retired;
   private boolean doubtful;
   private boolean outdated;
+  private @Nullable ZoneRules rules;
+  private int rulesHash;
 
   /**
    * @param defined the time of the definition
@@ -92,9 +101,7 @@ public final class Indexer {
   public Step step(VersionVector target) {
     long generation = source.log().generation();
     RemovalSet removals = source.removals().get();
-    Build.Basis basis =
-        new Build.Basis(
-            generation, removals.erasures().narrowed, view.zone().getRules().hashCode());
+    Build.Basis basis = new Build.Basis(generation, removals.erasures().narrowed, zoneRules());
     Build now = build;
     boolean known = now != null && !doubtful && now.basis.equals(basis) && isServing(now);
     doubtful = true;
@@ -117,6 +124,19 @@ public final class Indexer {
     // A read of the log that fails changes nothing.
     doubtful = false;
     return add(now, removals, target);
+  }
+
+  /** The rules' own hash code is the same for all zones without daylight saving time. */
+  private int zoneRules() {
+    ZoneRules now = view.zone().getRules();
+    if (!now.equals(rules)) {
+      rules = now;
+      rulesHash =
+          List.of(now.getOffset(Instant.EPOCH), now.getTransitions(), now.getTransitionRules())
+              .toString()
+              .hashCode();
+    }
+    return rulesHash;
   }
 
   private boolean isServing(Build now) {

@@ -3,6 +3,8 @@ package io.parley.view.index;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.Stamp;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Key;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.parley.view.index;
 
 import io.parley.crdt.Origin;
+import io.parley.view.rows.Bytes;
 
 /** One origin's entries of one stream, which expire in order. */
 record Part(Origin origin, String stream) {

@@ -2,6 +2,7 @@ package io.parley.view.index;
 
 import io.parley.crdt.VersionVector;
 import io.parley.view.ClosedBounds;
+import io.parley.view.rows.Bytes;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

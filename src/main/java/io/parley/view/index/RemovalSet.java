@@ -11,6 +11,8 @@ import io.parley.replica.Stamp;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.view.ViewDefinition;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Key;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.parley.view.index;
 
-import io.parley.view.index.SortedRows.Row;
+import io.parley.view.rows.Key;
+import io.parley.view.rows.SortedRows;
+import io.parley.view.rows.SortedRows.Row;
 import java.util.Comparator;
 import java.util.List;
 

@@ -5,6 +5,8 @@ import io.parley.view.Fate;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewRow.Status;
+import io.parley.view.rows.Draft;
+import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

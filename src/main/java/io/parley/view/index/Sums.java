@@ -2,6 +2,8 @@ package io.parley.view.index;
 
 import io.parley.view.Measure;
 import io.parley.view.Measure.Kind;
+import io.parley.view.rows.Bytes;
+import io.parley.view.rows.Key;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package io.parley.view.index;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
 import io.parley.view.Fate;
+import io.parley.view.rows.Bytes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -12,6 +12,8 @@ import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
+import io.parley.view.rows.Key;
+import io.parley.view.rows.SortedRows;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;

@@ -28,7 +28,7 @@ import io.parley.replica.StreamPattern;
 import io.parley.statement.Records;
 import io.parley.view.SampleCopy;
 import io.parley.view.ViewDefinition;
-import io.parley.view.index.MemoryRows;
+import io.parley.view.rows.MemoryRows;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -34,7 +34,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
 import io.parley.view.SampleCopy;
-import io.parley.view.index.MemoryRows;
+import io.parley.view.rows.MemoryRows;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;

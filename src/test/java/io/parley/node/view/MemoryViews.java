@@ -4,7 +4,7 @@ import io.parley.node.DataServices;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Changes;
 import io.parley.replica.Store;
-import io.parley.view.index.MemoryRows;
+import io.parley.view.rows.MemoryRows;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.parley.view.index;
+package io.parley.view.rows;
 
 import java.util.Collection;
 import java.util.List;

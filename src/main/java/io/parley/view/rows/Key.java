@@ -1,4 +1,4 @@
-package io.parley.view.index;
+package io.parley.view.rows;
 
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -18,24 +18,24 @@ public final class Key implements Comparable<Key> {
     return bytes;
   }
 
-  Key plus(Key suffix) {
+  public Key plus(Key suffix) {
     byte[] both = Arrays.copyOf(bytes, bytes.length + suffix.bytes.length);
     System.arraycopy(suffix.bytes, 0, both, bytes.length, suffix.bytes.length);
     return new Key(both);
   }
 
   /** What follows a prefix. */
-  Key without(Key prefix) {
+  public Key without(Key prefix) {
     return new Key(Arrays.copyOfRange(bytes, prefix.bytes.length, bytes.length));
   }
 
   /** The least key after this one. */
-  Key next() {
+  public Key next() {
     return new Key(Arrays.copyOf(bytes, bytes.length + 1));
   }
 
   /** The least key after all that begin with this one. */
-  Key end() {
+  public Key end() {
     int last = bytes.length - 1;
     while (bytes[last] == -1) {
       last--;

@@ -1,6 +1,6 @@
-package io.parley.view.index;
+package io.parley.view.rows;
 
-import io.parley.view.index.SortedRows.Row;
+import io.parley.view.rows.SortedRows.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of one commit, while they are made. Its reads see them. */
-final class Draft {
+public final class Draft {
   private static final class Slot {
     boolean stored;
     boolean changed;
@@ -22,12 +22,12 @@ final class Draft {
   private final Map<Key, Slot> slots = new HashMap<>();
   private boolean erases;
 
-  Draft(SortedRows rows) {
+  public Draft(SortedRows rows) {
     this.rows = rows;
   }
 
   /** Reads rows with one query, so that {@link #get} needs none. */
-  void load(Collection<Key> keys) {
+  public void load(Collection<Key> keys) {
     List<Key> unknown = new ArrayList<>();
     for (Key key : keys) {
       if (slots.putIfAbsent(key, new Slot()) == null) {
@@ -43,29 +43,29 @@ final class Draft {
     }
   }
 
-  byte @Nullable [] get(Key key) {
+  public byte @Nullable [] get(Key key) {
     load(List.of(key));
     return Objects.requireNonNull(slots.get(key)).content;
   }
 
   /** Writes a row that may exist; null deletes it. */
-  void put(Key key, byte @Nullable [] content) {
+  public void put(Key key, byte @Nullable [] content) {
     load(List.of(key));
     change(key, content, false);
   }
 
   /** Writes a row that does not exist, without a query. */
-  void insert(Key key, byte[] content) {
+  public void insert(Key key, byte[] content) {
     change(key, content, false);
   }
 
   /** Deletes a row that exists, without a query. */
-  void delete(Key key) {
+  public void delete(Key key) {
     change(key, null, true);
   }
 
   /** See {@link RowChanges#erases}. */
-  void erases() {
+  public void erases() {
     erases = true;
   }
 
@@ -81,7 +81,7 @@ final class Draft {
   }
 
   /** In the order of the keys, so that a database visits each page once. */
-  RowChanges changes() {
+  public RowChanges changes() {
     RowChanges changes =
         new RowChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), erases);
     new TreeMap<>(slots)

@@ -1,7 +1,7 @@
-package io.parley.view.index;
+package io.parley.view.rows;
 
 import io.parley.replica.Attachment;
-import io.parley.view.index.SortedRows.Row;
+import io.parley.view.rows.SortedRows.Row;
 import java.util.List;
 
 /**
@@ -18,7 +18,7 @@ public record RowChanges(List<Row> inserted, List<Row> updated, List<Key> delete
     return "views";
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return inserted.isEmpty() && updated.isEmpty() && deleted.isEmpty();
   }
 

@@ -1,4 +1,4 @@
-package io.parley.view.index;
+package io.parley.view.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The encoding of keys and contents. Change {@link Keys#FORMAT} with it. */
-final class Bytes {
+/** The encoding of keys and contents. Change {@code Keys.FORMAT} with it. */
+public final class Bytes {
   private Bytes() {}
 
-  static final class Writer {
+  public static final class Writer {
     private byte[] bytes = new byte[128];
     private int size;
 
@@ -28,7 +28,7 @@ final class Bytes {
       }
     }
 
-    Writer raw(byte[] some, int length) {
+    public Writer raw(byte[] some, int length) {
       reserve(length);
       System.arraycopy(some, 0, bytes, size, length);
       size += length;
@@ -36,7 +36,7 @@ final class Bytes {
     }
 
     /** Eight bytes, which sort as the numbers do. */
-    Writer fixed(long number) {
+    public Writer fixed(long number) {
       reserve(Long.BYTES);
       ByteBuffer.wrap(bytes).putLong(size, number ^ Long.MIN_VALUE);
       size += Long.BYTES;
@@ -44,7 +44,7 @@ final class Bytes {
     }
 
     /** As few bytes as a number from 0 needs; one below 128. */
-    Writer natural(long number) {
+    public Writer natural(long number) {
       reserve(10);
       long rest = number;
       for (; rest >>> 7 != 0; rest >>>= 7) {
@@ -54,15 +54,15 @@ final class Bytes {
       return this;
     }
 
-    Writer bytes(byte @Nullable [] some) {
+    public Writer bytes(byte @Nullable [] some) {
       return some == null ? natural(0) : natural(some.length + 1L).raw(some, some.length);
     }
 
-    Writer text(@Nullable String text) {
+    public Writer text(@Nullable String text) {
       return bytes(text == null ? null : text.getBytes(UTF_8));
     }
 
-    Writer lists(List<List<String>> lists) {
+    public Writer lists(List<List<String>> lists) {
       natural(lists.size());
       for (List<String> texts : lists) {
         natural(texts.size());
@@ -72,47 +72,47 @@ final class Bytes {
     }
 
     /** Sorts as origins do. */
-    Writer origin(Origin origin) {
+    public Writer origin(Origin origin) {
       byte[] node = origin.node().getBytes(UTF_8);
       return raw(node, node.length).natural(0).fixed(origin.incarnation() ^ Long.MIN_VALUE);
     }
 
-    Writer vector(VersionVector vector) {
+    public Writer vector(VersionVector vector) {
       natural(vector.size());
       vector.asMap().forEach((origin, version) -> origin(origin).natural(version));
       return this;
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
       return Arrays.copyOf(bytes, size);
     }
 
-    Key toKey() {
+    public Key toKey() {
       return new Key(toBytes());
     }
 
     /** The first bytes of its SHA-256. */
-    Key toHash(int length) {
+    public Key toHash(int length) {
       return new Key(Arrays.copyOf(Hash.sha256(toBytes()).bytes(), length));
     }
   }
 
-  static final class Reader {
+  public static final class Reader {
     private final ByteBuffer in;
 
-    Reader(byte[] bytes) {
+    public Reader(byte[] bytes) {
       in = ByteBuffer.wrap(bytes);
     }
 
-    boolean hasMore() {
+    public boolean hasMore() {
       return in.hasRemaining();
     }
 
-    long fixed() {
+    public long fixed() {
       return in.getLong() ^ Long.MIN_VALUE;
     }
 
-    long natural() {
+    public long natural() {
       long number = 0;
       for (int shift = 0; ; shift += 7) {
         byte next = in.get();
@@ -123,11 +123,11 @@ final class Bytes {
       }
     }
 
-    int count() {
+    public int count() {
       return Math.toIntExact(natural());
     }
 
-    byte @Nullable [] bytes() {
+    public byte @Nullable [] bytes() {
       int length = count() - 1;
       if (length < 0) {
         return null;
@@ -137,20 +137,20 @@ final class Bytes {
       return Arrays.copyOfRange(in.array(), from, from + length);
     }
 
-    Key key() {
+    public Key key() {
       return new Key(Objects.requireNonNull(bytes()));
     }
 
-    @Nullable String text() {
+    public @Nullable String text() {
       byte[] bytes = bytes();
       return bytes == null ? null : new String(bytes, UTF_8);
     }
 
-    String name() {
+    public String name() {
       return Objects.requireNonNull(text());
     }
 
-    List<List<String>> lists() {
+    public List<List<String>> lists() {
       List<List<String>> lists = new ArrayList<>();
       for (int left = count(); left > 0; left--) {
         List<String> texts = new ArrayList<>(1);
@@ -162,7 +162,7 @@ final class Bytes {
       return lists;
     }
 
-    VersionVector vector() {
+    public VersionVector vector() {
       Map<Origin, Long> versions = new HashMap<>();
       for (int left = count(); left > 0; left--) {
         versions.put(origin(), natural());
@@ -170,7 +170,7 @@ final class Bytes {
       return VersionVector.of(versions);
     }
 
-    Origin origin() {
+    public Origin origin() {
       int from = in.position();
       int length = 0;
       while (in.get() != 0) {

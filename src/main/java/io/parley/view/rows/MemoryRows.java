@@ -1,6 +1,7 @@
-package io.parley.view.index;
+package io.parley.view.rows;
 
 import io.parley.replica.Changes;
+import io.parley.view.rows.SortedRows.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
