@@ -35,7 +35,11 @@ final class ArchiveIndex implements LogIndex {
   /** A {@link #search} returns after this many blocks without a match (I8). */
   private static final int SEARCH_BLOCKS = 32;
 
-  private record Query(EntryFilter filter, Origin origin, int max, long bytes, long blocks) {}
+  /**
+   * @param bodies false if headers are enough
+   */
+  private record Query(
+      EntryFilter filter, Origin origin, int max, long bytes, long blocks, boolean bodies) {}
 
   private final Store store;
   private final LogIndex local;
@@ -77,13 +81,13 @@ final class ArchiveIndex implements LogIndex {
   @Override
   public List<Entry> entries(
       EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
-    return read(new Query(filter, origin, max, bytes, Long.MAX_VALUE), after, upTo);
+    return read(new Query(filter, origin, max, bytes, Long.MAX_VALUE, true), after, upTo);
   }
 
   @Override
   public List<Entry> search(
       EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
-    return read(new Query(filter, origin, max, bytes, SEARCH_BLOCKS), after, upTo);
+    return read(new Query(filter, origin, max, bytes, SEARCH_BLOCKS, true), after, upTo);
   }
 
   private List<Entry> read(Query query, long after, long upTo) {
@@ -97,11 +101,14 @@ final class ArchiveIndex implements LogIndex {
         at = unindexed;
       } else {
         List<Entry> found =
-            local.entries(query.filter(), query.origin(), at, upTo, query.max(), query.bytes());
+            query.bodies()
+                ? local.entries(
+                    query.filter(), query.origin(), at, upTo, query.max(), query.bytes())
+                : local.headers(query.filter(), query.origin(), at, upTo, query.max());
         // Entries may have moved during the read.
         unindexed = unindexed(query, logs.visible());
         if (at >= unindexed) {
-          return found.stream().anyMatch(Entry::isArchived)
+          return query.bodies() && found.stream().anyMatch(Entry::isArchived)
               ? take(query, found, one -> Optional.of(checked.resolve(one)))
               : found;
         }
@@ -169,7 +176,8 @@ final class ArchiveIndex implements LogIndex {
               page,
               one ->
                   candidate.test(one)
-                      ? load(one).filter(entry -> filter.key() == null || filter.matches(entry))
+                      ? (query.bodies() ? load(one) : Optional.of(one))
+                          .filter(entry -> filter.key() == null || filter.matches(entry))
                       : Optional.empty());
       if (!found.isEmpty()) {
         return found;
@@ -243,7 +251,10 @@ final class ArchiveIndex implements LogIndex {
 
   @Override
   public List<Entry> headers(EntryFilter filter, Origin origin, long after, long upTo, int max) {
-    return local.headers(filter, origin, after, upTo, max);
+    // Only a body shows the key.
+    boolean bodies = filter.key() != null;
+    return read(
+        new Query(filter, origin, max, Long.MAX_VALUE, Long.MAX_VALUE, bodies), after, upTo);
   }
 
   @Override

@@ -1,12 +1,17 @@
 package io.parley.archive;
 
+import io.parley.archive.erased.ErasedCounter;
+import io.parley.archive.erased.ErasedSet;
 import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
 import io.parley.head.PrunedException;
 import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.LocalRecord;
 import io.parley.replica.LogIndex;
 import io.parley.replica.LogStart;
 import io.parley.replica.LostWrites;
@@ -36,13 +41,9 @@ public final class ArchiveReader {
   private final CheckedObjects checked;
   private final LogIndex index;
   private final Executor executor;
+  private final LocalRecord.Source local;
 
-  /**
-   * Create it before the writer runs.
-   *
-   * @param state as the writer has published it
-   * @param readAhead may reject tasks, but must run those that it accepts
-   */
+  /** A reader whose totals include the erased entries. */
   public ArchiveReader(
       ObjectStore objects,
       Replica replica,
@@ -51,6 +52,26 @@ public final class ArchiveReader {
       Supplier<ReplicaState> state,
       Supplier<LostWrites> lost,
       Executor readAhead) {
+    this(objects, replica, index, tiles, state, lost, readAhead, key -> Optional.empty());
+  }
+
+  /**
+   * Create it before the writer runs.
+   *
+   * @param state as the writer has published it
+   * @param readAhead may reject tasks, but must run those that it accepts
+   * @param local the records of the node's store
+   */
+  public ArchiveReader(
+      ObjectStore objects,
+      Replica replica,
+      LogIndex index,
+      LogTiles tiles,
+      Supplier<ReplicaState> state,
+      Supplier<LostWrites> lost,
+      Executor readAhead,
+      LocalRecord.Source local) {
+    this.local = local;
     this.objects = objects;
     this.executor = readAhead;
     this.store = replica.store();
@@ -64,8 +85,8 @@ public final class ArchiveReader {
   }
 
   /**
-   * For feeds. A read may return fewer entries than there are, but none only at the end. Its
-   * headers and totals are the local ones.
+   * For feeds. A read may return fewer entries than there are, but none only at the end. Its totals
+   * are the local ones.
    */
   public LogIndex index() {
     return index;
@@ -121,6 +142,46 @@ public final class ArchiveReader {
    */
   public List<ArchiveCell> archived() {
     return List.copyOf(records.archived().values());
+  }
+
+  /** The erased entries that one of those totals includes. It does not read the archive. */
+  public ErasedSet.Totals erased(ArchiveCell cell) {
+    return records.erasures().findAny().isEmpty()
+        ? ErasedSet.Totals.NONE
+        : ErasedSet.totals(local, cell.upTo().origin(), cell.name());
+  }
+
+  /** What an {@link ErasedCounter} needs to read. */
+  ErasedCounter.Logs erasedLogs() {
+    return new ErasedCounter.Logs() {
+      @Override
+      public List<Entry> headers(Origin origin, long after, long upTo) {
+        return logs.headers(origin, after, upTo);
+      }
+
+      @Override
+      public boolean mayHaveErased(Origin origin, long after, long upTo) {
+        return records
+            .erasures()
+            .map(ErasureCell::entry)
+            .anyMatch(
+                one ->
+                    one == null
+                        || (one.origin().equals(origin)
+                            && one.version() > after
+                            && one.version() <= upTo));
+      }
+
+      @Override
+      public boolean isErased(Entry header) {
+        if (records.erasures(header).isEmpty()) {
+          return false;
+        }
+        Absence absence =
+            resolve(header.absence() == null ? header.without(Absence.ARCHIVED) : header).absence();
+        return absence != null && absence.cause() == Absence.Cause.ERASED;
+      }
+    };
   }
 
   /** Runs reads for callers that must not block. It may reject them. */

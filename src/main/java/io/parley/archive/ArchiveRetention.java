@@ -1,5 +1,9 @@
 package io.parley.archive;
 
+import io.parley.archive.erased.ErasedCounter;
+import io.parley.archive.erased.ErasedSet;
+import io.parley.crdt.Origin;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
@@ -12,20 +16,28 @@ import io.parley.retention.Archiving;
 import io.parley.retention.OldestEntries;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies a stream's retention to its archived and local entries together. */
 final class ArchiveRetention {
   private final ArchiveReader node;
+  private final ErasedCounter erased;
 
   /** By stream, the first entry of the last plan. If it is still there, something holds it. */
   private final Map<String, Stamp> planned = new HashMap<>();
 
-  ArchiveRetention(ArchiveReader node) {
+  /** The totals whose erased entries were counted in this run. */
+  private Map<Part, Tally> counted = Map.of();
+
+  ArchiveRetention(ArchiveReader node, ErasedCounter erased) {
+    this.erased = erased;
     this.node = node;
   }
 
@@ -34,13 +46,47 @@ final class ArchiveRetention {
     run.each(
         List.copyOf(run.tallies.keySet()),
         part -> run.tallies.put(part, withoutExpired(run, part)));
+    counted = Map.of();
+    Set<Origin> counting = countErased(run);
     Map<String, List<Part>> parts =
         run.tallies.keySet().stream()
             .filter(part -> !run.tally(part).isEmpty())
             .collect(Collectors.groupingBy(Part::stream));
+    // Until the erased entries are counted, a total is too high.
+    parts.values().removeIf(its -> its.stream().map(Part::origin).anyMatch(counting::contains));
     run.each(
         run.input.policies(),
         policy -> plan(run, policy, parts.getOrDefault(policy.name(), List.of())));
+  }
+
+  /** Run it after the uploads, so that their erased entries are counted in the same commit. */
+  void countUploads(Run run) {
+    var unused = countErased(run);
+    erased.publish();
+  }
+
+  /** Returns the logs in which more is left to count. */
+  private Set<Origin> countErased(Run run) {
+    Map<Origin, Map<String, ErasedCounter.Span>> spans = new TreeMap<>();
+    run.tallies.forEach(
+        (part, tally) -> {
+          if (!tally.equals(counted.get(part))) {
+            spans
+                .computeIfAbsent(part.origin(), origin -> new HashMap<>())
+                .put(part.stream(), new ErasedCounter.Span(tally.from(), tally.upTo()));
+          }
+        });
+    counted = new HashMap<>(run.tallies);
+    Set<Origin> counting = new HashSet<>();
+    run.each(
+        spans.entrySet(),
+        log -> {
+          if (erased.follow(log.getKey(), log.getValue())) {
+            counting.add(log.getKey());
+            run.more = true;
+          }
+        });
+    return counting;
   }
 
   private Tally withoutExpired(Run run, Part part) {
@@ -101,12 +147,17 @@ final class ArchiveRetention {
         run.input.totals().getOrDefault(stream, new LogIndex.StreamSummary(0, 0, 0, 0));
     long entries = local.entries() + parts.stream().map(run::tally).mapToLong(Tally::entries).sum();
     long bytes = local.bytes() + parts.stream().map(run::tally).mapToLong(Tally::bytes).sum();
+    for (Part part : parts) {
+      ErasedSet.Totals gone = erased.of(part.origin(), stream).totals();
+      entries -= gone.entries();
+      bytes -= gone.bytes();
+    }
     long first =
         parts.stream()
             .map(run::tally)
             .mapToLong(Tally::first)
             .reduce(local.entries() == 0 ? Long.MAX_VALUE : local.first(), Math::min);
-    if (limits.stream().noneMatch(one -> one.isExceeded(run.input.now() - first, entries, bytes))) {
+    if (!isExceeded(limits, run.input.now() - first, entries, bytes)) {
       return;
     }
     OldestEntries oldest =
@@ -134,6 +185,11 @@ final class ArchiveRetention {
     }
   }
 
+  private static boolean isExceeded(
+      List<RetentionLimits> limits, long age, long entries, long bytes) {
+    return limits.stream().anyMatch(one -> one.isExceeded(age, entries, bytes));
+  }
+
   /**
    * Whether the store still has every body that the totals count. One that went meanwhile would be
    * paid for with another.
@@ -159,8 +215,13 @@ final class ArchiveRetention {
       Part part = new Part(origin, stream);
       Tally tally = run.tally(part);
       if (after < tally.upTo() && !tally.isEmpty()) {
+        ErasedSet gone = erased.of(origin, stream);
         return node.logs.headers(part, Math.max(after, tally.from() - 1), tally.upTo()).stream()
-            .map(one -> EntrySummary.withBody(one.stamp(), one.header(), 0))
+            .map(
+                one ->
+                    gone.contains(one.version())
+                        ? EntrySummary.of(one.without(Absence.ARCHIVED))
+                        : EntrySummary.withBody(one.stamp(), one.header(), 0))
             .toList();
       }
       return local.read(origin, after, max);

@@ -1,5 +1,7 @@
 package io.parley.archive;
 
+import io.parley.archive.erased.ErasedCounter;
+import io.parley.archive.erased.ErasedSet;
 import io.parley.head.HeadsState;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.LocalRecord;
@@ -31,9 +33,10 @@ public final class Archiver implements Archiving {
     final ArchiveProgress progress = new ArchiveProgress(records);
     final HeaderUpload headers = new HeaderUpload(uploads, reader, heads);
     final BodyUpload bodies = new BodyUpload(uploads, reader, headers);
-    final ArchiveRetention retention = new ArchiveRetention(reader);
+    final ErasedCounter erased = new ErasedCounter(records, reader.erasedLogs());
+    final ArchiveRetention retention = new ArchiveRetention(reader, erased);
     final ExpirySweep expiry = new ExpirySweep(uploads, reader, headers);
-    final ErasureSweep erasures = new ErasureSweep(uploads, reader);
+    final ErasureSweep erasures = new ErasureSweep(uploads, reader, erased);
 
     Jobs(long loads) {
       this.loads = loads;
@@ -82,6 +85,11 @@ public final class Archiver implements Archiving {
     return status;
   }
 
+  /** The erased entries that the archive's totals include, as of the last run. */
+  public ErasedSet.Totals erased() {
+    return jobs.erased.all();
+  }
+
   /** Whether the archive has no body that an erasure covers, and this node will upload none. */
   public boolean hasApplied(ErasureCell erasure) {
     return jobs.erasures.hasApplied(erasure);
@@ -124,11 +132,14 @@ public final class Archiver implements Archiving {
       if (status.problem() != null || run.hasPassed(CHECK_INTERVAL, checked)) {
         uploads.objects.check();
         checked = run.input.now();
+        run.each(run.logs(), uploads::recover);
       }
       jobs.erasures.run(run);
+      jobs.erased.begin(run::record);
       jobs.retention.run(run);
       jobs.expiry.run(run);
       jobs.bodies.run(run);
+      jobs.retention.countUploads(run);
       jobs.headers.run(run);
     } catch (ArchiveException | StoreException e) {
       run.failures.add(e);

@@ -133,7 +133,8 @@ final class BodyUpload {
 
   private void ensure(Run run, List<Entry> entries) {
     String key = Layout.body(entries.get(0));
-    uploads.update(
+    uploads.rewrite(
+        entries.get(0).origin(),
         key,
         present -> {
           SortedMap<Long, BodyObject.Item> items =

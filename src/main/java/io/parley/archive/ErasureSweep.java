@@ -1,9 +1,11 @@
 package io.parley.archive;
 
+import io.parley.archive.erased.ErasedCounter;
 import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
@@ -37,6 +39,7 @@ final class ErasureSweep {
 
   private final Uploads uploads;
   private final ArchiveReader node;
+  private final ErasedCounter counter;
   private final Deque<Range> ranges = new ArrayDeque<>();
   private Set<Stamp> applying = Set.of();
   private int pending;
@@ -49,7 +52,8 @@ final class ErasureSweep {
   /** A pass goes on after damage, and is repeated later. */
   private @Nullable ArchiveException damage;
 
-  ErasureSweep(Uploads uploads, ArchiveReader node) {
+  ErasureSweep(Uploads uploads, ArchiveReader node, ErasedCounter counter) {
+    this.counter = counter;
     this.uploads = uploads;
     this.node = node;
   }
@@ -97,11 +101,18 @@ final class ErasureSweep {
         });
     if (damage != null) {
       run.failures.add(damage);
-    } else if (ranges.isEmpty()) {
+    } else if (ranges.isEmpty() && !applying.isEmpty() && hasDeletedSpares(run, logs)) {
       applying.stream()
           .collect(Collectors.toMap(Stamp::origin, Stamp::version, Math::max, TreeMap::new))
           .forEach((writer, version) -> run.record(ArchiveProgress.ofErasures(writer, version)));
     }
+  }
+
+  /** A spare that an earlier rewrite has left may hold a body that is erased now. */
+  private boolean hasDeletedSpares(Run run, SortedSet<Origin> logs) {
+    int failures = run.failures.size();
+    run.each(logs, uploads::recover);
+    return run.failures.size() == failures;
   }
 
   private void begin(Run run, SortedSet<Origin> logs, List<ErasureCell> waiting) {
@@ -159,9 +170,12 @@ final class ErasureSweep {
   }
 
   private void erase(String key, List<Entry> headers) {
-    uploads.update(
+    List<Entry> gone = new ArrayList<>();
+    uploads.rewrite(
+        headers.get(0).origin(),
         key,
         present -> {
+          gone.clear();
           if (present == null) {
             return null;
           }
@@ -183,8 +197,17 @@ final class ErasureSweep {
                               .stream())
                   .toList();
           erased.forEach(entry -> items.put(entry.sequence(), BodyObject.Item.of(entry)));
+          headers.stream()
+              .filter(header -> isErased(items.get(header.sequence())))
+              .forEach(gone::add);
           return erased.isEmpty() ? null : BodyObject.encode(items.values());
         });
+    gone.forEach(counter::report);
+  }
+
+  private static boolean isErased(BodyObject.@Nullable Item item) {
+    Absence absence = item == null ? null : item.absence();
+    return absence != null && absence.cause() == Absence.Cause.ERASED;
   }
 
   private Stream<ErasureCell> erasures(Entry entry) {

@@ -118,7 +118,8 @@ final class ExpirySweep {
   /** Returns whether the whole object is gone. */
   private boolean expire(String key, ExpiryCell expiry) {
     AtomicBoolean all = new AtomicBoolean();
-    uploads.update(
+    uploads.rewrite(
+        expiry.upTo().origin(),
         key,
         present -> {
           Collection<BodyObject.Item> items =

@@ -1,13 +1,24 @@
 package io.parley.archive;
 
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
+import io.parley.crdt.Origin;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Changes objects by conditional writes, and reads each change back. Thread-safe. */
 final class Uploads {
   private static final int MAX_TRIES = 6;
+
+  /** More than all nodes have at once, because each rewrites only a few objects at a time. */
+  private static final int MAX_SPARES = 1000;
 
   /** Decides what an object should hold. */
   interface Change {
@@ -27,6 +38,79 @@ final class Uploads {
 
   Transfers transfers() {
     return new Transfers(executor);
+  }
+
+  /**
+   * Updates an object of bodies, which may be their only copy. The new content is first written to
+   * a spare and read back. If the store then damages the object, any node can repair it.
+   */
+  void rewrite(Origin origin, String key, Change change) {
+    Set<String> spares = new LinkedHashSet<>();
+    update(
+        key,
+        present -> {
+          byte[] next;
+          try {
+            next = change.of(present);
+          } catch (ArchiveException e) {
+            if (e.kind() != ArchiveException.Kind.DAMAGED || isIntact(present)) {
+              throw e;
+            }
+            byte[] spare = spareOf(origin, key).orElseThrow(() -> e);
+            return Objects.requireNonNullElse(change.of(spare), spare);
+          }
+          if (next != null && present != null) {
+            String spare = Layout.spare(key, present);
+            // Another node's spare of the same content keeps the same bodies.
+            update(spare, other -> isIntact(other) ? null : next);
+            spares.add(spare);
+          }
+          return next;
+        });
+    spares.forEach(objects::delete);
+  }
+
+  private Optional<byte[]> spareOf(Origin origin, String key) {
+    return objects.list(Layout.spares(origin), "", MAX_SPARES).stream()
+        .filter(spare -> Layout.bodyOf(spare).equals(Optional.of(key)))
+        .flatMap(spare -> objects.get(spare).stream())
+        .map(ObjectStore.Stored::bytes)
+        .filter(Uploads::isIntact)
+        .findFirst();
+  }
+
+  /** Repairs the objects whose rewrite was interrupted, and deletes the spares that are left. */
+  void recover(Origin origin) {
+    for (String spare : objects.list(Layout.spares(origin), "", MAX_SPARES)) {
+      Layout.bodyOf(spare).ifPresent(key -> recover(origin, key, spare));
+    }
+  }
+
+  private void recover(Origin origin, String key, String spare) {
+    AtomicBoolean needed = new AtomicBoolean();
+    rewrite(
+        origin,
+        key,
+        present -> {
+          if (present != null) {
+            // This throws for a damaged object, which is then replaced by its spare.
+            var unused = CheckedObjects.items(objects, key, present);
+          }
+          // While the object is unchanged, its rewrite may still be under way.
+          needed.set(present != null && spare.equals(Layout.spare(key, present)));
+          return null;
+        });
+    if (!needed.get()) {
+      objects.delete(spare);
+    }
+  }
+
+  private static boolean isIntact(byte @Nullable [] bodies) {
+    try {
+      return bodies != null && !BodyObject.decode(bodies).isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   /** Returns once a read has shown content that needs no change. */

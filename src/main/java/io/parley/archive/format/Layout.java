@@ -6,7 +6,9 @@ import io.parley.replica.Entry;
 import io.parley.tlog.Tile;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -19,8 +21,13 @@ public final class Layout {
   private static final int BLOCK_DIGITS = 10;
   private static final int INDEX_DIGITS = 3;
   private static final int CASE_DIGITS = 16;
+  private static final int SPARE_DIGITS = 16;
 
-  private static final Pattern BODIES = Pattern.compile("/bodies/([\\w.-]+)(~\\p{XDigit}+)?");
+  private static final Pattern BODIES =
+      Pattern.compile("/(bodies|spares)/([\\w.-]+)(~\\p{XDigit}+)?");
+
+  private static final Pattern SPARE =
+      Pattern.compile("([^/]+)/spares/([^/]+/[0-9-]+)\\.\\p{XDigit}+");
 
   private Layout() {}
 
@@ -55,7 +62,7 @@ public final class Layout {
   public static String hidingStreams(String message, Predicate<String> visible) {
     return BODIES
         .matcher(message)
-        .replaceAll(key -> visible.test(key.group(1)) ? key.group() : "/bodies/*");
+        .replaceAll(key -> visible.test(key.group(2)) ? key.group() : "/$1/*");
   }
 
   /** Where file names ignore case, one stream's expiry would otherwise delete another's bodies. */
@@ -73,6 +80,24 @@ public final class Layout {
     return bodies(entry.origin(), entry.stream())
         + padded(entry.sequence() / Tile.WIDTH, BLOCK_DIGITS)
         + (isShared(entry) ? "" : "-" + padded(entry.sequence() % Tile.WIDTH, INDEX_DIGITS));
+  }
+
+  /** The prefix of a log's spares. A spare holds an object's new content during a rewrite. */
+  public static String spares(Origin origin) {
+    return origin + "/spares/";
+  }
+
+  /** The spare for the rewrite of a {@link BodyObject} that has this content now. */
+  public static String spare(String body, byte[] replaced) {
+    return body.replaceFirst("/bodies/", "/spares/")
+        + "."
+        + Hash.sha256(replaced).hex().substring(0, SPARE_DIGITS);
+  }
+
+  /** The {@link BodyObject} to which a spare belongs; empty for any other key. */
+  public static Optional<String> bodyOf(String spare) {
+    Matcher key = SPARE.matcher(spare);
+    return key.matches() ? Optional.of(key.group(1) + "/bodies/" + key.group(2)) : Optional.empty();
   }
 
   /** Whether the body is in the object of its whole block. */

@@ -3,6 +3,7 @@ package io.parley.node.archive;
 import io.parley.archive.ArchiveException;
 import io.parley.archive.ArchiveReader;
 import io.parley.archive.Archiver;
+import io.parley.archive.erased.ErasedSet;
 import io.parley.concurrent.SerialTask;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
@@ -123,7 +124,8 @@ public final class NodeArchive {
             parts.tiles(),
             parts.state(),
             parts.lost(),
-            threads.readAhead);
+            threads.readAhead,
+            parts.records());
     SerialTask archiving = new SerialTask(threads.control, () -> archive(tickCleaner));
     this.archiver =
         new Archiver(
@@ -185,10 +187,11 @@ public final class NodeArchive {
   private void count() {
     List<ArchiveCell> cells = reader.archived();
     long entries = cells.stream().mapToLong(ArchiveCell::entries).sum();
+    ErasedSet.Totals erased = archiver.erased();
     totals =
         new Totals(
-            entries,
-            cells.stream().mapToLong(ArchiveCell::bytes).sum(),
+            Math.max(0, entries - erased.entries()),
+            Math.max(0, cells.stream().mapToLong(ArchiveCell::bytes).sum() - erased.bytes()),
             entries > 0
                 || CellKinds.policies(parts.replica().store(), List.of())
                     .anyRule(policy -> !policy.archive().equals(RetentionLimits.NONE)));

@@ -1,5 +1,6 @@
 package io.parley.node.state;
 
+import io.parley.archive.erased.ErasedSet;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.EntryFilter;
@@ -11,6 +12,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,12 @@ public final class ArchivedCounts {
   private final Store store;
   private final Map<String, List<ArchiveCell>> byStream;
 
-  ArchivedCounts(Store store, List<ArchiveCell> cells) {
+  private final Function<ArchiveCell, ErasedSet.Totals> erased;
+  private final Map<ArchiveCell, StreamSummary> kept = new ConcurrentHashMap<>();
+
+  ArchivedCounts(
+      Store store, List<ArchiveCell> cells, Function<ArchiveCell, ErasedSet.Totals> erased) {
+    this.erased = erased;
     this.store = store;
     this.byStream =
         cells.stream()
@@ -53,12 +61,22 @@ public final class ArchivedCounts {
     return byStream.getOrDefault(stream, List.of());
   }
 
+  /** A stream's archived entries that are not erased. */
   public long entries(String stream) {
-    return of(stream).stream().mapToLong(ArchiveCell::entries).sum();
+    return of(stream).stream().map(this::kept).mapToLong(StreamSummary::entries).sum();
   }
 
   public long bytes(String stream) {
-    return of(stream).stream().mapToLong(ArchiveCell::bytes).sum();
+    return of(stream).stream().map(this::kept).mapToLong(StreamSummary::bytes).sum();
+  }
+
+  private StreamSummary kept(ArchiveCell record) {
+    return kept.computeIfAbsent(
+        record,
+        cell -> {
+          ErasedSet.Totals gone = erased.apply(cell);
+          return summary(cell, cell.entries() - gone.entries(), cell.bytes() - gone.bytes());
+        });
   }
 
   /** Adds a stream's archived entries to its local totals, which are null if it has none. */
@@ -68,7 +86,7 @@ public final class ArchivedCounts {
       StreamSummary moved =
           local != null && local.entries() > 0 && local.first() <= cell.latest()
               ? withoutLocal(cell)
-              : summary(cell, cell.entries(), cell.bytes());
+              : kept(cell);
       total =
           total.entries() == 0
               ? moved
@@ -88,8 +106,8 @@ public final class ArchivedCounts {
     if (stored(cell, cell.from() - 1, cell.from()).stream().anyMatch(EntrySummary::hasBody)) {
       return summary(cell, 0, 0);
     }
-    long entries = cell.entries();
-    long bytes = cell.bytes();
+    long entries = kept(cell).entries();
+    long bytes = kept(cell).bytes();
     long floor = Math.max(cell.from(), cut(cell).version());
     long upTo = cell.upTo().version();
     for (int read = 0; read <= MAX_WINDOWS && upTo > floor; read++) {
@@ -116,7 +134,7 @@ public final class ArchivedCounts {
   }
 
   private static StreamSummary summary(ArchiveCell cell, long entries, long bytes) {
-    return new StreamSummary(entries, bytes, cell.first(), cell.latest());
+    return new StreamSummary(Math.max(0, entries), Math.max(0, bytes), cell.first(), cell.latest());
   }
 
   /**

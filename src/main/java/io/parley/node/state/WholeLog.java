@@ -1,6 +1,7 @@
 package io.parley.node.state;
 
 import io.parley.archive.ArchiveReader;
+import io.parley.archive.erased.ErasedSet;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.head.LogTiles;
@@ -67,7 +68,9 @@ public final class WholeLog {
 
   /** The present counts of archived entries. */
   public ArchivedCounts counts() {
-    return new ArchivedCounts(store, archive == null ? List.of() : archive.archived());
+    return archive == null
+        ? new ArchivedCounts(store, List.of(), cell -> ErasedSet.Totals.NONE)
+        : new ArchivedCounts(store, archive.archived(), archive::erased);
   }
 
   /**
