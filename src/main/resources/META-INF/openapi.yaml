@@ -926,7 +926,7 @@ paths:
       operationId: eraseEntry
       tags: [retention]
       summary: Erase an entry's payload and attributes on all nodes
-      description: Needs `parley-admin`, and is audited. The header stays, so the entry remains provable. Erasing twice is harmless. While a registered peer is too old for this, the response is 503.
+      description: Needs `parley-admin`, and is audited. It also erases the entry's equal copies, which have its identity, stream and content. The header stays, so the entry remains provable. Erasing twice is harmless. While a registered peer is too old for this, the response is 503.
       parameters:
       - $ref: '#/components/parameters/origin'
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
@@ -7910,7 +7910,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `views`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `groups`, `views`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -7926,6 +7926,7 @@ components:
         key: {$ref: '#/components/schemas/EntryText'}
         reason: {$ref: '#/components/schemas/ErasureReason'}
         stream: {$ref: '#/components/schemas/StreamName'}
+        mentions: {type: boolean, default: false, description: 'Also erase up to 1,000 entries and statement lines that have the key as the key of a view or as the value of a field'}
     ErasureResult:
       type: object
       required: [time, reason, entries, more, skippedStreams]
@@ -7936,6 +7937,29 @@ components:
         more: {type: boolean, description: Whether this node erases more in the background}
         skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: Those that forbid erasure}
         skippedPatterns: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: 'The patterns that forbid erasure, if there are any'}
+        unbilled:
+          type: array
+          description: The counted entries that it takes and that no statement has billed
+          items:
+            type: object
+            required: [view, period, entries]
+            properties:
+              view: {type: string}
+              period: {type: string}
+              entries: {type: integer, format: int64}
+        remaining:
+          type: array
+          description: For a key, the entries and statement lines that still have it as a view's key or as a field's value
+          items:
+            type: object
+            required: [view, in, count, erasable]
+            properties:
+              view: {type: string}
+              in: {type: string, enum: [entries, statements]}
+              field: {type: string, description: Absent for the view's key}
+              count: {type: integer, format: int64}
+              erasable: {type: boolean}
+        incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), or of a key (`keyHash`, optionally `stream`)

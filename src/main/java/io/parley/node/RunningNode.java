@@ -291,6 +291,7 @@ final class RunningNode implements AutoCloseable {
                 store,
                 data.wholeLog(),
                 views::hasApplied,
+                data.retention()::eraseLateCopies,
                 checkpoints.storage(),
                 database.wipe(),
                 new StoredMarks(store.reads(), database.notes()),

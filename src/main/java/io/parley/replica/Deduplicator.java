@@ -190,6 +190,18 @@ public final class Deduplicator {
   }
 
   /**
+   * For Parley's erasures: the entries that an entry repeats or conflicts with, and the reverse.
+   * Any thread may call it.
+   *
+   * @param pair takes the entry and one such other, which has its body if the index can read that
+   */
+  public void repeats(ReplicaState state, Entry entry, CopyPairs<Entry> pair) {
+    new FeedDuplicates(index, state, EntryFilter.ALL, LostWrites.NONE)
+        .repeats(entry)
+        .forEach(other -> pair.accept(entry, other));
+  }
+
+  /**
    * For Parley's cleaner.
    *
    * @param registered whether a node belongs to the cluster

@@ -89,6 +89,14 @@ final class FeedDuplicates {
     return verdict;
   }
 
+  /** The entries that repeat this one or that it repeats, whatever their content and stream. */
+  List<Entry> repeats(Entry entry) {
+    Hash identity = entry.header().identity();
+    return identity == null
+        ? List.of()
+        : others(entry, identity).stream().filter(other -> rule.areCopies(entry, other)).toList();
+  }
+
   /** The other entries with the identity: stored, archived or cut. */
   private List<Entry> others(Entry entry, Hash identity) {
     boolean number = CopyRule.isNumber(entry.attributes());

@@ -304,9 +304,10 @@ public final class PollService {
             .findFirst();
     if (found.isPresent()
         ? !start.cursors().containsKey(found.get().partition())
-        : !index
-            .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
-            .isEmpty()) {
+        : !ref.isCoveredBy(writer.state().cuts())
+            && !index
+                .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+                .isEmpty()) {
       throw new InvalidInputException(
           "replay: got " + ref + ", want an entry of a partition in cursors");
     }

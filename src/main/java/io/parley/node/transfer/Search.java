@@ -111,7 +111,7 @@ record Search(Host host) {
             host.submit(
                 host.data()
                     .retention()
-                    .erasing(
+                    .erasingAlone(
                         entry.origin(),
                         entry.sequence(),
                         reason,
