@@ -3,6 +3,7 @@ package io.parley.node;
 import io.parley.node.link.Link;
 import io.parley.node.site.Hub;
 import io.parley.node.site.Sites;
+import io.parley.node.transfer.ErasureRepeat;
 import io.parley.node.transfer.ErasureSender;
 import io.parley.node.transfer.Host;
 import io.parley.node.transfer.LateCopies;
@@ -72,6 +73,7 @@ public final class Transfers {
   /** Call it once a second, from one thread at a time. Without links it costs no query. */
   public void supervise() {
     hub.tick();
+    new ErasureRepeat(host).request(sites::knownNames);
     if (link != null) {
       link.supervise();
     }

@@ -49,11 +49,14 @@ public record ErasureReceiver(Host host) {
       return;
     }
     int spared = apply(source, erasures, Position.of(before.getLanesList()).patterns());
-    boolean done = begun || erasures.getKeysCount() + erasures.getEntriesCount() == 0;
+    // A batch that was made before a repeat was asked for would skip the earlier erasures.
+    boolean restarting = before.getErasuresRepeated() && !before.hasErased();
+    boolean done =
+        begun || (erasures.getKeysCount() + erasures.getEntriesCount() == 0 && !restarting);
     host.commit(
         batch -> {
           Progress.Builder next = Received.from(batch, source.name()).progress().toBuilder();
-          if (done) {
+          if (done && next.getErasuresRepeated() == before.getErasuresRepeated()) {
             next.setErased(mark).clearErasing().clearBarrier().setSpared(next.getSpared() + spared);
           } else {
             Origin own = batch.current();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.site.LinkedCluster.Member;
+import io.parley.node.transfer.Received;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
@@ -114,6 +115,26 @@ class SiteErasuresTest {
     company.run(12);
     assertEquals(
         List.of(List.of("3", "4", "5", "6"), List.of("6"), List.of("3", "4", "5")), everywhere());
+  }
+
+  @Test
+  void aSenderRepeatsItsErasuresWhenTheirMarkIsCleared() {
+    berlin.node.append("sales.berlin", "ann", null, "1");
+    company.run(8);
+    berlin.node.erase("ann");
+    berlin.node.append("sales.berlin", "ann", null, "2");
+    company.run(12);
+    var before = company.status("berlin").received();
+    hq.write(
+        batch ->
+            Received.store(
+                batch,
+                "berlin",
+                before.toBuilder().setErasuresRepeated(true).clearErased().build()));
+    company.settle();
+    assertTrue(before.hasErased());
+    assertEquals(before.getErased(), company.status("berlin").received().getErased());
+    assertEquals(List.of("2"), hq.payloads("**"));
   }
 
   @Test

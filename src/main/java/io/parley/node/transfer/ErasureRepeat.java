@@ -1,0 +1,64 @@
+package io.parley.node.transfer;
+
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Provenance;
+import io.parley.site.proto.Progress;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Has each sender send all its erasures once more. Releases before protocol version 17 did not
+ * apply them to the copies that they had archived and cut. Thread-safe.
+ */
+public record ErasureRepeat(Host host) {
+  private static final int SINCE = 17;
+
+  /**
+   * Asks the senders that were not asked yet. It may wait for a commit.
+   *
+   * @param sites gives the names of this cluster's sites
+   */
+  public void request(Supplier<List<String>> sites) {
+    if (host.state().cuts().size() == 0 || host.log().counts().streams().isEmpty()) {
+      return;
+    }
+    List<String> due =
+        Stream.concat(Stream.of(Provenance.HQ), sites.get().stream())
+            .filter(sender -> isDue(Received.from(host.records(), sender).progress()))
+            .toList();
+    if (!due.isEmpty() && host.reports().isWritable()) {
+      host.commit(batch -> request(batch, due));
+    }
+  }
+
+  private static boolean isDue(Progress progress) {
+    return progress.hasErased() && !progress.getErasuresRepeated();
+  }
+
+  private static boolean request(WriteBatch batch, List<String> senders) {
+    try {
+      batch.require(SINCE);
+    } catch (UnknownKindException e) {
+      // An older node would miss the same copies again.
+      return false;
+    }
+    for (String sender : senders) {
+      Progress progress = Received.from(batch, sender).progress();
+      if (isDue(progress)) {
+        Received.store(
+            batch,
+            sender,
+            progress.toBuilder()
+                .setErasuresRepeated(true)
+                .clearErased()
+                .clearErasing()
+                .clearBarrier()
+                .clearSpared()
+                .build());
+      }
+    }
+    return true;
+  }
+}
