@@ -7,7 +7,9 @@ import {button, checkbox, facts, field, input, originName} from './ui.js';
 
 /** @import {Absence, Row} from './entry.js' */
 /** @import {View} from './view.js' */
-/** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]}} Result */
+/** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]} & Impact} Result */
+/** @typedef {{unbilled: {view: string, period: string, entries: number}[], remaining?: Place[], incompleteViews: string[]}} Impact */
+/** @typedef {{view: string, in: string, field?: string, count: number, erasable: boolean}} Place */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
 const confirmation = () => [
@@ -15,19 +17,40 @@ const confirmation = () => [
   checkbox('I understand that this cannot be undone', {name: 'confirmed', required: true}),
 ];
 
+/** @type {(place: Place) => string} */
+function stillHeld(place) {
+  const holders = place.in === 'statements' ? count(place.count, 'statement line', 'statement lines') : count(place.count, 'entry', 'entries');
+  const role = place.field === undefined ? 'its key' : `the field ${place.field}`;
+  return `View ${place.view} still has the name as ${role} in ${holders}${place.erasable ? '' : ', where erasure is forbidden'}.`;
+}
+
+/**
+ * What an erasure has taken from views and statements, and what it has left there.
+ * @type {(impact: Impact) => string[]}
+ */
+const warnings = ({unbilled, remaining = [], incompleteViews}) => [
+  ...unbilled.map(one => `This takes ${count(one.entries, 'entry', 'entries')} from period ${one.period} of view ${one.view} that no statement has billed.`),
+  ...remaining.map(stillHeld),
+  ...(remaining.some(place => place.erasable) ? ['To erase those too, repeat this for all streams and with mentions.'] : []),
+  ...(incompleteViews.length > 0 ? [`These views could not be searched completely: ${incompleteViews.join(', ')}.`] : []),
+];
+
 /** @type {(view: View, row: Row, onErased: OnErased) => HTMLElement | false} */
 export function eraseEntryButton(view, row, onErased) {
   function open() {
     const content = [
-      el('p', {}, 'All nodes will erase this entry’s payload, key and writer. Its header stays in the signed log. Backups are not changed.'),
+      el('p', {}, 'All nodes will erase this entry’s payload, key and writer, and those of its equal copies. Its header stays in the signed log. Backups are not changed.'),
       facts({Stream: row.stream, Key: row.key, Origin: originName(row.origin), Sequence: number(row.sequence)}),
       confirmation(),
     ];
     view.dialog({title: 'Erase entry', verb: 'Erase', danger: true, content}, async form => {
       const reason = encodeURIComponent(String(form.get('reason')).trim());
+      /** @type {Result} */
       const result = await send('DELETE', `${path('log', 'entries', row.origin, row.sequence, 'payload')}?reason=${reason}`);
       onErased(other => other.path === row.path, result);
-      return 'Entry erased.';
+      const notes = warnings(result);
+      const erased = result.entries > 1 ? `Entry erased, with ${count(result.entries - 1, 'equal copy', 'equal copies')}.` : 'Entry erased.';
+      view.toast(notes.length > 0 ? 'warning' : 'good', [erased, ...notes].join(' '));
     });
   }
   return view.user.may('parley-admin') && button('Erase entry', open, {class: 'danger'});
@@ -40,24 +63,25 @@ export function eraseKeyButton(view, initial, onErased) {
       el('p', {}, 'All nodes will erase every entry written with this key until now. The headers stay in the signed log. Backups are not changed.'),
       field('Key', input('key', {value: initial.key}), 'Exact match'),
       field('Stream', input('stream', {value: initial.stream, required: false}), 'One name. Leave it empty to erase in all streams.'),
+      checkbox('Also erase mentions: entries and statement lines that have it as a view’s key or field', {name: 'mentions'}),
       confirmation(),
     ];
     view.dialog({title: 'Erase by key', verb: 'Erase', danger: true, content}, async form => {
       const key = String(form.get('key'));
       const stream = String(form.get('stream')).trim() || undefined;
       /** @type {Result} */
-      const result = await send('POST', 'log/erasures', {key, stream, reason: String(form.get('reason')).trim()});
+      const result = await send('POST', 'log/erasures', {key, stream, mentions: form.has('mentions'), reason: String(form.get('reason')).trim()});
       const {entries, more, skippedStreams, skippedPatterns = []} = result;
-      const statements = skippedStreams.filter(name => name.startsWith('_statements.'));
-      const skipped = [...skippedPatterns, ...skippedStreams].filter(name => !statements.includes(name));
+      const skipped = [...skippedPatterns, ...skippedStreams.filter(name => !name.startsWith('_statements.'))];
+      const notes = warnings(result);
       onErased(row => row.key === key && row.timestamp < result.time && (!stream || row.stream === stream) && !skippedStreams.includes(row.stream), result);
       const sentences = [
         `Erased ${count(entries, 'entry', 'entries')} on ${view.user.node}.`,
         more && 'The rest follows in the background.',
         skipped.length > 0 && `Skipped streams that forbid erasure: ${skipped.join(', ')}.`,
-        statements.length > 0 && `Statements keep the key's totals. To erase those too, name their stream: ${statements.join(', ')}.`,
+        ...notes,
       ];
-      view.toast(entries === 0 || skipped.length + statements.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
+      view.toast(entries === 0 || skipped.length + notes.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
     });
   }
   return view.user.may('parley-admin') && button('Erase by key', open, {class: 'danger'});

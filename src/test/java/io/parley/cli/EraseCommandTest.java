@@ -49,6 +49,17 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
+  void itNamesMentionsAndErasesThemOnRequest() {
+    piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"period\":\"month\"}", "views define v").expect(0);
+    piped("{\"k\":\"ann\"}\n".repeat(1001), "append a").expect(0);
+    parley("erase --key ann --reason r")
+        .expect(0, "view v still has the name as its key in 1,001 entries", "--mentions");
+    parley("erase --key ann --reason r --mentions")
+        .expect(0, "Erased 1,001 entries", "takes 1,001 entries from period");
+    assertEquals("", payloads());
+  }
+
+  @Test
   void wrongArgumentsAndAnOlderNodeEraseNothing() {
     appendPeople("a");
     for (String wrong :

@@ -7,6 +7,8 @@ import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
+import io.parley.node.statement.Statements;
+import io.parley.node.view.Views;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,9 +35,15 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ErasureResource {
   @Inject private Service<DataServices> data;
+  @Inject private Service<Views> views;
+  @Inject private Service<Statements> statements;
   @Inject private DataWrites writes;
 
-  /** Erases one entry's body. */
+  private ErasureWrites erasures() {
+    return new ErasureWrites(data.get(), views.get(), statements.get());
+  }
+
+  /** Erases the body of one entry, and those of its equal copies. */
   @DELETE
   @Path("entries/{origin}/{sequence}/payload")
   public void eraseEntry(
@@ -45,7 +53,7 @@ public class ErasureResource {
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     String by = Appends.writer(RequestContext.of(request).caller());
-    writes.respond(RetentionWrites.eraseEntry(data.get(), origin, sequence, reason, by), uri);
+    writes.respond(erasures().eraseEntry(origin, sequence, reason, by), uri);
   }
 
   /** Erases all entries with a key. The key is in the body, because paths are logged. */
@@ -56,9 +64,9 @@ public class ErasureResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
-    JsonFields fields = RequestBody.fields(body, headers, RetentionWrites.KEY_FIELDS);
+    JsonFields fields = RequestBody.fields(body, headers, ErasureWrites.KEY_FIELDS);
     String by = Appends.writer(RequestContext.of(request).caller());
-    writes.respond(RetentionWrites.eraseKey(data.get(), fields, by), uri);
+    writes.respond(erasures().eraseKey(fields, by), uri);
   }
 
   /** A page of the records. */

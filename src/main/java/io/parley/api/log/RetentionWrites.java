@@ -7,7 +7,6 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
-import io.parley.crdt.Origin;
 import io.parley.node.DataServices;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.retention.AppliedPolicy;
@@ -17,26 +16,19 @@ import io.parley.node.writer.Write;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
-import io.parley.retention.Erasures;
 import io.parley.retention.RetentionPreview;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Policies and erasures, on a server or in the in-memory cluster. Parameters are as they were sent.
- */
+/** Policies, on a server or in the in-memory cluster. Parameters are as they were sent. */
 @NullMarked
 public final class RetentionWrites {
   public static final List<String> POLICY_FIELDS =
       List.of("retention", "hardLimit", "archive", "erasable", "inherit");
-  public static final List<String> KEY_FIELDS = List.of("key", "reason", "stream");
-
-  private static final String REASON = "why the data is erased";
 
   private static final int LISTED_STREAMS = 20;
 
@@ -142,49 +134,5 @@ public final class RetentionWrites {
                 ? ""
                 : ", and up to %d of %s archived entries"
                     .formatted(due.archived(), streams.size() == 1 ? "its" : "their"));
-  }
-
-  public static DataWrite<Erasures.Result> eraseEntry(
-      DataServices data,
-      String originText,
-      String sequenceText,
-      @Nullable String reasonText,
-      @Nullable String by) {
-    Origin origin = Origin.parse(originText);
-    long sequence = EntryAccess.sequence(sequenceText);
-    String reason = reason(Optional.ofNullable(reasonText));
-    return new DataWrite<>(
-        data.retention()
-            .erasing(
-                origin,
-                sequence,
-                reason,
-                by,
-                state ->
-                    EntryAccess.unknown(
-                        state.of(origin), data.wholeLog().firstSequence(origin), sequence)),
-        RetentionJson::result,
-        List.of("erase", origin, sequence, reason));
-  }
-
-  public static DataWrite<Erasures.Result> eraseKey(
-      DataServices data, JsonFields fields, @Nullable String by) {
-    String key =
-        fields
-            .text("key", "a string")
-            .orElseThrow(
-                () -> RequestException.invalid("key: got none, want that of the entries to erase"));
-    Optional<String> stream =
-        fields.text("stream", "a stream's name").map(StreamPattern::requireName);
-    String reason = reason(fields.text("reason", REASON + ", in a string"));
-    return new DataWrite<>(
-        data.retention().erasingKey(key, stream.orElse(null), reason, by),
-        RetentionJson::result,
-        List.of("erase-key", key, stream.orElse(""), reason));
-  }
-
-  private static String reason(Optional<String> text) {
-    return text.filter(reason -> !reason.isBlank())
-        .orElseThrow(() -> RequestException.invalid("reason: got none, want " + REASON));
   }
 }

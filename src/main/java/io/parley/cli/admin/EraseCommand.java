@@ -41,7 +41,16 @@ public final class EraseCommand extends NodeCommand {
   @Option(names = "--stream", paramLabel = "NAME", description = "Only those of this stream.")
   @Nullable String stream;
 
-  @Option(names = "--entry", paramLabel = "ORIGIN/SEQUENCE", description = "Erase one entry.")
+  @Option(
+      names = "--mentions",
+      description =
+          "Also erase the entries and statement lines that have the key as a view's key or field.")
+  boolean mentions;
+
+  @Option(
+      names = "--entry",
+      paramLabel = "ORIGIN/SEQUENCE",
+      description = "Erase one entry and its equal copies.")
   @Nullable String entry;
 
   @Option(
@@ -97,6 +106,9 @@ public final class EraseCommand extends NodeCommand {
     if (stream != null && key == null) {
       throw CommandException.usage("--stream needs --key");
     }
+    if (mentions && key == null) {
+      throw CommandException.usage("--mentions needs --key");
+    }
     if (check ? reason != null : reason == null || reason.isBlank()) {
       throw CommandException.usage(check ? "--check takes no --reason" : "give a --reason");
     }
@@ -105,7 +117,20 @@ public final class EraseCommand extends NodeCommand {
     }
   }
 
+  /** One request erases a limited number of mentions, so it may take several. */
   private Fields erase() {
+    Fields result = eraseOnce();
+    long before = Long.MAX_VALUE;
+    for (long left = ErasureImpact.erasable(result);
+        mentions && left > 0 && left < before;
+        left = ErasureImpact.erasable(result)) {
+      before = left;
+      result = ErasureImpact.sum(result, eraseOnce());
+    }
+    return result;
+  }
+
+  private Fields eraseOnce() {
     // Without it, a retry would also erase the entries that were written in between.
     HttpRequest.Builder request =
         request(Objects.requireNonNull(reason))
@@ -126,6 +151,9 @@ public final class EraseCommand extends NodeCommand {
     if (stream != null) {
       body.json().addProperty("stream", stream);
     }
+    if (mentions) {
+      body.json().addProperty("mentions", true);
+    }
     return api().request("POST", "/log/erasures", "application/json", body.toString());
   }
 
@@ -136,7 +164,7 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
-    if (key != null && result.number("entries") == 0) {
+    if (key != null && !mentions && result.number("entries") == 0) {
       terminal()
           .error(
               "note: archived entries are not counted. --key is an entry's own key (Parley-Key or partitionkey), which a view's key need not be");
@@ -145,7 +173,8 @@ public final class EraseCommand extends NodeCommand {
     skipped.addAll(result.texts("skippedStreams"));
     List<String> statements = skipped.stream().filter(StatementStreams::includes).toList();
     skipped.removeAll(statements);
-    if (!statements.isEmpty()) {
+    // An older node does not say whether the statements have the key.
+    if (!statements.isEmpty() && !result.has("remaining")) {
       terminal()
           .error(
               "warning: statements may keep the key's totals. To erase those too, repeat this with --stream and each of: "
@@ -154,6 +183,7 @@ public final class EraseCommand extends NodeCommand {
     if (!skipped.isEmpty()) {
       terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
     }
+    ErasureImpact.warnings(result, mentions).forEach(terminal()::error);
   }
 
   private Fields progress() {

@@ -19,6 +19,7 @@ import io.parley.node.view.DefinitionService;
 import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
@@ -146,6 +147,12 @@ final class MemoryNode implements NodeStatus {
     while (more) {
       more = views.advance();
     }
+  }
+
+  /** Erases the equal copies that have arrived since an entry's erasure, as a server would. */
+  void eraseLateCopies() {
+    VersionVector stable = new Reports(writer.status(), () -> 1).stable();
+    data.retention().erasures().forEach(one -> data.retention().eraseLateCopies(one, stable));
   }
 
   Statements statements() {

@@ -189,6 +189,11 @@ final class MemoryNodes {
 
   private void clean() {
     network.clean();
+    List<VersionVector> before = versions();
+    byHost.values().forEach(MemoryNode::eraseLateCopies);
+    if (!versions().equals(before)) {
+      network.settle();
+    }
     byHost.values().forEach(MemoryNode::advanceViews);
     cleanedVersions = versions();
     nextCleaning = network.time() + TimeUnit.MILLISECONDS.toMicros(CLEANER_TICK_MILLIS);

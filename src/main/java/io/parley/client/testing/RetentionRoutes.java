@@ -1,6 +1,7 @@
 package io.parley.client.testing;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.log.ErasureWrites;
 import io.parley.api.log.RetentionWrites;
 import io.parley.api.response.DataWrite;
 
@@ -25,13 +26,17 @@ final class RetentionRoutes {
     return commit(
         node,
         call,
-        RetentionWrites.eraseEntry(
-            node.data(), call.segment(2), call.segment(3), call.parameter("reason"), null));
+        erasures(node)
+            .eraseEntry(call.segment(2), call.segment(3), call.parameter("reason"), null));
   }
 
   static Reply eraseKey(MemoryNode node, Call call) {
-    JsonFields fields = JsonFields.parse(call.body(), RetentionWrites.KEY_FIELDS);
-    return commit(node, call, RetentionWrites.eraseKey(node.data(), fields, null));
+    JsonFields fields = JsonFields.parse(call.body(), ErasureWrites.KEY_FIELDS);
+    return commit(node, call, erasures(node).eraseKey(fields, null));
+  }
+
+  private static ErasureWrites erasures(MemoryNode node) {
+    return new ErasureWrites(node.data(), node.views(), node.statements());
   }
 
   private static Reply commit(MemoryNode node, Call call, DataWrite<?> write) {

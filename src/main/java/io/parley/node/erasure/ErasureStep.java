@@ -14,6 +14,9 @@ public abstract class ErasureStep {
   /** Bounds the queries of one tick. */
   private static final int AT_ONCE = 1024;
 
+  /** Bounds the work that every tick repeats while a node is down. */
+  private static final int MAX_OPEN = 64;
+
   final String kind;
   final String detail;
   final boolean followsEarlierSteps;
@@ -49,6 +52,22 @@ public abstract class ErasureStep {
           next++;
         }
         return next;
+      }
+    };
+  }
+
+  /** As {@link #until}, for work that should not wait until the earlier erasures are done. */
+  static ErasureStep each(String kind, String detail, Predicate<ErasureCell> work) {
+    return new ErasureStep(kind, detail, false) {
+      @Override
+      int advance(ErasureLedger ledger, int done, int ready) {
+        int passed = done;
+        int open = 0;
+        for (int next = done; next < Math.min(ready, done + AT_ONCE) && open < MAX_OPEN; next++) {
+          open += work.test(ledger.get(next)) ? 0 : 1;
+          passed += open == 0 ? 1 : 0;
+        }
+        return passed;
       }
     };
   }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -38,6 +39,8 @@ public final class NodeErasures {
    * What it needs from the rest of the node.
    *
    * @param views whether no view has a row that an erasure covers
+   * @param repeats erases an entry's late copies, given the stable writes, and says whether it is
+   *     done
    * @param postgres whether the database's files need {@code wipe.sql}
    * @param minNodes the number of nodes to assume while no peer is known
    */
@@ -46,6 +49,7 @@ public final class NodeErasures {
       JpaStore store,
       WholeLog log,
       Predicate<ErasureCell> views,
+      BiPredicate<ErasureCell, VersionVector> repeats,
       StateStorage states,
       Wipe wipe,
       Marks marks,
@@ -102,6 +106,10 @@ public final class NodeErasures {
                 "entries",
                 "The node is dropping the bodies.",
                 one -> parts.store().erasable(one, 1).isEmpty()),
+            ErasureStep.each(
+                "repeats",
+                "The node waits for equal copies of an erased entry that other nodes may have.",
+                one -> parts.repeats().test(one, stable)),
             errors,
             ErasureStep.until("views", "The node is removing the rows of views.", parts.views()),
             ErasureStep.pass(

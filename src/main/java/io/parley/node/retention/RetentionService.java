@@ -1,6 +1,7 @@
 package io.parley.node.retention;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.node.erasure.ErasedErrors;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
@@ -10,24 +11,31 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * because they make room. Thread-safe.
  */
 public final class RetentionService {
+  private static final System.Logger LOG = System.getLogger(RetentionService.class.getName());
   private static final int WEIGHT = 2000;
 
   private final Writes writer;
@@ -42,6 +51,7 @@ public final class RetentionService {
   private final WholeLog whole;
   private final PolicyService policies;
   private final ErasedErrors errors;
+  private final EqualCopies copies;
   private final DroppedBodies dropped = new DroppedBodies();
   private volatile Function<Entry, Consumer<WriteBatch>> describer = entry -> batch -> {};
 
@@ -52,6 +62,7 @@ public final class RetentionService {
     this.whole = whole;
     this.policies = new PolicyService(writer, store, whole, time);
     this.errors = new ErasedErrors(store, whole);
+    this.copies = new EqualCopies(writer, store, whole);
   }
 
   public DroppedBodies dropped() {
@@ -67,38 +78,212 @@ public final class RetentionService {
     return policies;
   }
 
+  /** An entry and its equal copies, as they were read before their erasure. */
+  public static final class Target {
+    private final List<Found> found;
+    private final Supplier<Found> missing;
+
+    /**
+     * @param found the entry and its copies; empty if the log did not have the entry yet
+     * @param missing then looks for it again on the writer
+     */
+    private Target(List<Found> found, Supplier<Found> missing) {
+      this.found = found;
+      this.missing = missing;
+    }
+
+    /** The headers of those that have a body here or in the archive, the requested one first. */
+    public List<Entry> entries() {
+      return found.stream().map(Found::header).filter(RetentionService::mayHaveBody).toList();
+    }
+  }
+
   /**
-   * Erases one entry's body. This call reads the archive if the header is only there.
+   * @param notes the further writes for the commit that erases it
+   */
+  private record Found(Entry header, Consumer<WriteBatch> notes) {}
+
+  private static boolean mayHaveBody(Entry header) {
+    return header.absence() == null || header.isArchived();
+  }
+
+  /**
+   * Finds an entry and its equal copies. This call may read the archive.
    *
    * @param absent the refusal if the log does not have the entry
    */
+  public Target target(
+      Origin origin, long sequence, Function<ReplicaState, RuntimeException> absent) {
+    return target(origin, sequence, absent, this::withCopies);
+  }
+
+  /** The same, for an entry that this node has had. */
+  public Target target(EntryRef entry) {
+    return new Target(
+        whole
+            .index()
+            .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
+            .stream()
+            .flatMap(header -> withCopies(header).stream())
+            .toList(),
+        () -> {
+          throw new ReplicationException("An entry was cut during its erasure; try again");
+        });
+  }
+
+  private Target target(
+      Origin origin,
+      long sequence,
+      Function<ReplicaState, RuntimeException> absent,
+      Function<Entry, List<Found>> read) {
+    return new Target(
+        header(writer.state().of(origin), sequence)
+            .or(() -> whole.cutHeader(origin, sequence))
+            .map(read)
+            .orElse(List.of()),
+        () -> {
+          ReplicaState state = writer.state();
+          return alone(header(state.of(origin), sequence).orElseThrow(() -> absent.apply(state)));
+        });
+  }
+
+  private Found alone(Entry header) {
+    return new Found(header, describer.apply(header));
+  }
+
+  private List<Found> withCopies(Entry header) {
+    // An archived entry is stable, so all its copies are here. Without any, its body is not needed.
+    if (header.header().identity() == null
+        || !mayHaveBody(header)
+        || (header.isArchived() && copies.candidates(header).isEmpty())) {
+      return List.of(alone(header));
+    }
+    return whole
+        .entry(EntryRef.of(header), EntryFilter.ALL)
+        .flatMap(EqualCopies::traceOf)
+        .map(
+            trace ->
+                Stream.concat(Stream.of(trace.entry()), copies.of(trace).stream())
+                    .map(this::traced)
+                    .toList())
+        .orElseGet(() -> List.of(alone(header)));
+  }
+
+  private Found traced(Entry entry) {
+    Entry header = new Entry(entry.stamp(), entry.header(), null);
+    EqualCopies.Trace trace =
+        new EqualCopies.Trace(header, EqualCopies.traceOf(entry).orElseThrow().content());
+    return new Found(
+        header, describer.apply(entry).andThen(batch -> EqualCopies.leave(batch, trace)));
+  }
+
+  /** Erases the bodies of an entry and its equal copies. See {@link #target}. */
   public Write<Erasures.Result> erasing(
       Origin origin,
       long sequence,
       String reason,
       @Nullable String by,
       Function<ReplicaState, RuntimeException> absent) {
-    Optional<Entry> known =
-        header(writer.state().of(origin), sequence).or(() -> whole.cutHeader(origin, sequence));
-    Optional<Consumer<WriteBatch>> description = known.map(describer);
+    return erasing(target(origin, sequence, absent), reason, by);
+  }
+
+  /** The same without the copies, for a caller that searches for those itself. */
+  public Write<Erasures.Result> erasingAlone(
+      Origin origin,
+      long sequence,
+      String reason,
+      @Nullable String by,
+      Function<ReplicaState, RuntimeException> absent) {
+    return erasing(target(origin, sequence, absent, header -> List.of(alone(header))), reason, by);
+  }
+
+  public Write<Erasures.Result> erasing(Target target, String reason, @Nullable String by) {
     return writing(
         batch -> {
-          ReplicaState state = writer.state();
-          OriginState log = state.of(origin);
-          Entry entry =
-              (sequence < log.pruning().firstSequence() ? known : header(log, sequence))
-                  .orElseThrow(() -> absent.apply(state));
-          long before = batch.version(batch.current());
-          Erasures.Result result = Erasures.entry(batch, entry, reason, by);
-          boolean wrote = batch.version(batch.current()) > before;
-          if (wrote) {
-            description.orElseGet(() -> describer.apply(entry)).accept(batch);
-          }
+          Erasures.Result result = erase(batch, target, reason, by);
           errors.removeErased(batch);
-          return wrote && isInArchive(batch, entry)
-              ? new Erasures.Result(result.absence(), 1, true, result.skippedStreams())
-              : result;
+          return result;
         });
+  }
+
+  /** The copies are in the entry's stream, so only the first can be refused. */
+  private Erasures.Result erase(
+      WriteBatch batch, Target target, String reason, @Nullable String by) {
+    List<Found> all = target.found.isEmpty() ? List.of(target.missing.get()) : target.found;
+    Erasures.Result result = erase(batch, all.get(0), reason, by);
+    for (Found copy : all.subList(1, all.size())) {
+      result = plus(result, erase(batch, copy, reason, by));
+    }
+    return result;
+  }
+
+  private Erasures.Result erase(WriteBatch batch, Found found, String reason, @Nullable String by) {
+    Entry entry = current(found.header());
+    long before = batch.version(batch.current());
+    Erasures.Result result = Erasures.entry(batch, entry, reason, by);
+    if (batch.version(batch.current()) == before) {
+      return result;
+    }
+    found.notes().accept(batch);
+    return isInArchive(batch, entry)
+        ? new Erasures.Result(result.absence(), 1, true, result.skippedStreams())
+        : result;
+  }
+
+  /** The header as it is stored now, or as it was read if it is cut. */
+  private Entry current(Entry header) {
+    return store
+        .summaries(header.origin(), null, header.version() - 1, header.version(), 1)
+        .stream()
+        .map(EntrySummary::entry)
+        .filter(stored -> stored.digest().equals(header.digest()))
+        .findFirst()
+        .orElse(header);
+  }
+
+  private static Erasures.Result plus(Erasures.Result first, Erasures.Result next) {
+    return new Erasures.Result(
+        first.absence(),
+        first.entries() + next.entries(),
+        first.more() || next.more(),
+        first.skippedStreams());
+  }
+
+  /**
+   * Erases the equal copies that have arrived since an entry's erasure. It may read the archive,
+   * and waits for its commit.
+   *
+   * @param stable the writes that were stable before this call
+   * @return whether no such copy is left, nor can come
+   */
+  public boolean eraseLateCopies(ErasureCell erasure, VersionVector stable) {
+    EntryRef entry = erasure.entry();
+    EqualCopies.Trace trace = entry == null ? null : copies.stored(entry).orElse(null);
+    if (entry == null || trace == null) {
+      return true;
+    }
+    boolean last = erasure.version() <= stable.get(erasure.origin());
+    List<Found> late = copies.of(trace).stream().map(this::traced).toList();
+    if (late.isEmpty() && !last) {
+      return false;
+    }
+    Write<Boolean> write =
+        writing(
+            batch -> {
+              late.forEach(
+                  copy -> EqualCopies.eraseLate(batch, copy.header(), copy.notes(), erasure));
+              errors.removeErased(batch);
+              if (last) {
+                EqualCopies.removeTrace(batch, entry);
+              }
+              return last;
+            });
+    try {
+      return writer.submit(write.operation(), write.bytes()).join();
+    } catch (CompletionException e) {
+      LOG.log(System.Logger.Level.DEBUG, "An entry's copies will be erased later", e);
+      return false;
+    }
   }
 
   private static boolean isInArchive(WriteBatch batch, Entry entry) {
@@ -130,6 +315,34 @@ public final class RetentionService {
   /** See {@link Erasures#key}. */
   public Write<Erasures.Result> erasingKey(
       String key, @Nullable String stream, String reason, @Nullable String by) {
+    return erasingKey(key, stream, List.of(), reason, by);
+  }
+
+  /** Erases a key and some further entries, all in one commit. */
+  public Write<Erasures.Result> erasingKey(
+      String key,
+      @Nullable String stream,
+      List<Target> further,
+      String reason,
+      @Nullable String by) {
+    Write<Erasures.Result> ofKey = erasingKeyAlone(key, stream, reason, by);
+    return further.isEmpty()
+        ? ofKey
+        : writing(
+            batch -> {
+              List<Erasures.Result> results = new ArrayList<>();
+              // The key goes last, because its entries may use up what one commit can drop.
+              batch.together(
+                  () -> {
+                    further.forEach(target -> results.add(erase(batch, target, reason, by)));
+                    results.add(0, ofKey.operation().stage(batch));
+                  });
+              return results.stream().reduce(RetentionService::plus).orElseThrow();
+            });
+  }
+
+  private Write<Erasures.Result> erasingKeyAlone(
+      String key, @Nullable String stream, String reason, @Nullable String by) {
     Set<String> archived = whole.counts().streams();
     return writing(
         batch -> {
@@ -151,6 +364,14 @@ public final class RetentionService {
           return new Erasures.Result(
               local.absence(), local.entries(), local.more() || follows, List.copyOf(skipped));
         });
+  }
+
+  /** The headers of up to {@code max} entries that have a key and a body in the database. */
+  public List<Entry> stored(String key, int max) {
+    Stamp last = new Stamp(writer.state().current(), 1, Long.MAX_VALUE);
+    ErasureCell probe =
+        new ErasureCell(last, "search", null, ErasureCell.hashOf(key), null, List.of(), null);
+    return store.erasable(probe, max).stream().map(EntrySummary::entry).toList();
   }
 
   /** All records of erasures, in no order. */

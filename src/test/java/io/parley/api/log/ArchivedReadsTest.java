@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -369,17 +370,17 @@ class ArchivedReadsTest {
 
   private JsonObject erase(int position) {
     return node.commit(
-        RetentionWrites.eraseEntry(
-            node.data, origin.toString(), "" + entries.get(position).sequence(), "asked", null));
+        node.erasures()
+            .eraseEntry(origin.toString(), "" + entries.get(position).sequence(), "asked", null));
   }
 
   private JsonObject eraseKey(String fields) {
     return node.commit(
-        RetentionWrites.eraseKey(
-            node.data,
-            JsonFields.parse(
-                bytes("{'reason':'asked'," + fields + "}"), RetentionWrites.KEY_FIELDS),
-            null));
+        node.erasures()
+            .eraseKey(
+                JsonFields.parse(
+                    bytes("{'reason':'asked'," + fields + "}"), ErasureWrites.KEY_FIELDS),
+                null));
   }
 
   @ParameterizedTest
@@ -407,6 +408,90 @@ class ArchivedReadsTest {
         List.of("k702"), Stream.of("k700", "k701", "k702").filter(object::contains).toList());
     node.patch("{'erasable':false}", null);
     problem("erasure-forbidden", () -> erase(5));
+  }
+
+  @Test
+  void headersAreFoundBelowTheCut() {
+    archive(true);
+    for (int position : List.of(10, MOVED - 1, MOVED)) {
+      assertEquals(
+          List.of(entries.get(position).stamp()),
+          node
+              .data
+              .wholeLog()
+              .index()
+              .headers(
+                  EntryFilter.ALL, origin, entries.get(position - 1).version(), Long.MAX_VALUE, 1)
+              .stream()
+              .map(Entry::stamp)
+              .toList());
+    }
+  }
+
+  @Test
+  void erasedEntriesCountNeitherInTheTotalsNorTowardsARetention() {
+    node.append("s", 500);
+    node.append("s", 500);
+    IntStream.range(0, 20).forEach(i -> eraseKey("'key':'k" + i + "'"));
+    node.patch(POLICY, null);
+    node.run(60);
+    assertEquals(960, stream().getInt("entries"));
+    assertEquals(MOVED - 40, stream().getJsonObject("archived").getInt("entries"));
+    eraseKey("'key':'k100'");
+    node.run(20);
+    assertEquals(958, stream().getInt("entries"));
+    assertEquals(2 * 958, stream().getInt("bytes"));
+    node.patch("{'retention':{'entries':700}}", "true");
+    node.run(60);
+    assertEquals(700, stream().getInt("entries"));
+    assertEquals(
+        700,
+        node
+            .data
+            .feed()
+            .read(node.data.wholeLog().first(EntryFilter.ALL), EntryFilter.ALL, 1000)
+            .entries()
+            .stream()
+            .filter(Entry::hasBody)
+            .count());
+  }
+
+  @Test
+  void anArchivedCopyIsErasedWithItsEntry() {
+    NewEntry sale =
+        new NewEntry("s", "a/b", new byte[1], new EntryAttributes(null, Identity.of("id"), null));
+    node.turn(batch -> List.of(batch.append(sale), batch.append(sale)));
+    entries = node.append("s", 1000);
+    node.patch(POLICY, null);
+    node.run(200);
+    assertEquals(MOVED, node.store.firstSequence(origin));
+    assertEquals(
+        2,
+        node.commit(node.erasures().eraseEntry(origin.toString(), "0", "asked", null))
+            .getInt("entries"));
+  }
+
+  @Test
+  void aRewriteThatTheStoreDamagesLosesNoOtherBody() {
+    archive(true);
+    String key = Layout.body(entries.get(700));
+    node.objects.upload =
+        (name, bytes) -> {
+          node.objects.down = name.equals(key);
+          return name.equals(key) ? new byte[9] : bytes;
+        };
+    erase(700);
+    node.run(5);
+    assertEquals(9, node.objects.contents().get(key).bytes().length);
+    node.objects.upload = (name, bytes) -> bytes;
+    node.objects.down = false;
+    node.run(60);
+    assertEquals(
+        List.of(true, false, true),
+        node.data.feed().read(after(698), EntryFilter.ALL, 3).entries().stream()
+            .map(Entry::hasBody)
+            .toList());
+    assertEquals(List.of(), node.objects.list(Layout.spares(origin), "", 1));
   }
 
   @Test

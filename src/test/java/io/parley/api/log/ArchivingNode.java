@@ -94,6 +94,7 @@ final class ArchivingNode implements Writes, Transport {
             this::time,
             this,
             random);
+    LocalRecord.Source source = key -> Optional.ofNullable(records.get(key));
     Supplier<ArchiveReader> readers =
         () ->
             new ArchiveReader(
@@ -103,8 +104,9 @@ final class ArchivingNode implements Writes, Transport {
                 tiles,
                 this::state,
                 this::lostWrites,
-                Runnable::run);
-    LocalRecord.Source source = key -> Optional.ofNullable(records.get(key));
+                Runnable::run,
+                source);
+
     archiver = new Archiver(objects, readers.get(), heads::state, source, Runnable::run, () -> {});
     cleaner = new Cleaner(replica, gossip, store.index(), source, Cleaner.Options.DEFAULT);
     cleaner.archiveWith(archiver);
@@ -203,6 +205,10 @@ final class ArchivingNode implements Writes, Transport {
             "s",
             JsonFields.parse(bytes(json), RetentionWrites.POLICY_FIELDS),
             confirm));
+  }
+
+  ErasureWrites erasures() {
+    return RetainingNode.erasures(data, this, store);
   }
 
   JsonObject commit(DataWrite<?> write) {

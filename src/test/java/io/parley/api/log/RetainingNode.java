@@ -12,11 +12,17 @@ import io.parley.api.text.Json;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
+import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.statement.Statements;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.Views;
+import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
+import io.parley.view.index.MemoryRows;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
@@ -66,14 +72,26 @@ final class RetainingNode {
 
   JsonObject erase(long sequence, String reason) {
     return commit(
-        RetentionWrites.eraseEntry(
-            data, local.state().current().toString(), "" + sequence, reason, "root"));
+        erasures(data, new LocalWrites(local), store)
+            .eraseEntry(local.state().current().toString(), "" + sequence, reason, "root"));
   }
 
   JsonObject eraseKey(String json) {
     return commit(
-        RetentionWrites.eraseKey(
-            data, JsonFields.parse(bytes(json), RetentionWrites.KEY_FIELDS), "root"));
+        erasures(data, new LocalWrites(local), store)
+            .eraseKey(JsonFields.parse(bytes(json), ErasureWrites.KEY_FIELDS), "root"));
+  }
+
+  /** The erasures of a node without views. */
+  static ErasureWrites erasures(DataServices data, Writes writer, MemoryStore store) {
+    DefinitionService definitions = new DefinitionService(data.cells(), store, () -> 0);
+    Views views = new Views(definitions, writer, store, data.wholeLog(), new MemoryRows());
+    return new ErasureWrites(
+        data,
+        views,
+        new Statements(
+            new Statements.Parts(
+                views, writer, store, data.wholeLog(), new MemoryTiles(store), () -> 1, () -> 0)));
   }
 
   JsonObject stream(String name) {

@@ -80,6 +80,7 @@ class NodeErasuresTest {
                   store,
                   data.wholeLog(),
                   erasure -> true,
+                  data.retention()::eraseLateCopies,
                   storage,
                   wipe,
                   new StoredMarks(store.reads(), transactions),

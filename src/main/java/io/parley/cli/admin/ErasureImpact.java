@@ -1,0 +1,82 @@
+package io.parley.cli.admin;
+
+import com.google.gson.JsonArray;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Units;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What an erasure's result says about views and statements. */
+final class ErasureImpact {
+  private ErasureImpact() {}
+
+  /** How often the key is still held in places that allow erasure. */
+  static long erasable(Fields result) {
+    return result.objects("remaining").stream()
+        .filter(place -> place.flag("erasable"))
+        .mapToLong(place -> place.number("count"))
+        .sum();
+  }
+
+  /** Adds what an earlier request has erased to the result of a later one. */
+  static Fields sum(Fields earlier, Fields later) {
+    Map<String, Fields> periods = new TreeMap<>();
+    for (Fields result : List.of(earlier, later)) {
+      for (Fields count : result.objects("unbilled")) {
+        periods.merge(
+            count.text("view") + " " + count.text("period"), count, ErasureImpact::addEntries);
+      }
+    }
+    JsonArray unbilled = new JsonArray();
+    periods.values().forEach(count -> unbilled.add(count.json()));
+    later.json().add("unbilled", unbilled);
+    return addEntries(earlier, later);
+  }
+
+  private static Fields addEntries(Fields from, Fields to) {
+    to.json().addProperty("entries", from.number("entries") + to.number("entries"));
+    return to;
+  }
+
+  /**
+   * The lines to show.
+   *
+   * @param mentions whether the request has asked to erase those too
+   */
+  static List<String> warnings(Fields result, boolean mentions) {
+    List<String> lines = new ArrayList<>();
+    for (Fields count : result.objects("unbilled")) {
+      lines.add(
+          "warning: this takes %s from period %s of view %s that no statement has billed"
+              .formatted(
+                  Units.entries(count.number("entries")),
+                  count.text("period"),
+                  count.text("view")));
+    }
+    result.objects("remaining").forEach(place -> lines.add("warning: " + remaining(place)));
+    if (!mentions && erasable(result) > 0) {
+      lines.add("note: to erase those too, repeat this with --mentions");
+    }
+    List<String> incomplete = result.texts("incompleteViews");
+    if (!incomplete.isEmpty()) {
+      lines.add(
+          "warning: these views could not be searched completely: "
+              + String.join(", ", incomplete));
+    }
+    return lines;
+  }
+
+  private static String remaining(Fields place) {
+    long count = place.number("count");
+    return "view %s still has the name as %s in %s%s"
+        .formatted(
+            place.text("view"),
+            place.has("field") ? "the field " + place.text("field") : "its key",
+            place.text("in").equals("statements")
+                ? Units.number(count) + (count == 1 ? " statement line" : " statement lines")
+                : Units.entries(count),
+            place.flag("erasable") ? "" : ", where erasure is forbidden");
+  }
+}

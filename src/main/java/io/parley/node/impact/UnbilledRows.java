@@ -1,0 +1,106 @@
+package io.parley.node.impact;
+
+import io.parley.node.impact.Impact.ViewPeriod;
+import io.parley.node.view.View;
+import io.parley.replica.EntryRef;
+import io.parley.statement.Chain;
+import io.parley.view.EventTime;
+import io.parley.view.Period;
+import io.parley.view.index.ViewRow;
+import io.parley.view.query.ResultPage;
+import io.parley.view.query.Selection;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the rows that an erasure takes from one view before a statement has billed them. */
+final class UnbilledRows {
+  /** A view cannot look a row up by its entry, so this many pages are read to find the rest. */
+  private static final int MAX_PAGES = 100;
+
+  private final View view;
+  private final Search search;
+  private final Predicate<ViewRow> taken;
+
+  /** The events' times of the rows that are taken. */
+  private final Map<EntryRef, Long> found = new HashMap<>();
+
+  UnbilledRows(View view, Search search, Predicate<ViewRow> taken) {
+    this.view = view;
+    this.search = search;
+    this.taken = taken;
+  }
+
+  /** Takes any counted row of the view. */
+  void see(ViewRow row) {
+    if (taken.test(row)) {
+      found.put(row.ref(), row.reading().time());
+    }
+  }
+
+  boolean isEmpty() {
+    return found.isEmpty();
+  }
+
+  /**
+   * Looks for the rows that it has not seen yet, and counts all by period.
+   *
+   * @param entries those that are erased, and that the view may count
+   * @param unknown in each log, the last entry that may be erased although it is not listed
+   */
+  Map<ViewPeriod, Long> count(
+      Chain chain, Collection<EntryRef> entries, Collection<EntryRef> unknown) {
+    scan(chain, new HashSet<>(entries), unknown);
+    Map<ViewPeriod, Long> counts = new TreeMap<>(Comparator.comparing(ViewPeriod::period));
+    found.forEach(
+        (entry, time) -> {
+          Period period = view.definition().periodAt(time);
+          if (!entry.isCoveredBy(chain.cursor(period))) {
+            counts.merge(new ViewPeriod(view.name(), period.name()), 1L, Long::sum);
+          }
+        });
+    return counts;
+  }
+
+  /** Reads the newest rows first, and skips the periods that have billed all that is missing. */
+  private void scan(Chain chain, Set<EntryRef> missing, Collection<EntryRef> unknown) {
+    missing.removeAll(found.keySet());
+    long before = EventTime.MAX;
+    String after = null;
+    for (int pages = 0; !missing.isEmpty() || !unknown.isEmpty(); pages++) {
+      if (pages == MAX_PAGES || !search.mayGoOn(view)) {
+        search.incomplete.add(view.name());
+        return;
+      }
+      ResultPage<ViewRow> page = read(before, after);
+      page.items().forEach(this::see);
+      page.items().forEach(row -> missing.remove(row.ref()));
+      after = page.next();
+      if (after == null) {
+        return;
+      }
+      if (!page.items().isEmpty()) {
+        ViewRow last = page.items().get(page.items().size() - 1);
+        Period period = view.definition().periodAt(last.reading().time());
+        if (Stream.concat(missing.stream(), unknown.stream())
+            .allMatch(entry -> entry.isCoveredBy(chain.cursor(period)))) {
+          before = period.start();
+          after = null;
+        }
+      }
+    }
+  }
+
+  private ResultPage<ViewRow> read(long before, @Nullable String after) {
+    Selection earlier =
+        new Selection(stream -> true, EventTime.MIN, before, null, Map.of(), Set.of());
+    return view.read(false, reader -> reader.search(earlier, after, Search.PAGE)).value();
+  }
+}

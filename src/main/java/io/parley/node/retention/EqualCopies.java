@@ -1,0 +1,171 @@
+package io.parley.node.retention;
+
+import io.parley.merkle.Hash;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Writes;
+import io.parley.replica.CanonicalReader;
+import io.parley.replica.CanonicalWriter;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Deduplicator;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryHeader;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Identity;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.ArchivedContents;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.RecordKind;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Finds the entries that have an erased one's identity, stream and content, and would otherwise
+ * take its place. A node that is cut off may hold such a copy, so an erasure leaves a <b>trace</b>
+ * of the content until all nodes have reported. Thread-safe.
+ */
+final class EqualCopies {
+  private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
+  private static final int TAG = 1;
+
+  /** What recognises the copies of an entry whose body is gone. */
+  record Trace(Entry entry, Hash content) {}
+
+  private final Writes writer;
+  private final Store store;
+  private final WholeLog whole;
+
+  EqualCopies(Writes writer, Store store, WholeLog whole) {
+    this.writer = writer;
+    this.store = store;
+    this.whole = whole;
+  }
+
+  /** Empty for an entry without an identity or a body. */
+  static Optional<Trace> traceOf(Entry entry) {
+    return contentOf(entry).map(content -> new Trace(entry, content));
+  }
+
+  /** The id is erased with the body, so the hash cannot confirm a guessed payload without it. */
+  private static Optional<Hash> contentOf(Entry entry) {
+    EntryAttributes its = entry.attributes();
+    Identity identity = its.identity();
+    if (!entry.hasBody() || identity == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Hash.sha256(
+            new CanonicalWriter(TAG)
+                .text(identity.id())
+                .text(identity.source())
+                .text(its.fingerprint() == null ? entry.mediaType() : null)
+                .hash(ArchivedContents.hash(its.key(), its.fingerprint(), entry.payload()))
+                .toByteArray()));
+  }
+
+  /** The entries with a body that may be copies of this one. It may read the archive. */
+  List<Entry> candidates(Entry entry) {
+    List<Entry> found = new ArrayList<>();
+    new Deduplicator(whole.index())
+        .repeats(writer.state(), entry, (same, other) -> found.add(other));
+    found.removeIf(other -> !other.hasBody() || !other.stream().equals(entry.stream()));
+    return found;
+  }
+
+  /** The equal copies, and theirs in turn. It may read the archive. */
+  List<Entry> of(Trace trace) {
+    List<Entry> all = new ArrayList<>(List.of(trace.entry()));
+    Set<EntryRef> seen = new HashSet<>(Set.of(EntryRef.of(trace.entry())));
+    for (int i = 0; i < all.size(); i++) {
+      for (Entry other : candidates(all.get(i))) {
+        if (contentOf(other).equals(Optional.of(trace.content())) && seen.add(EntryRef.of(other))) {
+          all.add(other);
+        }
+      }
+    }
+    return all.subList(1, all.size());
+  }
+
+  /** Erases a late copy under the first erasure's time, so that a wait for that one covers it. */
+  static void eraseLate(
+      WriteBatch batch, Entry entry, Consumer<WriteBatch> notes, ErasureCell first) {
+    EntryRef ref = EntryRef.of(entry);
+    if (CellKinds.locks(batch, entry.stream()).lock(entry.stream()) == null
+        && batch.named(ErasureCell.KIND, ref.toString()).stream()
+            .noneMatch(one -> one.covers(entry))) {
+      batch.write(
+          stamp ->
+              new ErasureCell(
+                  stamp,
+                  first.reason(),
+                  first.by(),
+                  entry.digest(),
+                  null,
+                  List.of(),
+                  ref,
+                  first.absence().time()));
+      notes.accept(batch);
+    }
+  }
+
+  private static String name(EntryRef entry) {
+    return "trace/" + entry;
+  }
+
+  /** Stores a trace, unless a peer's release is too old for such records. */
+  static void leave(WriteBatch batch, Trace trace) {
+    try {
+      batch.require(Provenance.SINCE);
+    } catch (UnknownKindException e) {
+      return;
+    }
+    Entry entry = trace.entry();
+    write(
+        batch,
+        EntryRef.of(entry),
+        new CanonicalWriter(TAG)
+            .bytes(entry.header().encode())
+            .hash(trace.content())
+            .number(entry.timestamp())
+            .toByteArray());
+  }
+
+  static void removeTrace(WriteBatch batch, EntryRef entry) {
+    write(batch, entry, new byte[0]);
+  }
+
+  private static void write(WriteBatch batch, EntryRef entry, byte[] value) {
+    List<? extends NamedCell> present = batch.named(RECORDS.kind(), name(entry));
+    batch.writeImplied(stamp -> RECORDS.cell(stamp, name(entry), present, value));
+  }
+
+  /** The trace that an entry's erasure has left, until it is removed. */
+  Optional<Trace> stored(EntryRef entry) {
+    return store.named(RECORDS.kind(), name(entry)).stream()
+        .map(RECORDS::value)
+        .filter(value -> value.length > 0)
+        .findFirst()
+        .map(value -> decode(entry, new CanonicalReader(value)));
+  }
+
+  private static Trace decode(EntryRef entry, CanonicalReader in) {
+    if (in.number() != TAG) {
+      throw new IllegalArgumentException("trace: got another tag, want " + TAG);
+    }
+    EntryHeader header = EntryHeader.decode(Objects.requireNonNull(in.bytes()));
+    Hash content = in.hash();
+    Stamp stamp = new Stamp(entry.origin(), entry.version(), in.natural());
+    return new Trace(new Entry(stamp, header, null), content);
+  }
+}
