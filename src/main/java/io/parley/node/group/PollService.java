@@ -305,8 +305,11 @@ public final class PollService {
             .findFirst();
     if (found.isPresent()
         ? !start.cursors().containsKey(found.get().partition())
-        : index.headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1).stream()
-            .anyMatch(header -> !StatementStreams.includes(header.stream()))) {
+        : !ref.isCoveredBy(writer.state().cuts())
+            && index
+                .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+                .stream()
+                .anyMatch(header -> !StatementStreams.includes(header.stream()))) {
       throw new InvalidInputException(
           "replay: got " + ref + ", want an entry of a partition in cursors");
     }
