@@ -30,9 +30,7 @@ public record Account(Fates anywhere, SortedMap<String, Fates> bySite) {
     private final SortedMap<String, Fates> bySite = new TreeMap<>();
     private Fates anywhere = Fates.NONE;
 
-    /**
-     * @param site null for the cluster's own entries
-     */
+    /** The site is null for the cluster's own entries. */
     public Builder add(@Nullable String site, Fates fates) {
       if (!fates.equals(Fates.NONE)) {
         bySite.merge(site == null ? OWN : site, fates, Fates::plus);

@@ -7,6 +7,8 @@ import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
+import io.parley.statement.Heading;
 import io.parley.view.SampleCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -230,5 +232,18 @@ class RecomputeTest extends AuditFixture {
     sample.close(first, second, other, copy);
     recompute().expect(exit, sentence);
     assertFalse(new String(sample.lines.get("zeta").payload(), UTF_8).contains("site"));
+  }
+
+  @Test
+  void aReusedIdIsBilledOnlyUnderItsOwnRulesAndOnlyForAnotherEvent() {
+    EntryAttributes again = new EntryAttributes("acme", Identity.of("a"), "ann");
+    Entry reused = sample.append("usage.eu", SampleStatements.event("2020-01-06", "x", 500), again);
+    sample.rules = Heading.REUSE_RULES;
+    sample.close(first, second, other, reused);
+    recompute().expect(0, "ok statement 1", "4 of its 4", "ids that were reused");
+    recompute(first, reused).expect(0, "PARTLY CHECKED", "2 of its 4");
+
+    sample.close(sample.append("usage.eu", SampleStatements.event("2020-01-06", "x", 501), again));
+    recompute().expect(1, "FAILED statement 2");
   }
 }

@@ -71,6 +71,8 @@ public final class SampleStatements {
   /** Changes the JSON of a statement's entries before they are hashed and signed. */
   UnaryOperator<String> forgery = json -> json;
 
+  int rules = Heading.FIRST_RULES;
+
   /** Runs before each line is written. */
   Runnable meanwhile = () -> {};
 
@@ -122,7 +124,8 @@ public final class SampleStatements {
   void closeAfter(List<Entry> earlier, Entry... billed) {
     Hash root = Frontier.EMPTY.appendAll(leaves()).root();
     Summary.Log read = new Summary.Log(log.origin, entries.size(), entries.size(), root);
-    Heading heading = new Heading("usage", VIEW, VIEW.periodNamed("2020-01"), openings.size() + 1);
+    Heading heading =
+        new Heading("usage", VIEW, VIEW.periodNamed("2020-01"), openings.size() + 1, rules);
     Entry opening = own(heading.opening());
     String id = EntryRef.of(opening).toString();
     Tally tally = new Tally(VIEW, null, Integer.MAX_VALUE);

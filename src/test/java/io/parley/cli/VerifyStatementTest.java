@@ -13,6 +13,8 @@ import io.parley.cli.statement.FileCheck;
 import io.parley.cli.support.Json;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
+import io.parley.statement.Heading;
 import io.parley.tlog.Policy;
 import io.parley.tlog.VerificationException;
 import io.parley.view.SampleCopy;
@@ -229,5 +231,23 @@ class VerifyStatementTest {
     again.addProperty("status", "provisional");
     verifyAll(saved("again.json", again), acme).expect(0, "again.json was superseded");
     verifyAll(acme, zeta, "--extract", "-").expect(2, "exactly one FILE");
+  }
+
+  @Test
+  void anIdentityIsInAFileOnceForEachEvent() throws IOException {
+    EntryAttributes attributes = new EntryAttributes("acme", Identity.of("b"), "ann");
+    Entry monday =
+        sample.append("usage.eu", SampleStatements.event("2020-01-06", "x", 1), attributes);
+    Entry tuesday =
+        sample.append("usage.eu", SampleStatements.event("2020-01-07", "x", 2), attributes);
+    Entry changed =
+        sample.append("usage.eu", SampleStatements.event("2020-01-07", "x", 3), attributes);
+    sample.close(monday, tuesday);
+    verify(sample.file("acme", monday, tuesday)).expect(1, "has the identity of another entry");
+    sample.rules = Heading.REUSE_RULES;
+    sample.close(monday, tuesday);
+    verify(sample.file("acme", monday, tuesday)).expect(0, "added up   yes");
+    sample.close(tuesday, changed);
+    verify(sample.file("acme", tuesday, changed)).expect(1, "has the identity of another entry");
   }
 }

@@ -273,9 +273,7 @@ public final class StatementQuery {
 
   /** The body of the response to a closing. */
   public static byte[] json(Statements.Closed closed) {
-    return Json.bytes(
-        StatementJson.statement(closed.statement())
-            .add("account", AccountJson.bySite(closed.statement().summary().account())));
+    return Json.bytes(StatementJson.statement(closed.statement()));
   }
 
   /** Where a statement is, given the API's base. */

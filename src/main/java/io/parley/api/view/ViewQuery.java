@@ -51,6 +51,7 @@ public final class ViewQuery {
   private final ViewType type;
   private final Statements statements;
   private final View view;
+  private final boolean hasPeriods;
   private final WholeLog log;
   private final EntryFilter rights;
   private final Map<String, List<String>> parameters;
@@ -70,6 +71,7 @@ public final class ViewQuery {
     this.views = views;
     this.statements = statements;
     this.view = type.get(name);
+    this.hasPeriods = view.definition().period() != null;
     this.log = log;
     this.rights = rights;
     this.parameters = parameters;
@@ -127,7 +129,7 @@ public final class ViewQuery {
   private QueryParser parser() {
     // A date means the start of its period, which a statement may have fixed.
     return new QueryParser(
-        view.hasPeriods() ? type.caughtUp(() -> statements.books(view)).definition() : definition(),
+        hasPeriods ? type.caughtUp(() -> statements.books(view)).definition() : definition(),
         parameters);
   }
 
@@ -146,8 +148,7 @@ public final class ViewQuery {
   Totals totals(TotalsQuery query, @Nullable String after, int limit) {
     record Read(ResultPage<Total> page, Counts omitted, boolean expired) {}
     Selection selection = query.selection();
-    ClosedTotals closed =
-        view.hasPeriods() ? type.caughtUp(() -> statements.totals(view, query)) : null;
+    ClosedTotals closed = hasPeriods ? type.caughtUp(() -> statements.totals(view, query)) : null;
     View.Result<Read> read =
         closed == null
             ? read(

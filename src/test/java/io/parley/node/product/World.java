@@ -1,6 +1,5 @@
 package io.parley.node.product;
 
-
 import io.parley.crdt.Origin;
 import io.parley.group.Groups;
 import io.parley.node.error.ReplicationException;
