@@ -19,6 +19,7 @@ import io.parley.node.view.DefinitionService;
 import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
@@ -27,7 +28,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
-import io.parley.view.index.MemoryRows;
+import io.parley.view.rows.MemoryRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -146,6 +147,12 @@ final class MemoryNode implements NodeStatus {
     while (more) {
       more = views.advance();
     }
+  }
+
+  /** Erases the equal copies that have arrived since an entry's erasure, as a server would. */
+  void eraseLateCopies() {
+    VersionVector stable = new Reports(writer.status(), () -> 1).stable();
+    data.retention().erasures().forEach(one -> data.retention().eraseLateCopies(one, stable));
   }
 
   Statements statements() {
