@@ -1,10 +1,10 @@
 package io.parley.bench;
 
 import com.google.protobuf.ByteString;
-import io.parley.node.transfer.Sender;
 import io.parley.site.Position;
 import io.parley.site.Secret;
 import io.parley.site.Wire;
+import io.parley.site.exchange.Sender;
 import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.DownResponse;
 import io.parley.site.proto.EnrolRequest;

@@ -1,12 +1,13 @@
 package io.parley.node.link;
 
-import io.parley.node.transfer.ErasureReceiver;
 import io.parley.node.transfer.Host;
-import io.parley.node.transfer.Received;
 import io.parley.node.transfer.Receiver;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
 import io.parley.site.Wire;
+import io.parley.site.exchange.ErasureReceiver;
+import io.parley.site.exchange.Received;
+import io.parley.site.exchange.Source;
 import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.DownResponse;
 import io.parley.site.proto.Progress;
@@ -73,8 +74,8 @@ final class Downlink {
   }
 
   private void apply(DownRequest request, DownResponse response) {
-    Receiver.Source source =
-        new Receiver.Source(
+    Source source =
+        new Source(
             Provenance.HQ, request.getRules().getDownList(), -link.skew(), Long.MAX_VALUE, false);
     if (response.hasErasures()) {
       new ErasureReceiver(host).receive(source, response.getErasures(), false);

@@ -1,9 +1,9 @@
 package io.parley.node.link;
 
 import io.parley.node.transfer.Host;
-import io.parley.node.transfer.SharedRecords;
 import io.parley.node.writer.Write;
 import io.parley.replica.Stamp;
+import io.parley.site.exchange.SharedRecords;
 import io.parley.site.proto.Flag;
 import io.parley.site.proto.LinkState;
 import io.parley.site.proto.Rules;

@@ -1,14 +1,14 @@
 package io.parley.node.link;
 
 import io.parley.node.transfer.Host;
-import io.parley.node.transfer.Locks;
-import io.parley.node.transfer.Sender;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
 import io.parley.site.Position;
 import io.parley.site.RefusedEntry;
 import io.parley.site.Wire;
+import io.parley.site.exchange.Locks;
+import io.parley.site.exchange.Sender;
 import io.parley.site.proto.Item;
 import io.parley.site.proto.LinkState;
 import io.parley.site.proto.Page;

@@ -1,13 +1,13 @@
 package io.parley.node.site;
 
 import io.parley.node.transfer.Host;
-import io.parley.node.transfer.Received;
-import io.parley.node.transfer.Senders;
-import io.parley.node.transfer.Shortfalls;
 import io.parley.node.view.SiteReports;
 import io.parley.node.view.View;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
+import io.parley.site.exchange.Received;
+import io.parley.site.exchange.Senders;
+import io.parley.site.exchange.Shortfalls;
 import io.parley.site.proto.Missed;
 import io.parley.site.proto.Report;
 import io.parley.site.proto.SiteAccess;
@@ -79,11 +79,7 @@ record Completeness(
                 && site.problem() == null
                 && report.getWaiting() == 0);
     return new SiteReports.Sent(
-        site.name(),
-        complete,
-        connected,
-        answered(site, received, complete),
-        received.progress().getGap().getLatest());
+        site.name(), complete, connected, answered(site, received, complete));
   }
 
   private long answered(Site site, Received received, long complete) {

@@ -1,10 +1,10 @@
 package io.parley.node.site;
 
 import io.parley.node.transfer.Host;
-import io.parley.node.transfer.SharedRecords;
 import io.parley.site.LinkException;
 import io.parley.site.RefusedEntry;
 import io.parley.site.Wire;
+import io.parley.site.exchange.SharedRecords;
 import io.parley.site.proto.Contact;
 import io.parley.site.proto.ContactList;
 import io.parley.site.proto.EntryName;

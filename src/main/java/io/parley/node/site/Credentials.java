@@ -1,11 +1,11 @@
 package io.parley.node.site;
 
 import com.google.protobuf.ByteString;
-import io.parley.node.transfer.SharedRecords;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import io.parley.site.LinkException;
 import io.parley.site.Secret;
+import io.parley.site.exchange.SharedRecords;
 import io.parley.site.proto.SiteAccess;
 import java.security.MessageDigest;
 import java.util.List;

@@ -5,14 +5,8 @@ import com.google.protobuf.Parser;
 import io.parley.crdt.Origin;
 import io.parley.head.KeyNames;
 import io.parley.node.config.LinkSettings;
-import io.parley.node.transfer.ErasureReceiver;
 import io.parley.node.transfer.Host;
-import io.parley.node.transfer.Locks;
-import io.parley.node.transfer.Received;
 import io.parley.node.transfer.Receiver;
-import io.parley.node.transfer.RegisterIndex;
-import io.parley.node.transfer.RegisterSender;
-import io.parley.node.transfer.Sender;
 import io.parley.node.writer.Write;
 import io.parley.replica.Changes;
 import io.parley.replica.WriteBatch;
@@ -21,6 +15,13 @@ import io.parley.site.LinkException;
 import io.parley.site.Position;
 import io.parley.site.Secret;
 import io.parley.site.Wire;
+import io.parley.site.exchange.ErasureReceiver;
+import io.parley.site.exchange.Locks;
+import io.parley.site.exchange.Received;
+import io.parley.site.exchange.RegisterIndex;
+import io.parley.site.exchange.RegisterSender;
+import io.parley.site.exchange.Sender;
+import io.parley.site.exchange.Source;
 import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.DownResponse;
 import io.parley.site.proto.EnrolRequest;
@@ -185,8 +186,8 @@ public final class Hub {
               .formatted(host.self()));
     }
     Rules rules = site.rules();
-    Receiver.Source source =
-        new Receiver.Source(
+    Source source =
+        new Source(
             site.name(),
             rules.getUpList(),
             request.getReport().getSkew(),
@@ -224,7 +225,7 @@ public final class Hub {
         : all;
   }
 
-  private CompletableFuture<Received> store(Secret credential, Receiver.Source source, Page page) {
+  private CompletableFuture<Received> store(Secret credential, Source source, Page page) {
     Consumer<WriteBatch> pin;
     try {
       pin = sites.keys.check(source.name(), page, sites.credentials.of(source.name()).getIssued());

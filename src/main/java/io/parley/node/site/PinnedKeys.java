@@ -1,9 +1,9 @@
 package io.parley.node.site;
 
-import io.parley.node.transfer.SharedRecords;
 import io.parley.replica.WriteBatch;
 import io.parley.site.LinkException;
 import io.parley.site.Proofs;
+import io.parley.site.exchange.SharedRecords;
 import io.parley.site.proto.Page;
 import io.parley.site.proto.SignedHead;
 import io.parley.site.proto.SiteKey;

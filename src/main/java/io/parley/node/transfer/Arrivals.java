@@ -13,6 +13,9 @@ import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
 import io.parley.site.Original;
 import io.parley.site.Position;
+import io.parley.site.exchange.Received;
+import io.parley.site.exchange.Shortfalls;
+import io.parley.site.exchange.Source;
 import io.parley.site.proto.Missed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,14 +47,14 @@ final class Arrivals {
   final List<Entry> unverified = new ArrayList<>();
 
   private final Host host;
-  private final Receiver.Source source;
+  private final Source source;
 
   /**
    * @param senders gives the names under which a log was sent
    */
   Arrivals(
       Host host,
-      Receiver.Source source,
+      Source source,
       List<Original> originals,
       Position position,
       Function<Origin, List<String>> senders) {

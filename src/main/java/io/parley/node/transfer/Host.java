@@ -15,19 +15,30 @@ import io.parley.node.view.Views;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.LogIndex;
+import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.site.exchange.ExchangeHost;
+import io.parley.site.exchange.SharedRecords;
+import io.parley.view.index.RemovalSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a link needs of its node. Thread-safe.
@@ -47,7 +58,8 @@ public record Host(
     LogTiles tiles,
     IntSupplier minNodes,
     LongSupplier time,
-    Function<String, List<String>> registerNames) {
+    Function<String, List<String>> registerNames)
+    implements ExchangeHost {
 
   /** The services of the node's data that a link uses. */
   public record Services(
@@ -60,14 +72,17 @@ public record Host(
 
   private static final int WEIGHT = 2000;
 
+  @Override
   public ReplicaState state() {
     return writer.state();
   }
 
+  @Override
   public String self() {
     return state().current().node();
   }
 
+  @Override
   public long now() {
     return time.getAsLong();
   }
@@ -80,7 +95,7 @@ public record Host(
     return new Reports(writer.status(), minNodes);
   }
 
-  /** Whether this node has all of these writes that any node still has. */
+  @Override
   public boolean hasAll(VersionVector writes) {
     ReplicaState state = state();
     boolean all = true;
@@ -110,16 +125,90 @@ public record Host(
     return writer.submit(write.operation(), write.bytes());
   }
 
-  /** Waits for the commit of an {@link #atomic} change. */
-  public <T> T commit(Function<WriteBatch, T> change) {
-    return await(submit(atomic(change, 0)));
+  @Override
+  public LogIndex index() {
+    return log().index();
+  }
+
+  @Override
+  public LogIndex localIndex() {
+    return log().local();
+  }
+
+  @Override
+  public VersionVector first(EntryFilter filter) {
+    return log().first(filter);
+  }
+
+  @Override
+  public long firstSequence(Origin origin) {
+    return log().firstSequence(origin);
+  }
+
+  @Override
+  public Optional<Entry> entry(EntryRef ref, EntryFilter filter) {
+    return log().entry(ref, filter);
+  }
+
+  @Override
+  public Collection<String> archivedStreams() {
+    return log().counts().streams();
+  }
+
+  @Override
+  public RemovalSet removals() {
+    return views.removals();
+  }
+
+  @Override
+  public LostWrites lostWrites() {
+    return writer.lostWrites();
+  }
+
+  @Override
+  public boolean isStable(Stamp write) {
+    return reports().isStable(write);
+  }
+
+  @Override
+  public boolean isUnsettled() {
+    return reports().isUnsettled();
+  }
+
+  @Override
+  public boolean isWritable() {
+    return reports().isWritable();
+  }
+
+  @Override
+  public boolean isPeer(String node) {
+    return reports().isPeer(node);
+  }
+
+  @Override
+  public void copyRegister(
+      WriteBatch batch, String name, String mediaType, byte[] value, long expires) {
+    data.registers().copy(batch, name, mediaType, value, expires);
+  }
+
+  @Override
+  public CompletableFuture<?> erase(Entry entry, String reason, @Nullable String by) {
+    return submit(
+        data.retention()
+            .erasingAlone(
+                entry.origin(),
+                entry.sequence(),
+                reason,
+                by,
+                state -> new ReplicationException("An entry was cut during its erasure")));
+  }
+
+  @Override
+  public <T> T commit(Function<WriteBatch, T> change, int bytes) {
+    return await(submit(atomic(change, bytes)));
   }
 
   public static <T> T await(CompletableFuture<T> result) {
-    try {
-      return result.join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
+    return ExchangeHost.await(result);
   }
 }

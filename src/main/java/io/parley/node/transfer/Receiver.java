@@ -19,6 +19,10 @@ import io.parley.site.Original;
 import io.parley.site.Position;
 import io.parley.site.Proofs;
 import io.parley.site.RefusedEntry;
+import io.parley.site.exchange.LateCopies;
+import io.parley.site.exchange.Received;
+import io.parley.site.exchange.Shortfalls;
+import io.parley.site.exchange.Source;
 import io.parley.site.proto.EntryName;
 import io.parley.site.proto.Gap;
 import io.parley.site.proto.Missed;
@@ -40,17 +44,6 @@ import java.util.function.Function;
 /** Checks a page, and commits its copies together with the new position (I27). Thread-safe. */
 public final class Receiver {
   private static final int MAX_POSITION_BYTES = 256 * 1024;
-
-  /**
-   * Whom a page is from.
-   *
-   * @param patterns the streams that it may send
-   * @param skew how far its clock is ahead
-   * @param isSite whether the limits of a restricted user apply, it may send no copies, and what it
-   *     does not deliver is counted
-   */
-  public record Source(
-      String name, List<String> patterns, long skew, long bytesPerDay, boolean isSite) {}
 
   private final Host host;
   private final Function<Origin, List<String>> senders;

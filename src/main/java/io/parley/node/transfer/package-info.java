@@ -1,4 +1,4 @@
-/** What both ends of a link do: send and receive entries, erasures and registers. */
+/** Connects both ends of a link to the node's writer and services. */
 @NullMarked
 package io.parley.node.transfer;
 

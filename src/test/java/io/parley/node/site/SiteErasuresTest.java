@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.site.LinkedCluster.Member;
-import io.parley.node.transfer.Received;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.ErasureForbiddenException;
 import io.parley.retention.StreamPolicy;
+import io.parley.site.exchange.Received;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import com.google.protobuf.ByteString;
 import io.parley.crdt.VersionVector;
@@ -19,7 +19,7 @@ import java.util.Set;
  * Sends registers as state: what has changed after a cursor, and a listing of all if the site's
  * hash still differs. Tombstones are gone long before a closed shop returns. Thread-safe.
  */
-public record RegisterSender(Host host, RegisterIndex index) {
+public record RegisterSender(ExchangeHost host, RegisterIndex index) {
   private static final int PAGE = 2048;
 
   /**

@@ -1,8 +1,7 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.node.error.ReplicationException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -26,7 +25,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the entries that an erasure from the other end concerns, also in the archive. */
-record Search(Host host) {
+record Search(ExchangeHost host) {
   private static final int PAGE = 1024;
 
   /** Passes on the selected entries of an origin. They may lack their bodies. */
@@ -42,14 +41,14 @@ record Search(Host host) {
 
   /** Empty if it has no body any more. */
   Optional<Entry> withBody(EntryRef ref) {
-    return host.log().entry(ref, EntryFilter.ALL).filter(Entry::hasBody);
+    return host.entry(ref, EntryFilter.ALL).filter(Entry::hasBody);
   }
 
   /** The archive has no index, so all headers of its streams are read. */
   private void inArchive(
       Collection<String> patterns, Predicate<Entry> header, Set<EntryRef> found) {
     List<String> streams =
-        host.log().counts().streams().stream()
+        host.archivedStreams().stream()
             .filter(stream -> Patterns.anyCovers(patterns, stream))
             .toList();
     if (streams.isEmpty()) {
@@ -57,7 +56,7 @@ record Search(Host host) {
     }
     for (Origin origin : host.state().origins().keySet()) {
       scan(
-          host.log().index(),
+          host.index(),
           Position.filter(streams),
           origin,
           entry -> {
@@ -92,7 +91,7 @@ record Search(Host host) {
   Set<EntryRef> withIdentities(Set<Hash> identities, Collection<String> streams) {
     Set<EntryRef> found = new TreeSet<>();
     if (!identities.isEmpty()) {
-      host.log().local().locate(identities).values().stream()
+      host.localIndex().locate(identities).values().stream()
           .flatMap(List::stream)
           .forEach(place -> found.add(new EntryRef(place.origin(), place.version())));
       inArchive(streams, one -> identities.contains(one.header().identity()), found);
@@ -107,20 +106,11 @@ record Search(Host host) {
     for (int from = 0; from < all.size(); from += PAGE) {
       List<CompletableFuture<?>> writes = new ArrayList<>();
       for (Entry entry : all.subList(from, Math.min(all.size(), from + PAGE))) {
-        writes.add(
-            host.submit(
-                host.data()
-                    .retention()
-                    .erasingAlone(
-                        entry.origin(),
-                        entry.sequence(),
-                        reason,
-                        by,
-                        state -> new ReplicationException("An entry was cut during its erasure"))));
+        writes.add(host.erase(entry, reason, by));
       }
       for (CompletableFuture<?> write : writes) {
         try {
-          Host.await(write);
+          ExchangeHost.await(write);
         } catch (ErasureForbiddenException e) {
           spared++;
         }

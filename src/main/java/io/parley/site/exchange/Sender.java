@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -66,10 +66,10 @@ public final class Sender {
    */
   public record Reading(@Nullable Page page, VersionVector cursor, boolean more) {}
 
-  private final Host host;
+  private final ExchangeHost host;
   private final Marks marks;
 
-  public Sender(Host host) {
+  public Sender(ExchangeHost host) {
     this.host = host;
     this.marks = new Marks(host);
   }
@@ -78,7 +78,7 @@ public final class Sender {
     if (order.patterns().isEmpty()) {
       return new Reading(null, VersionVector.EMPTY, false);
     }
-    if (host.reports().isUnsettled()) {
+    if (host.isUnsettled()) {
       throw new LinkException(
           LinkException.BEHIND,
           "Node %s sends no entries while a fork is reported or a file is partly imported"
@@ -169,7 +169,7 @@ public final class Sender {
       long after = from.get(origin);
       OriginState log = state.of(origin);
       if (after < log.pruning().cutVersion()
-          || !host.log().local().headers(filter, origin, after, end.getValue(), 1).isEmpty()
+          || !host.localIndex().headers(filter, origin, after, end.getValue(), 1).isEmpty()
           || (end.getValue() - after > IDLE_ENTRIES
               && marks.sizeAt(log, end.getValue()) - marks.sizeAt(log, after) > IDLE_ENTRIES)) {
         return true;
@@ -181,7 +181,7 @@ public final class Sender {
   /** Returns the entries that the receiver gets, and adds those that it misses to a list. */
   private List<Entry> selected(
       Slice slice, Position start, Order order, List<EntryName> aside, List<Missed> missed) {
-    RemovalSet.Erasures erasures = host.views().removals().erasures();
+    RemovalSet.Erasures erasures = host.removals().erasures();
     Map<String, VersionVector> had = new HashMap<>();
     List<Entry> selected = new ArrayList<>();
     for (Entry entry : slice.entries) {
@@ -226,7 +226,7 @@ public final class Sender {
     return slice.entries.stream()
         .filter(entry -> entry.absence() != null && entry.absence().cause() == Absence.Cause.LOST)
         .mapToLong(Entry::timestamp)
-        .reduce(host.views().removals().expiries().latest(isGap), Math::max);
+        .reduce(host.removals().expiries().latest(isGap), Math::max);
   }
 
   /** The parts of gaps whose headers are gone too, so that their entries cannot be counted. */
@@ -239,7 +239,7 @@ public final class Sender {
       LogStart cut = host.store().start(origin).orElse(null);
       if (cut == null
           || !cut.mayInclude(expiry.name())
-          || host.log().first(Position.filter(stream)).get(origin) <= had.getVersion()) {
+          || host.first(Position.filter(stream)).get(origin) <= had.getVersion()) {
         continue;
       }
       long to = Math.min(cut.timestamp(), expiry.latest() == 0 ? Long.MAX_VALUE : expiry.latest());

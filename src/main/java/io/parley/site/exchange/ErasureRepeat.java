@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Has each sender send all its erasures once more. Releases before protocol version 17 did not
  * apply them to the copies that they had archived and cut. Thread-safe.
  */
-public record ErasureRepeat(Host host) {
+public record ErasureRepeat(ExchangeHost host) {
   private static final int SINCE = 17;
 
   /**
@@ -21,14 +21,14 @@ public record ErasureRepeat(Host host) {
    * @param sites gives the names of this cluster's sites
    */
   public void request(Supplier<List<String>> sites) {
-    if (host.state().cuts().size() == 0 || host.log().counts().streams().isEmpty()) {
+    if (host.state().cuts().size() == 0 || host.archivedStreams().isEmpty()) {
       return;
     }
     List<String> due =
         Stream.concat(Stream.of(Provenance.HQ), sites.get().stream())
             .filter(sender -> isDue(Received.from(host.records(), sender).progress()))
             .toList();
-    if (!due.isEmpty() && host.reports().isWritable()) {
+    if (!due.isEmpty() && host.isWritable()) {
       host.commit(batch -> request(batch, due));
     }
   }

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -41,7 +41,7 @@ public final class RegisterIndex {
    */
   record Summary(long hash, VersionVector writes) {}
 
-  private final Host host;
+  private final ExchangeHost host;
 
   /** No prefix begins with another. */
   private final NavigableSet<String> prefixes = new ConcurrentSkipListSet<>();
@@ -54,7 +54,7 @@ public final class RegisterIndex {
 
   private long generation;
 
-  public RegisterIndex(Host host) {
+  public RegisterIndex(ExchangeHost host) {
     this.host = host;
   }
 
@@ -85,7 +85,7 @@ public final class RegisterIndex {
   }
 
   private void refresh(List<String> wanted) {
-    long now = host.log().local().generation();
+    long now = host.localIndex().generation();
     if (now != generation) {
       prefixes.clear();
       values.clear();

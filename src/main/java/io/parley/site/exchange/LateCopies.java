@@ -1,7 +1,6 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
-import io.parley.node.writer.Reports;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -17,9 +16,9 @@ import java.util.List;
  * Erases the copies that a node took before it had the erasure of their key. They are later than
  * that erasure, so it does not cover them.
  */
-public record LateCopies(Host host) {
+public record LateCopies(ExchangeHost host) {
   /** An entry as if it were written at another time. */
-  static Entry at(Entry entry, long time) {
+  public static Entry at(Entry entry, long time) {
     return entry.at(new Stamp(entry.origin(), entry.version(), time));
   }
 
@@ -32,8 +31,7 @@ public record LateCopies(Host host) {
     if (erasure.entry() != null || patterns.isEmpty()) {
       return true;
     }
-    Reports reports = host.reports();
-    if (!reports.isStable(erasure.stamp())) {
+    if (!host.isStable(erasure.stamp())) {
       return false;
     }
     Search search = new Search(host);
@@ -43,9 +41,9 @@ public record LateCopies(Host host) {
     List<Entry> late = new ArrayList<>();
     for (Origin origin : host.state().origins().keySet()) {
       // A registered peer checks its own logs, so a new node need not read the whole log.
-      if (!reports.isPeer(origin.node())) {
+      if (!host.isPeer(origin.node())) {
         search.scan(
-            host.log().index(),
+            host.index(),
             later,
             origin,
             header -> {

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import com.google.protobuf.ByteString;
 import io.parley.crdt.Origin;
@@ -36,12 +36,12 @@ final class Marks {
 
   private record Known(long generation, Mark mark) {}
 
-  private final Host host;
+  private final ExchangeHost host;
 
   /** The versions of marks that have matched. An idle receiver sends the same ones all the time. */
   private final Map<Known, Long> known = new ConcurrentHashMap<>();
 
-  Marks(Host host) {
+  Marks(ExchangeHost host) {
     this.host = host;
   }
 
@@ -89,7 +89,7 @@ final class Marks {
     if (mark.getSize() > log.log().size()) {
       return Optional.empty();
     }
-    Known key = new Known(host.log().local().generation(), mark);
+    Known key = new Known(host.localIndex().generation(), mark);
     Long version = known.get(key);
     if (version == null) {
       // Entries whose hashes are cut can no longer be sent, whichever they were.
@@ -119,7 +119,7 @@ final class Marks {
 
   /** A version that covers exactly the mark's entries. */
   private long version(OriginState log, Mark mark) {
-    long size = Math.max(mark.getSize(), host.log().firstSequence(log.origin()));
+    long size = Math.max(mark.getSize(), host.firstSequence(log.origin()));
     long hint = Math.min(mark.getVersion(), log.version());
     long covered = sizeAt(log, hint);
     if (covered >= mark.getSize() && covered <= size) {
@@ -139,8 +139,8 @@ final class Marks {
 
   /** The sequence of the first entry after a version. */
   long sizeAt(OriginState log, long version) {
-    LogIndex index = host.log().index();
-    long after = Math.max(version, host.log().first(EntryFilter.ALL).get(log.origin()));
+    LogIndex index = host.index();
+    long after = Math.max(version, host.first(EntryFilter.ALL).get(log.origin()));
     return after >= log.version()
         ? log.log().size()
         : index.headers(EntryFilter.ALL, log.origin(), after, log.version(), 1).stream()

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import com.google.protobuf.ByteString;
 import io.parley.crdt.Origin;
@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
  * Applies the other end's erasures. This node may lack entries that they concern, so it applies
  * them again once all nodes have reported, and only then counts them as done. Thread-safe.
  */
-public record ErasureReceiver(Host host) {
+public record ErasureReceiver(ExchangeHost host) {
   /**
    * Applies a batch, or does nothing while it waits for the nodes. The sender repeats it until the
    * progress has its mark.
    *
    * @param keepsCopies whether the entries are only counted as spared
    */
-  public void receive(Receiver.Source source, ErasureBatch erasures, boolean keepsCopies) {
+  public void receive(Source source, ErasureBatch erasures, boolean keepsCopies) {
     Progress before = Received.from(host.records(), source.name()).progress();
     ErasureMark mark = erasures.getMark();
     boolean begun = before.hasBarrier() && before.getErasing().equals(mark);
@@ -73,11 +73,11 @@ public record ErasureReceiver(Host host) {
     Origin origin = Origin.parse(barrier.getOrigin());
     // A fork's resolution may have moved the write.
     long version = Math.min(barrier.getVersion(), host.state().version(origin));
-    return version == 0 || host.reports().isStable(new Stamp(origin, version, 0));
+    return version == 0 || host.isStable(new Stamp(origin, version, 0));
   }
 
   private int apply(
-      Receiver.Source source, ErasureBatch erasures, Set<String> patterns, boolean keepsCopies) {
+      Source source, ErasureBatch erasures, Set<String> patterns, boolean keepsCopies) {
     Search search = new Search(host);
     String reason = source.isSite() ? "Erased at site " + source.name() : "Erased at headquarters";
     List<Entry> found =
@@ -104,13 +104,13 @@ public record ErasureReceiver(Host host) {
         : Optional.empty();
   }
 
-  private static boolean isFrom(Receiver.Source source, Entry entry) {
+  private static boolean isFrom(Source source, Entry entry) {
     Provenance from = entry.attributes().from();
     return from != null && from.site().equals(source.name());
   }
 
   private static List<Entry> copiesOf(
-      Receiver.Source source, List<EntryErasure> erasures, Set<String> patterns, Search search) {
+      Source source, List<EntryErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<EntryErasure>> byIdentity =
         erasures.stream().collect(Collectors.groupingBy(one -> Wire.hash(one.getSubject())));
     return search.withIdentities(byIdentity.keySet(), patterns).stream()
@@ -152,7 +152,7 @@ public record ErasureReceiver(Host host) {
 
   /** A site's erasure reaches only that site's own copies. */
   private List<Entry> copiesWithKeys(
-      Receiver.Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
+      Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<ErasureCell>> byKey =
         erasures.stream()
             .map(one -> probe(one, one.getTime()))
@@ -173,8 +173,7 @@ public record ErasureReceiver(Host host) {
   }
 
   /** Returns how many entries a lock has kept. */
-  private int eraseKeys(
-      Receiver.Source source, List<KeyErasure> erasures, String reason, Search search) {
+  private int eraseKeys(Source source, List<KeyErasure> erasures, String reason, Search search) {
     if (erasures.isEmpty()) {
       return 0;
     }

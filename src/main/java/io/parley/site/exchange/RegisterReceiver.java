@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.replica.RegisterCell;
 import io.parley.replica.WriteBatch;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Keeps a site's registers under some prefixes equal to those of headquarters. */
-public record RegisterReceiver(Host host, RegisterIndex index) {
+public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
   private static final String STATE = "link/registers";
   private static final String PREFIXES = "link/prefixes";
   private static final int DELETIONS = 2048;
@@ -102,14 +102,12 @@ public record RegisterReceiver(Host host, RegisterIndex index) {
       }
       host.commit(batch -> gone.stream().map(batch::delete).toList());
     }
-    Host.await(
-        host.submit(
-            Host.atomic(
-                batch -> {
-                  page.getItemsList().forEach(item -> stage(batch, item));
-                  return SharedRecords.write(batch, STATE, next);
-                },
-                page.getSerializedSize())));
+    host.commit(
+        batch -> {
+          page.getItemsList().forEach(item -> stage(batch, item));
+          return SharedRecords.write(batch, STATE, next);
+        },
+        page.getSerializedSize());
     if (!page.getListed() && index.summary(prefixes, request.getTime()).hash() != page.getHash()) {
       host.commit(
           batch -> SharedRecords.write(batch, STATE, next.toBuilder().setListing(true).build()));
@@ -129,9 +127,7 @@ public record RegisterReceiver(Host host, RegisterIndex index) {
         || !item.getMediaType().equals(present.mediaType())
         || !Arrays.equals(value, present.value())
         || item.getExpires() != present.expires()) {
-      host.data()
-          .registers()
-          .copy(batch, item.getName(), item.getMediaType(), value, item.getExpires());
+      host.copyRegister(batch, item.getName(), item.getMediaType(), value, item.getExpires());
     }
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.replica.CellKinds;
 import io.parley.replica.StreamPattern;
@@ -14,10 +14,10 @@ public final class Locks {
 
   private record Read(List<String> locks, long time) {}
 
-  private final Host host;
+  private final ExchangeHost host;
   private volatile Read last = new Read(List.of(), 0);
 
-  public Locks(Host host) {
+  public Locks(ExchangeHost host) {
     this.host = host;
   }
 

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;

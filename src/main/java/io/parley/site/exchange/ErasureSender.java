@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -36,11 +36,11 @@ public final class ErasureSender {
   /** The erasures in the log's order, and their mark. */
   private record Sorted(RemovalSet.Erasures of, List<ErasureCell> all, ErasureMark mark) {}
 
-  private final Host host;
+  private final ExchangeHost host;
   private volatile Sorted sorted =
       new Sorted(RemovalSet.Erasures.NONE, List.of(), ErasureMark.getDefaultInstance());
 
-  public ErasureSender(Host host) {
+  public ErasureSender(ExchangeHost host) {
     this.host = host;
   }
 
@@ -72,7 +72,7 @@ public final class ErasureSender {
   }
 
   private Sorted sorted() {
-    RemovalSet.Erasures now = host.views().removals().erasures();
+    RemovalSet.Erasures now = host.removals().erasures();
     Sorted known = sorted;
     if (!known.of().equals(now)) {
       List<ErasureCell> all = new ArrayList<>(now.all());

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.Changes;
@@ -19,13 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * It reads the store when it is first used. Thread-safe.
  */
 public final class Senders {
-  private final Host host;
+  private final ExchangeHost host;
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final SortedSet<String> names = new TreeSet<>();
   private final Map<String, SortedSet<String>> byOrigin = new HashMap<>();
   private long generation = -1;
 
-  public Senders(Host host) {
+  public Senders(ExchangeHost host) {
     this.host = host;
   }
 
@@ -39,7 +39,7 @@ public final class Senders {
   }
 
   private void refresh() {
-    long now = host.log().local().generation();
+    long now = host.localIndex().generation();
     if (now != generation) {
       names.clear();
       byOrigin.clear();

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -25,7 +25,7 @@ final class Slice {
   /** More than any commit. Anything else that looks like one is divided. */
   private static final long MAX_BYTES = 128L << 20;
 
-  private final Host host;
+  private final ExchangeHost host;
   private final HeadsState signed;
   private final ReplicaState state;
   private final EntryFilter filter;
@@ -48,7 +48,7 @@ final class Slice {
    * @param bytes it ends at the last boundary before this size, or else at the first after it
    */
   Slice(
-      Host host,
+      ExchangeHost host,
       HeadsState signed,
       ReplicaState state,
       EntryFilter filter,
@@ -75,14 +75,7 @@ final class Slice {
     while (true) {
       Feed feed =
           Feed.read(
-              host.store(),
-              host.log().index(),
-              state,
-              next,
-              filter,
-              host.writer().lostWrites(),
-              ENTRIES,
-              bytes);
+              host.store(), host.index(), state, next, filter, host.lostWrites(), ENTRIES, bytes);
       entries.addAll(feed.entries());
       next = feed.next();
       more = feed.more();
@@ -147,11 +140,7 @@ final class Slice {
     Origin origin = entry.origin();
     return next.get(origin) >= state.version(origin)
         ? Optional.empty()
-        : host
-            .log()
-            .index()
-            .headers(filter, origin, next.get(origin), state.version(origin), 1)
-            .stream()
+        : host.index().headers(filter, origin, next.get(origin), state.version(origin), 1).stream()
             .findFirst();
   }
 

@@ -1,4 +1,4 @@
-package io.parley.node.transfer;
+package io.parley.site.exchange;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
@@ -29,7 +29,7 @@ public final class Shortfalls {
   }
 
   /** One entry that does not arrive. */
-  static Missed single(Entry entry, boolean erased) {
+  public static Missed single(Entry entry, boolean erased) {
     return Missed.newBuilder()
         .setStream(entry.stream())
         .setOrigin(entry.origin().toString())
@@ -41,7 +41,7 @@ public final class Shortfalls {
   }
 
   /** Throws an {@link IllegalArgumentException} unless a page may report this. */
-  static void requireValid(Missed one, List<String> patterns) {
+  public static void requireValid(Missed one, List<String> patterns) {
     Origin.parse(one.getOrigin());
     if (!Patterns.anyCovers(patterns, StreamPattern.requireName(one.getStream()))
         || one.getCount() < 0
@@ -59,7 +59,7 @@ public final class Shortfalls {
    * @param before the site's progress before the page
    * @param dropped what the page has, but this cluster does not store
    */
-  static void stage(
+  public static void stage(
       WriteBatch batch, String site, Received before, Page page, List<Missed> dropped) {
     List<Missed> news = new ArrayList<>(dropped);
     news.addAll(page.getMissedList());
