@@ -17,9 +17,8 @@ public interface SiteReports {
    * @param complete this node has all of its entries from before this time
    * @param connected whether it can be expected to answer now
    * @param answered it has answered every {@link #BARRIER} up to this time, by this cluster's clock
-   * @param gap it may have lost entries up to this time; 0 if none
    */
-  record Sent(String site, long complete, boolean connected, long answered, long gap) {}
+  record Sent(String site, long complete, boolean connected, long answered) {}
 
   /** Why entries of a site never arrived. */
   enum Cause {

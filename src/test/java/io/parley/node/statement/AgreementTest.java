@@ -353,7 +353,7 @@ class AgreementTest {
         new SiteReports() {
           @Override
           public List<Sent> of(ViewDefinition view) {
-            return List.of(new Sent("york", complete[0], complete[0] > 0, complete[0], 0));
+            return List.of(new Sent("york", complete[0], complete[0] > 0, complete[0]));
           }
 
           @Override
