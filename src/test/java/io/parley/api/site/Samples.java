@@ -8,6 +8,7 @@ import io.parley.site.MissedEntries;
 import io.parley.site.SiteDefinition;
 import io.parley.site.proto.Failure;
 import io.parley.site.proto.Gap;
+import io.parley.site.proto.Missed;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Report;
 import java.net.URI;
@@ -62,6 +63,11 @@ final class Samples {
 
   /** Its clock is 10 s ahead. */
   static SiteStatus site(String name, SiteStatus.State state, int unconfirmed) {
+    return site(name, state, unconfirmed, List.of(), 0);
+  }
+
+  static SiteStatus site(
+      String name, SiteStatus.State state, int unconfirmed, List<Missed> missed, long takenBack) {
     Report report =
         Report.newBuilder()
             .setSkew(10 * SECOND)
@@ -83,8 +89,8 @@ final class Samples {
         30 * SECOND,
         unconfirmed,
         unconfirmed == 0 ? 0 : 40 * SECOND,
-        new MissedEntries(List.of()),
-        0);
+        new MissedEntries(missed),
+        takenBack);
   }
 
   static LinkStatus link(LinkStatus.State state) {

@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.node.link.LinkStatus;
 import io.parley.node.site.SiteStatus.State;
+import io.parley.site.proto.Missed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,25 @@ class SiteMetricsTest {
     assertEquals(List.of(), series("last_contact_timestamp_seconds{site=\"paris\"}"));
     assertEquals(List.of("parley_sites{state=\"forked\"} 1.0"), series("\"forked\""));
     assertEquals(List.of("parley_sites{state=\"offline\"} 0.0"), series("\"offline\""));
+  }
+
+  @Test
+  void missingEntriesAreCountedByCause() {
+    List<Missed> missed =
+        List.of(
+            Missed.newBuilder().setCount(2).setErased(true).build(),
+            Missed.newBuilder().setCount(3).build());
+    metrics.addSites(
+        List.of(Samples.site("berlin", State.CONNECTED, 0, missed, 5), Samples.invited("paris")));
+    assertEquals(
+        """
+        parley_site_missing_entries{cause="erased",site="berlin"} 2.0
+        parley_site_missing_entries{cause="lost",site="berlin"} 3.0
+        parley_site_missing_entries{cause="taken-back",site="berlin"} 5.0
+        """
+            .lines()
+            .toList(),
+        series("missing"));
   }
 
   @Test
