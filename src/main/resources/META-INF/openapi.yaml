@@ -6330,6 +6330,35 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sinks/{sink}/check:
+    post:
+      operationId: checkSink
+      tags: [sinks]
+      summary: Compare a sink's table with its view at this node
+      description: Needs `parley-admin`, and is audited. It reads all rows, changes nothing, and can take nine minutes. A sink without a view gets 400, and a database that cannot be read 503.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The result, also if they differ
+          content: {application/json: {schema: {$ref: '#/components/schemas/SinkCheck'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/sinks/{sink}/parked:
     get:
       operationId: listSinkParked
@@ -9522,6 +9551,36 @@ components:
       required: [start]
       properties:
         start: {type: string, description: '`beginning`, `now` or an RFC 3339 time'}
+    SinkCheck:
+      type: object
+      required: [ok, matching, missing, extra, different, expired, parked, pending, beforeStart]
+      properties:
+        ok: {type: boolean, description: 'Whether no row is missing, extra or different'}
+        matching: {type: integer, format: int64}
+        missing: {$ref: '#/components/schemas/SinkFindings'}
+        extra: {$ref: '#/components/schemas/SinkFindings'}
+        different: {$ref: '#/components/schemas/SinkFindings'}
+        expired: {type: integer, format: int64, description: Rows whose entries have expired}
+        parked: {type: integer, format: int64, description: Counted entries that are parked}
+        pending: {type: integer, format: int64, description: Entries and rows that the sink or this node has yet to reach}
+        beforeStart: {type: integer, format: int64, description: Counted entries from before the sink's earliest start}
+    SinkFindings:
+      type: object
+      required: [count, examples]
+      properties:
+        count: {type: integer, format: int64}
+        examples:
+          type: array
+          maxItems: 5
+          items:
+            type: object
+            required: [stream]
+            properties:
+              stream: {type: string}
+              origin: {type: string, description: Absent if the log has lost the row's entry}
+              sequence: {type: integer, format: int64}
+              row: {type: string, description: The row's `_id`}
+              columns: {type: array, items: {type: string}, description: Those that differ}
     SinkTestResult:
       type: object
       required: [ok, message, millis]

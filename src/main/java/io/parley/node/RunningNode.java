@@ -269,7 +269,14 @@ final class RunningNode implements AutoCloseable {
         new SinkTask(
             settings,
             new Sinks.Parts(
-                views, writer, store, data.groups(), data.polls(), data.groupLag(), clock::time),
+                views,
+                statements::read,
+                writer,
+                store,
+                data.groups(),
+                data.polls(),
+                data.groupLag(),
+                clock::time),
             formats,
             executor,
             executor.getThreadFactory());

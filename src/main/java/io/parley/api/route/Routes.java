@@ -56,7 +56,8 @@ public final class Routes {
           // The 202 of a closing could not tell whether a replication level was reached.
           path("views/*/periods/**", READER).cells().uncached(),
           path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
-          // A test stores nothing that could replicate.
+          // A test or a check stores nothing that could replicate.
+          path("sinks/*/check", READER),
           path("sinks/*/test", READER),
           path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),
           path("sites/*/keys", AUDITOR).cells().uncached(),

@@ -221,7 +221,7 @@ public final class PeriodRows {
         chunk -> action.accept(chunk.stream().map(row -> Trace.decode(row.content())).toList()));
   }
 
-  private List<ViewRow> at(Stream<Key> positions) {
+  List<ViewRow> at(Stream<Key> positions) {
     return get(positions.map(keys.rows()::plus).toList()).stream()
         .map(row -> ViewRow.decode(row.content()))
         .toList();

@@ -119,6 +119,12 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
       }
     }
 
+    /** Whether an entry of a stream has expired. */
+    public boolean covers(EntryRef entry, String stream) {
+      ExpiryCell cell = byPart.get(new Part(entry.origin(), stream));
+      return cell != null && entry.version() <= cell.upTo().version();
+    }
+
     /** As {@link #latest}, for those of a view's streams that are selected. */
     public long latestOf(ViewDefinition view, Predicate<String> streams) {
       return latest(cell -> isOf(view, cell) && streams.test(cell.name()));

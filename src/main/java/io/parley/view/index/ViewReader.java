@@ -3,6 +3,7 @@ package io.parley.view.index;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
 import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
 import io.parley.view.Reading;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -128,6 +130,19 @@ public final class ViewReader {
         : new PeriodRows(this)
             .withIdentities(Stream.of(identity))
             .getOrDefault(identity, List.of());
+  }
+
+  /** As {@link #copies(Entry)} for several entries, by {@link ViewRow#identity}. */
+  public Map<Key, List<ViewRow>> copies(List<Entry> entries) {
+    return new PeriodRows(this)
+        .withIdentities(
+            entries.stream().flatMap(entry -> Stream.ofNullable(ViewRow.identityOf(entry))));
+  }
+
+  /** The rows that it has of these entries, each given with the time of its event. */
+  public List<ViewRow> rowsOf(List<Map.Entry<Stamp, Long>> entries) {
+    return new PeriodRows(this)
+        .at(entries.stream().map(one -> Keys.position(one.getValue(), one.getKey())).distinct());
   }
 
   static boolean counts(Selection selection, ViewRow row) {

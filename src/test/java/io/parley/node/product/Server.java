@@ -145,7 +145,15 @@ final class Server implements Writes, Transport {
     cleaner.holdFor(statements);
     sinks =
         new Sinks(
-            new Sinks.Parts(views, this, store, data.groups(), data.polls(), data.groupLag(), time),
+            new Sinks.Parts(
+                views,
+                statements::read,
+                this,
+                store,
+                data.groups(),
+                data.polls(),
+                data.groupLag(),
+                time),
             new Targets(settings, new WebhookBodies(), () -> null, name -> cluster.warehouse, time),
             Runnable::run);
     Host host =
