@@ -13,6 +13,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.sink.Sinks;
 import io.parley.node.sink.Targets;
 import io.parley.node.view.DefinitionService;
+import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.persistence.Address;
@@ -99,7 +100,14 @@ final class SinkBenchmark {
     sinks =
         new Sinks(
             new Sinks.Parts(
-                views, node.writer, node.store, data.groups(), data.polls(), data.groupLag(), now),
+                views,
+                View::read,
+                node.writer,
+                node.store,
+                data.groups(),
+                data.polls(),
+                data.groupLag(),
+                now),
             new Targets(
                 settings,
                 new WebhookBodies(),

@@ -4,7 +4,10 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
+import io.parley.view.index.RemovalSet;
+import io.parley.view.index.ViewReader;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Port: what a table asks its node about the log. Thread-safe. */
 public interface NodeLog {
@@ -15,6 +18,14 @@ public interface NodeLog {
 
   /** Whether a fork is unresolved, so that a table may rightly have the other side's rows. */
   boolean isForked();
+
+  RemovalSet removals();
+
+  /**
+   * Asks the sink's view, once that has read the whole log. It may block for seconds, and then fail
+   * with an unchecked exception.
+   */
+  <T> T read(Function<ViewReader, T> query);
 
   /** An entry above the cut, perhaps without its body. */
   Optional<Entry> header(EntryRef ref);

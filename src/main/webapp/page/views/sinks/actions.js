@@ -13,7 +13,7 @@ import {edit} from './form.js';
 
 /** @type {(view: View, api: GroupApi, sink: Sink) => unknown[]} */
 export function adminTools(view, api, sink) {
-  const {name, state, error, stoppedAt, definition: {streams, webhook} = {}} = sink;
+  const {name, state, error, stoppedAt, definition: {streams, webhook, view: source} = {}} = sink;
 
   /** @type {(label: string, onclick: (event: Event) => unknown, attributes?: object) => HTMLElement} keyed, so that none turns into another under the focus */
   const tool = (label, onclick, attributes) => keyed(label, button(label, onclick, attributes));
@@ -27,6 +27,7 @@ export function adminTools(view, api, sink) {
     stoppedAt && tool('Park entry', () => park(view, api, stoppedAt)),
     keyed('/pause', isPaused ? button('Resume', post('/resume', `Resumed ${name}.`), {class: 'primary'}) : button('Pause', post('/pause', `Paused ${name}.`))),
     tool('Test', view.action(() => test(api)), {title: 'Sends one made-up entry from this node. A table does not keep it.'}),
+    source && tool('Check', view.action(() => check(api)), {title: 'Compares the table with its view, and changes nothing.'}),
     webhook && tool('Edit', () => edit(view, api, {name, streams, webhook})),
     tool('Rewind', () => rewind(view, api, sink), {class: 'danger'}),
     tool('Delete', () => remove(view, sink), {class: 'danger'}),
@@ -40,6 +41,26 @@ async function test(api) {
     throw new Error(`The test failed. ${message}`);
   }
   return `The test passed in ${number(millis)} ms. ${message}`;
+}
+
+/** @typedef {{stream: string, origin?: string, sequence?: number, row?: string, columns?: string[]}} Example */
+
+/** @param {Example} example */
+const exampleText = ({origin, sequence, row, columns}) => (origin ? `entry ${origin}/${sequence}` : `_id ${row}`) + (columns ? ` in ${columns.join(', ')}` : '');
+
+/** @param {GroupApi} api */
+async function check(api) {
+  const report = await api.change('POST', '/check');
+  const counts = Object.entries({matching: 'Matching rows', expired: 'Rows of expired entries', parked: 'Parked entries', pending: 'Still to be delivered or erased', beforeStart: 'Entries before the start'})
+    .filter(([kind]) => kind === 'matching' || report[kind] > 0)
+    .map(([kind, label]) => `${label}: ${number(report[kind])}.`);
+  if (!report.ok) {
+    const findings = Object.entries({missing: 'Missing', extra: 'Extra', different: 'Different'})
+      .filter(([kind]) => report[kind].count > 0)
+      .map(([kind, label]) => `${label} rows: ${number(report[kind].count)}, such as ${report[kind].examples.slice(0, 2).map(exampleText).join(' and ')}.`);
+    throw new Error(['The table differs from its view.', ...findings, ...counts].join(' '));
+  }
+  return ['The table agrees with its view.', ...counts].join(' ');
 }
 
 /** @type {(view: View, api: GroupApi, entry: NonNullable<Sink['stoppedAt']>) => void} */

@@ -204,6 +204,21 @@ class SinksCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void aTableThatDiffersFailsTheCheck() {
+    String report =
+        "{'ok':%s,'matching':1200,'missing':{'count':0,'examples':[]},'extra':{'count':0,'examples':[]},"
+            + "'different':{'count':%s,'examples':[%s]},'expired':3,'parked':0,'pending':0,'beforeStart':0}";
+    String row =
+        "{'stream':'use','origin':'n1.0000000000000001','sequence':7,'row':'ab','columns':['n']}";
+    cluster.next(
+        SINK + "/check",
+        json(200, report.formatted(false, 1, row)),
+        json(200, report.formatted(true, 0, "")));
+    parley("sinks check crm").expect(1, "of use, _id ab, in n");
+    parley("sinks check crm").expect(0, "Rows of expired entries: 3");
+  }
+
+  @Test
   void aFailedTestFailsTheCommand() {
     HttpHandler failed = json(200, "{'ok':false,'message':'status 401','millis':1200}");
     cluster.next(SINK + "/test", failed, failed);

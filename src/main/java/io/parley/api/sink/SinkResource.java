@@ -49,6 +49,8 @@ public class SinkResource {
   /** Longer than a webhook's longest timeout. */
   private static final Duration TEST_WAIT = Duration.ofSeconds(150);
 
+  private static final Duration CHECK_WAIT = Duration.ofMinutes(9);
+
   @Inject private Service<Sinks> sinks;
   @Inject private Service<DataServices> data;
   @Inject private DataWrites writes;
@@ -161,6 +163,18 @@ public class SinkResource {
                     .add("ok", tested.ok())
                     .add("message", tested.message())
                     .add("millis", tested.millis())));
+  }
+
+  @POST
+  @Path("{sink}/check")
+  public void check(
+      @PathParam("sink") String sink,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    RequestBody.none(body, headers);
+    responses.when(
+        sinks.get().check(sink), uri, CHECK_WAIT, report -> Responses.json(ReportJson.of(report)));
   }
 
   @GET

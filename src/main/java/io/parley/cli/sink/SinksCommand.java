@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
       SinksCommand.Show.class,
       DefineSink.class,
       SinksCommand.TestDelivery.class,
+      CheckSink.class,
       SinksCommand.Pause.class,
       SinksCommand.Resume.class,
       SinksCommand.Rewind.class,

@@ -143,6 +143,7 @@ final class Delivery {
     target.expect(
         items.stream()
             .filter(item -> item.entry().absence() == null && !requested.contains(ref(item)))
+            .filter(item -> !ref(item).equals(notes.aside()) && isSelected(item.entry()))
             .map(item -> new Message(item.entry(), item.conflict()))
             .toList(),
         message -> parts.views().removals().erasures().covers(message.entry()));
@@ -223,8 +224,7 @@ final class Delivery {
         overrun |=
             absence.cause() == Absence.Cause.LOST
                 || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
-      } else if (!past.erasures().covers(entry)
-          && !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())) {
+      } else if (!past.erasures().covers(entry) && isSelected(entry)) {
         messages.add(new Message(entry, item.conflict()));
       }
       if (!item.replay()) {
@@ -268,6 +268,10 @@ final class Delivery {
       items.forEach(item -> replayed.add(ref(item)));
     }
     return true;
+  }
+
+  private boolean isSelected(Entry entry) {
+    return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams());
   }
 
   private void advance(List<Message> messages, VersionVector next, Target.Past past)

@@ -7,6 +7,7 @@ import io.parley.group.Partition;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.SoleLease;
+import io.parley.node.view.ViewBehindException;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.StoreException;
 import io.parley.sink.Target;
@@ -212,6 +213,9 @@ final class Sink {
             outage.filter(one -> delivery.delivered() == 0),
             delivery.blocker());
       }
+    } catch (ViewBehindException e) {
+      // A table waits for its view, whose own status says how far it is.
+      return false;
     } catch (GroupRefusedException | ReplicationException | StoreException e) {
       // The group has changed meanwhile, or readiness reports the cause.
       throw e;

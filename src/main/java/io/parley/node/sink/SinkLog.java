@@ -6,11 +6,33 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.sink.NodeLog;
+import io.parley.view.index.RemovalSet;
+import io.parley.view.index.ViewReader;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** The node's log, as a sink's table reads it. */
-record SinkLog(Sinks.Parts parts) implements NodeLog {
+/**
+ * The node's log, as a sink's table reads it.
+ *
+ * @param view null: the sink has whole entries
+ */
+record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
+  @Override
+  public RemovalSet removals() {
+    return parts.views().removals();
+  }
+
+  @Override
+  public <T> T read(Function<ViewReader, T> query) {
+    return parts
+        .reads()
+        .read(parts.views().get(Objects.requireNonNull(view)), false, query)
+        .value();
+  }
+
   @Override
   public ReplicaState state() {
     return parts.writer().state();

@@ -22,6 +22,8 @@ import io.parley.replica.internal.Definition;
 import io.parley.sink.SinkDefinition;
 import io.parley.sink.Target;
 import io.parley.sink.TargetException;
+import io.parley.sink.sql.TableCheck;
+import io.parley.sink.sql.TableReport;
 import io.parley.view.DefinitionJson;
 import io.parley.view.ViewDefinition;
 import java.time.Duration;
@@ -58,6 +60,7 @@ public final class Sinks {
    */
   public record Parts(
       Views views,
+      ViewReads reads,
       Writes writer,
       Store store,
       GroupService groups,
@@ -348,6 +351,12 @@ public final class Sinks {
       message = e.getMessage();
     }
     return new Tested(ok, message, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+  }
+
+  /** Compares a sink's table with its view at this node, also while the sink is paused. */
+  public CompletableFuture<TableReport> check(String name) {
+    TableCheck check = Checks.of(get(name), parts, targets);
+    return CompletableFuture.supplyAsync(() -> Checks.run(name, check), threads);
   }
 
   /** Whether no table has a row that the erasure covers, nor will get one from this node. */

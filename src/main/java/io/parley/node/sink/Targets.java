@@ -49,7 +49,8 @@ public record Targets(
           "one in this node's setting %s, which has %s"
               .formatted(SinkSettings.DATA_SOURCES.name(), allowed.isEmpty() ? "none" : allowed));
     }
-    return new SqlTarget(name, sql, definition.reads(), dataSources, new SinkLog(parts));
+    return new SqlTarget(
+        name, sql, definition.reads(), dataSources, new SinkLog(parts, definition.view()));
   }
 
   /** As {@link #of}, and also reads the secret files. */

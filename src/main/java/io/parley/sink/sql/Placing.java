@@ -1,48 +1,205 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.view.Sighting;
+import io.parley.view.index.Identified;
+import io.parley.view.index.Key;
+import io.parley.view.index.ViewRow;
+import io.parley.view.index.ViewRow.Status;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Writes rows whose ids may be taken. For one use. */
+/**
+ * Writes rows whose ids may be taken. Of the entries with one identity, a view's table gets those
+ * that the view counts. The first has the identity's id, and each further event one of its own. For
+ * one use.
+ */
 final class Placing {
   private final Table table;
   private final Rows rows;
+  private final Map<Key, List<ViewRow>> copies;
+  private final VersionVector cursor;
 
   /** The rows that were looked up, as they will be after the write. */
   private final Map<String, Stored> present = new HashMap<>();
 
   private final Set<String> stored = new HashSet<>();
   private final Map<String, Rows.Source> written = new LinkedHashMap<>();
+  private boolean overruled;
 
-  Placing(Table table, Rows rows) {
+  /**
+   * @param copies the view's rows with the identities of the entries
+   * @param cursor the table's position after the write
+   */
+  Placing(Table table, Rows rows, Map<Key, List<ViewRow>> copies, VersionVector cursor) {
     this.table = table;
     this.rows = rows;
+    this.copies = copies;
+    this.cursor = cursor;
   }
 
   /** Returns whether an id was taken. */
   boolean write(List<Rows.Source> all) throws SQLException {
+    List<List<String>> ids = all.stream().map(this::ids).toList();
     table
-        .find(all.stream().map(Rows.Source::id).toList())
+        .find(ids.stream().flatMap(List::stream).distinct().toList())
         .forEach(row -> present.put(row.id(), row));
     stored.addAll(present.keySet());
-    all.forEach(this::place);
+    for (int i = 0; i < all.size(); i++) {
+      Rows.Source source = all.get(i);
+      if (source.isReadable() && rows.hasRivals(source)) {
+        placeEvent(source, ids.get(i));
+      } else if (source.isReadable()) {
+        place(source);
+      }
+    }
+    for (int i = 0; i < all.size(); i++) {
+      dropBeaten(copiesOf(all.get(i)), ids.get(i));
+    }
+    for (String id : stored) {
+      if (!present.containsKey(id)) {
+        table.delete(id);
+      }
+    }
     table.update(written.values().stream().filter(row -> stored.contains(row.id())).toList());
     table.insert(written.values().stream().filter(row -> !stored.contains(row.id())).toList());
     return !stored.isEmpty() || written.size() < all.size();
   }
 
+  /** Whether a row whose entry the view lacks has kept out an entry that the view counts. */
+  boolean hasOverruledView() {
+    return overruled;
+  }
+
+  private List<ViewRow> copiesOf(Rows.Source source) {
+    return rows.hasRivals(source)
+        ? copies.getOrDefault(ViewRow.identityOf(source.entry()), List.of())
+        : List.of();
+  }
+
+  /** The ids under which the table may have the entry or its rivals. */
+  private List<String> ids(Rows.Source source) {
+    if (!rows.hasRivals(source)) {
+      return List.of(source.id());
+    }
+    Stream<String> further =
+        Stream.concat(Stream.of(source.reading()), copiesOf(source).stream().map(ViewRow::reading))
+            .filter(reading -> reading.rejection() == null)
+            .map(reading -> rows.furtherId(source.id(), reading));
+    return Stream.concat(Stream.of(source.id()), further).distinct().toList();
+  }
+
+  private List<Stored> rowsAt(List<String> ids) {
+    return ids.stream().map(present::get).filter(Objects::nonNull).toList();
+  }
+
   /** Of two equal entries, the earlier one stays. An entry that is sent again mends its own row. */
   private void place(Rows.Source source) {
     Stored row = present.get(source.id());
-    if (row == null
-        || row.isDetached()
-        || row.number(Rows.APPENDED) >= source.entry().timestamp()) {
+    if (row == null || row.isDetached() || !isEarlier(row, source)) {
       put(source);
+    }
+  }
+
+  private static boolean isEarlier(Stored row, Rows.Source source) {
+    return row.number(Rows.APPENDED) < source.entry().timestamp();
+  }
+
+  private void placeEvent(Rows.Source source, List<String> ids) {
+    EntryRef ref = EntryRef.of(source.entry());
+    List<ViewRow> inView = copiesOf(source);
+    // The view lacks an entry that has expired since it was read.
+    ViewRow own = inView.stream().filter(one -> one.ref().equals(ref)).findFirst().orElse(null);
+    if (own != null && own.status() != Status.COUNTED) {
+      return;
+    }
+    String further = rows.furtherId(source.id(), source.reading());
+    List<Stored> found = rowsAt(ids);
+    Optional<Stored> mine = found.stream().filter(row -> row.isOf(ref)).findFirst();
+    if (mine.isPresent()) {
+      put(source.withId(mine.get().id()));
+      return;
+    }
+    Identified identified = own == null ? null : own.identified();
+    String taken = null;
+    for (Stored row : found) {
+      Status status = statusOf(row, inView);
+      boolean same = row.id().equals(further) || rows.isSameEvent(row, source.reading());
+      boolean rival =
+          same || (status == null ? isRival(row, identified) : status != Status.COUNTED);
+      boolean stands =
+          status == null
+              ? !row.isDetached() && isEarlier(row, source)
+              : status == Status.COUNTED && own == null;
+      if (rival && stands) {
+        overruled = true;
+        return;
+      }
+      // A row under a further id must stay with its event, or a later repeat would not find it.
+      if (rival
+          && status != Status.COUNTED
+          && (same || (taken == null && row.id().equals(source.id())))) {
+        taken = row.id();
+      }
+    }
+    if (taken == null) {
+      taken = present.containsKey(source.id()) ? further : source.id();
+    }
+    put(source.withId(taken));
+  }
+
+  /** Null if the view does not have the row's entry. */
+  private static @Nullable Status statusOf(Stored row, List<ViewRow> inView) {
+    return inView.stream()
+        .filter(one -> row.isOf(one.ref()))
+        .map(ViewRow::status)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Whether the view would take a row of another event for a rival, if it still had that entry. A
+   * row does not say when a site appended its entry, so there the id counts as reused.
+   */
+  static boolean isRival(Stored row, @Nullable Identified entry) {
+    if (entry == null || row.text(Rows.SITE) != null) {
+      return false;
+    }
+    Sighting own = entry.sighting();
+    return row.stamp()
+        .map(
+            stamp ->
+                new Sighting(
+                    ~own.event(),
+                    ~own.content(),
+                    stamp.origin().node().hashCode(),
+                    stamp.timestamp()))
+        .filter(other -> entry.status(List.of(other)) != Status.COUNTED)
+        .isPresent();
+  }
+
+  /** Drops the rows that the view no longer counts, unless an entry to come may take them over. */
+  private void dropBeaten(List<ViewRow> inView, List<String> ids) {
+    if (inView.stream()
+        .anyMatch(one -> one.status() == Status.COUNTED && !one.ref().isCoveredBy(cursor))) {
+      return;
+    }
+    for (Stored row : rowsAt(ids)) {
+      Status status = statusOf(row, inView);
+      if (status != null && status != Status.COUNTED) {
+        present.remove(row.id());
+        written.remove(row.id());
+      }
     }
   }
 

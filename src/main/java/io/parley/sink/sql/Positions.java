@@ -71,6 +71,11 @@ record Positions(Session session, String table) {
     }
   }
 
+  /** As {@link #read}, also where no sink has ever written. */
+  Optional<State> readIfCreated() throws SQLException {
+    return Schema.read(session, NAME).isEmpty() ? Optional.empty() : read();
+  }
+
   /** Empty if no sink has claimed the table. */
   Optional<State> read() throws SQLException {
     Owner owner = null;

@@ -12,13 +12,19 @@ import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
 import io.parley.view.Measure;
 import io.parley.view.Reading;
+import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.ViewRow;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,15 +39,32 @@ final class Rows {
   static final String KEY_HASH = "_key_hash";
   static final String ORIGIN = "origin";
   static final String STREAM = "stream";
+  static final String TIME = "time";
+  static final String SITE = "site";
+  static final String KEY = "key";
+  static final String SEQUENCE = "sequence";
 
   /**
    * What a row is made from.
    *
    * @param text the payload, if the row has it and it is text
    */
-  record Source(String id, Entry entry, Reading reading, @Nullable String text) {}
+  record Source(String id, Entry entry, Reading reading, @Nullable String text) {
+    /** A rejected entry gets no row, but can be the rival of one that has a row. */
+    boolean isReadable() {
+      return reading.rejection() == null;
+    }
+
+    Source withId(String other) {
+      return new Source(other, entry, reading, text);
+    }
+  }
 
   final List<Column> columns = new ArrayList<>();
+
+  /** The columns whose values depend only on what the view reads. */
+  private final Map<String, Function<Reading, @Nullable Object>> read = new LinkedHashMap<>();
+
   private final @Nullable ViewDefinition view;
   private final @Nullable EntryReader reader;
 
@@ -51,20 +74,20 @@ final class Rows {
   Rows(@Nullable ViewDefinition view) {
     this.view = view;
     this.reader = view == null ? null : new EntryReader(view);
-    add(
-        "time",
+    addRead(
+        TIME,
         Column.Type.TIME,
-        row -> EventTime.instant(row.reading().time()).atOffset(ZoneOffset.UTC));
+        reading -> EventTime.instant(reading.time()).atOffset(ZoneOffset.UTC));
     add(STREAM, Column.Type.NAME, row -> row.entry().stream());
-    add("site", Column.Type.TEXT, row -> EntryReader.site(row.entry()));
-    add("key", Column.Type.TEXT, row -> row.reading().key());
+    add(SITE, Column.Type.TEXT, row -> EntryReader.site(row.entry()));
+    addRead(KEY, Column.Type.TEXT, Reading::key);
     if (view == null) {
       addEntry();
     } else {
       addView(view);
     }
     add(ORIGIN, Column.Type.NAME, row -> row.entry().origin().toString());
-    add("sequence", Column.Type.INTEGER, row -> row.entry().sequence());
+    add(SEQUENCE, Column.Type.INTEGER, row -> row.entry().sequence());
     add(ID, Column.Type.NAME, Source::id);
     add(VERSION, Column.Type.INTEGER, row -> row.entry().version());
     add(APPENDED, Column.Type.INTEGER, row -> row.entry().timestamp());
@@ -74,6 +97,11 @@ final class Rows {
 
   private void add(String name, Column.Type type, Function<Source, @Nullable Object> value) {
     columns.add(new Column(name, type, value));
+  }
+
+  private void addRead(String name, Column.Type type, Function<Reading, @Nullable Object> value) {
+    read.put(name, value);
+    add(name, type, row -> value.apply(row.reading()));
   }
 
   private static @Nullable String hashOf(@Nullable String key) {
@@ -103,20 +131,21 @@ final class Rows {
   private void addView(ViewDefinition view) {
     for (int i = 0; i < view.fields().size(); i++) {
       int field = i;
-      add(
+      addRead(
           view.fields().get(i).name(),
           Column.Type.TEXT,
-          row -> text(row.reading().fields().get(field)));
+          reading -> text(reading.fields().get(field)));
     }
     for (int i = 0; i < view.values().size(); i++) {
       int value = i;
       Measure measure = view.values().get(i);
       if (measure.kind() == Measure.Kind.COUNT) {
-        add(measure.name(), Column.Type.INTEGER, row -> 1L);
+        addRead(measure.name(), Column.Type.INTEGER, reading -> 1L);
       } else if (measure.kind().readsNumbers()) {
-        add(measure.name(), Column.Type.DECIMAL, row -> decimal(row.reading().values().get(value)));
+        addRead(
+            measure.name(), Column.Type.DECIMAL, reading -> decimal(reading.values().get(value)));
       } else {
-        add(measure.name(), Column.Type.TEXT, row -> text(row.reading().values().get(value)));
+        addRead(measure.name(), Column.Type.TEXT, reading -> text(reading.values().get(value)));
       }
     }
   }
@@ -132,19 +161,55 @@ final class Rows {
     return texts.isEmpty() ? null : texts.get(0);
   }
 
-  /** Empty for an entry that the view does not count, because of its conditions or a rejection. */
+  /** Empty for an entry that does not meet the view's conditions. */
   Optional<Source> of(Message message) {
     Entry entry = message.entry();
     if (reader != null) {
       return reader
           .read(entry)
-          .filter(reading -> reading.rejection() == null)
           .map(reading -> new Source(message.idInView(), entry, reading, null));
     }
     Reading reading =
         new Reading(
             EntryReader.appended(entry), entry.attributes().key(), List.of(), List.of(), null);
     return Optional.of(new Source(message.id(), entry, reading, asText(entry.payload())));
+  }
+
+  /** Whether other entries can decide if the view counts this one. */
+  boolean hasRivals(Source source) {
+    return view != null && source.entry().header().identity() != null;
+  }
+
+  /** The id of an event whose identity's own id is taken by another event. It must never change. */
+  String furtherId(String idInView, Reading reading) {
+    return idInView
+        + HexFormat.of().toHexDigits(Sighting.eventOf(Objects.requireNonNull(view), reading));
+  }
+
+  /** As {@link Sighting#eventOf} tells events apart, but by a row's columns. */
+  boolean isSameEvent(Stored row, Reading reading) {
+    boolean timed = Objects.requireNonNull(view).time() != null;
+    List<String> telling =
+        read.keySet().stream().filter(name -> name.equals(TIME) == timed).toList();
+    return row.differences(new Stored(valuesOf(reading)), telling).isEmpty();
+  }
+
+  private Map<String, @Nullable Object> valuesOf(Reading reading) {
+    Map<String, @Nullable Object> values = new LinkedHashMap<>();
+    read.forEach((name, value) -> values.put(name, value.apply(reading)));
+    return values;
+  }
+
+  /** The columns in which a row is not what the view has for its entry. */
+  List<String> differences(Stored row, ViewRow counted) {
+    Map<String, @Nullable Object> values = valuesOf(counted.reading());
+    values.put(STREAM, counted.stream());
+    values.put(SITE, counted.site());
+    values.put(SEQUENCE, counted.sequence());
+    values.put(APPENDED, counted.stamp().timestamp());
+    values.put(DIGEST, counted.digest().hex());
+    values.put(KEY_HASH, hashOf(counted.entryKey()));
+    return row.differences(new Stored(values), List.copyOf(values.keySet()));
   }
 
   /** A row for a test, whatever the view would make of the message. */

@@ -2,6 +2,7 @@ package io.parley.sink.sql;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.sink.Message;
@@ -12,6 +13,8 @@ import io.parley.sink.TargetException;
 import io.parley.sink.sql.Positions.Cursor;
 import io.parley.sink.sql.Positions.State;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Key;
+import io.parley.view.index.ViewRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -29,35 +32,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqlTarget implements Target {
   private static final int BATCH = 1000;
-  private static final String DUPLICATE_KEY = "23505";
-
-  /**
-   * Invalid data, a violated constraint, a view's check, a value too large for an index, a
-   * trigger's exception.
-   */
-  private static final List<String> REFUSALS = List.of("22", "23", "44", "54", "P0001");
 
   /** Finds a server's data source by its name. */
   public interface DataSources {
     DataSource get(String name) throws NamingException;
   }
 
-  private interface Work<T> {
-    T run(Session session) throws SQLException, TargetException;
-  }
-
   private final SinkDefinition.Sql sql;
-  private final DataSources sources;
+  private final TableAccess access;
   private final Rows rows;
-  private final String sink;
   private final NodeLog log;
   private final Restores restores;
-
-  /** As of the last time that the table was found to fit. */
-  private Map<String, Schema.Found> columns = Map.of();
-
-  /** False until the table is known to fit, and again after an outage. */
-  private boolean prepared;
 
   private long epoch;
   private Cursor expected =
@@ -92,9 +77,8 @@ public final class SqlTarget implements Target {
       DataSources sources,
       NodeLog log) {
     this.sql = sql;
-    this.sources = sources;
     this.rows = new Rows(view);
-    this.sink = name + " " + rows.fingerprint();
+    this.access = new TableAccess(name, sql, rows, sources);
     this.log = log;
     this.restores = new Restores(log);
   }
@@ -114,14 +98,9 @@ public final class SqlTarget implements Target {
       throws TargetException {
     this.epoch = epoch;
     expected =
-        connected(
+        access.connected(
             session -> {
-              // Someone may have dropped the table, or altered a column so that it would round.
-              boolean fits = prepared && columns.equals(Schema.read(session, sql.table()));
-              State state = fits ? positions(session).read().orElse(null) : null;
-              if (state == null || !state.owner().sink().equals(sink)) {
-                state = prepare(session);
-              }
+              State state = access.open(session);
               uniqueIds = Schema.primaryKey(session, sql.table()).size() == 1;
               state = keepUp(session, state, past);
               if (!state.cursors().containsKey(epoch)) {
@@ -140,60 +119,17 @@ public final class SqlTarget implements Target {
         : expected.reached().minimum(acknowledged);
   }
 
-  /** Creates the table or checks it, and makes it this sink's. */
-  private State prepare(Session session) throws SQLException, TargetException {
-    if (!session.h2 && !session.postgres) {
-      throw TargetException.outage(
-          "Data source \"%s\" is a database of %s, but a sink needs PostgreSQL or H2"
-              .formatted(sql.dataSource(), session.product),
-          null);
-    }
-    Positions positions = positions(session);
-    Map<String, Schema.Found> found = Schema.read(session, sql.table());
-    if (found.isEmpty()) {
-      positions.createIfMissing();
-      // First, because H2 commits each CREATE, and an old cursor would leave the new table empty.
-      positions.claim(sink);
-      Schema.create(session, sql.table(), rows.columns);
-      session.connection.commit();
-      found = Schema.read(session, sql.table());
-    }
-    List<String> misfits = Schema.misfits(session, sql.table(), rows.columns, found);
-    if (!misfits.isEmpty()) {
-      throw TargetException.outage(about("does not fit: " + String.join("; ", misfits)), null);
-    }
-    positions.createIfMissing();
-    String owner = positions.lock().map(state -> state.owner().sink()).orElse(null);
-    if (!sink.equals(owner)) {
-      if (owner != null && !table(session).isEmpty()) {
-        String remedy =
-            owner.endsWith(" " + rows.fingerprint())
-                ? "has rows of the sink \"%s\". Use that name to go on with them"
-                : "has rows of another definition, from the sink \"%s\". Drop it";
-        throw TargetException.outage(
-            about(remedy.replace("%s", owner.split(" ", 2)[0]) + ", or choose another table"),
-            null);
-      }
-      positions.claim(sink);
-    }
-    State state = locked(session);
-    session.connection.commit();
-    columns = found;
-    prepared = true;
-    return state;
-  }
-
   /** Follows forks, restores and erasures, with a commit for each step. Returns the new state. */
   private State keepUp(Session session, State before, Past past)
       throws SQLException, TargetException {
-    Positions positions = positions(session);
+    Positions positions = access.positions(session);
     State state = before;
     // First, because an erasure must find the rows whose versions now name other entries.
     if (Upkeep.hasFollowedForks(state, past)) {
       state = followRestores(session, state, past);
     }
     while (!Upkeep.isDone(state, past)) {
-      Upkeep.step(locked(session), past, table(session), positions, log);
+      Upkeep.step(access.locked(session), past, access.table(session), positions, log);
       state = positions.read().orElseThrow();
       session.connection.commit();
       if (detached || !past.moved().all().isEmpty()) {
@@ -208,9 +144,10 @@ public final class SqlTarget implements Target {
     if (restores.due(before).isEmpty()) {
       return before;
     }
-    locked(session);
-    Restores.Finding finding = restores.compare(table(session), positions(session), past);
-    State state = positions(session).read().orElseThrow();
+    access.locked(session);
+    Restores.Finding finding =
+        restores.compare(access.table(session), access.positions(session), past);
+    State state = access.positions(session).read().orElseThrow();
     session.connection.commit();
     restores.committed(finding);
     if (finding.lostErasures()) {
@@ -222,8 +159,8 @@ public final class SqlTarget implements Target {
 
   private void countDetached(Session session, State state) throws SQLException {
     Set<Origin> origins = restores.origins(state);
-    long lost = table(session).countDetached(origins, Table.LOST);
-    moved = table(session).countDetached(origins, Table.MOVED) > 0;
+    long lost = access.table(session).countDetached(origins, Table.LOST);
+    moved = access.table(session).countDetached(origins, Table.MOVED) > 0;
     detached = lost > 0;
     loss = new Loss(lost, loss != null && loss.erasures());
   }
@@ -240,9 +177,11 @@ public final class SqlTarget implements Target {
   public void caughtUp() throws TargetException {
     if (moved) {
       moved =
-          connected(
+          access.connected(
               session -> {
-                table(session).deleteDetached(restores.origins(locked(session)), Table.MOVED);
+                access
+                    .table(session)
+                    .deleteDetached(restores.origins(access.locked(session)), Table.MOVED);
                 session.connection.commit();
                 return false;
               });
@@ -250,8 +189,8 @@ public final class SqlTarget implements Target {
   }
 
   private State beginEpoch(Session session, Past past) throws SQLException, TargetException {
-    Positions positions = positions(session);
-    State state = locked(session);
+    Positions positions = access.positions(session);
+    State state = access.locked(session);
     if (!state.cursors().containsKey(epoch)) {
       VersionVector reached = VersionVector.EMPTY;
       VersionVector times = VersionVector.EMPTY;
@@ -261,7 +200,7 @@ public final class SqlTarget implements Target {
       }
       if (!reached.covers(deliveredEarlier)) {
         throw new TargetException(
-            TargetException.Kind.EMPTIED, about("was dropped or restored from a backup"));
+            TargetException.Kind.EMPTIED, access.about("was dropped or restored from a backup"));
       }
       positions.deleteBefore(epoch);
       positions.put(
@@ -270,17 +209,6 @@ public final class SqlTarget implements Target {
     }
     session.connection.commit();
     return state;
-  }
-
-  private State locked(Session session) throws SQLException, TargetException {
-    return positions(session)
-        .lock()
-        .filter(state -> state.owner().sink().equals(sink))
-        .orElseThrow(this::overtaken);
-  }
-
-  private TargetException overtaken() {
-    return new TargetException(TargetException.Kind.OVERTAKEN, about("has another sender"));
   }
 
   @Override
@@ -295,10 +223,14 @@ public final class SqlTarget implements Target {
       return;
     }
     List<Rows.Source> all = messages.stream().flatMap(one -> rows.of(one).stream()).toList();
+    // Before the lock is taken, because the view may have to catch up.
+    List<Entry> identified = all.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
+    Map<Key, List<ViewRow>> copies =
+        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
     expected =
-        connected(
+        access.connected(
             session -> {
-              while (!write(session, all, next, past)) {
+              while (!write(session, all, copies, next, past)) {
                 session.connection.rollback();
               }
               return next;
@@ -313,33 +245,45 @@ public final class SqlTarget implements Target {
   }
 
   /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
-  private boolean write(Session session, List<Rows.Source> all, Cursor next, Past past)
+  private boolean write(
+      Session session,
+      List<Rows.Source> all,
+      Map<Key, List<ViewRow>> copies,
+      Cursor next,
+      Past past)
       throws SQLException, TargetException {
-    State state = locked(session);
+    State state = access.locked(session);
     if (!expected.equals(state.cursors().get(epoch))) {
-      throw overtaken();
+      throw access.overtaken();
     }
-    positions(session).put(epoch, next);
-    Upkeep.inserting(state.owner(), past, positions(session));
-    Table table = table(session);
-    boolean careful = overlaps || !uniqueIds;
+    access.positions(session).put(epoch, next);
+    Upkeep.inserting(state.owner(), past, access.positions(session));
+    Table table = access.table(session);
+    boolean careful = overlaps || !uniqueIds || all.stream().anyMatch(rows::hasRivals);
     try {
       if (careful) {
-        overlaps = new Placing(table, rows).write(all);
+        Placing placing = new Placing(table, rows, copies, next.reached());
+        overlaps = placing.write(all);
+        // The row that has kept an entry out may be one that an erasure is about to delete.
+        if (placing.hasOverruledView()
+            && !Upkeep.isDone(state, new Past(past.moved(), log.removals().erasures()))) {
+          throw new TargetException(
+              TargetException.Kind.OVERTAKEN, access.about("must have an erasure first"));
+        }
       } else {
-        table.insert(all);
+        table.insert(all.stream().filter(Rows.Source::isReadable).toList());
       }
       // Deferred constraints are checked only now.
       session.connection.commit();
       return true;
     } catch (SQLException e) {
-      String code = String.valueOf(cause(e).getSQLState());
-      if (!careful && code.equals(DUPLICATE_KEY)) {
+      if (!careful && SqlErrors.isDuplicateKey(e)) {
         overlaps = true;
         return false;
       }
-      if (REFUSALS.stream().anyMatch(code::startsWith)) {
-        throw new TargetException(TargetException.Kind.REFUSED, describe(e), Duration.ZERO, e);
+      if (SqlErrors.isRefusal(e)) {
+        throw new TargetException(
+            TargetException.Kind.REFUSED, SqlErrors.describe(e), Duration.ZERO, e);
       }
       throw e;
     }
@@ -347,20 +291,20 @@ public final class SqlTarget implements Target {
 
   @Override
   public void erase(Past past) throws TargetException {
-    connected(
+    access.connected(
         session -> {
           // A table that has lost one of the view's columns may still have rows to erase.
           if (!Schema.read(session, sql.table()).containsKey(Rows.ID)) {
             return false;
           }
-          Positions positions = positions(session);
+          Positions positions = access.positions(session);
           positions.createIfMissing();
           State state = positions.lock().orElse(null);
           if (state == null) {
-            positions.claim(sink);
-            state = locked(session);
+            positions.claim(access.sink);
+            state = access.locked(session);
           }
-          if (state.owner().sink().equals(sink)) {
+          if (state.owner().sink().equals(access.sink)) {
             keepUp(session, state, past);
           }
           return true;
@@ -369,52 +313,11 @@ public final class SqlTarget implements Target {
 
   @Override
   public String test(Message sample) throws TargetException {
-    return connected(
+    return access.connected(
         session -> {
-          prepare(session);
-          table(session).insert(List.of(rows.sample(sample)));
-          return about("took a sample row, which was rolled back");
+          access.prepare(session);
+          access.table(session).insert(List.of(rows.sample(sample)));
+          return access.about("took a sample row, which was rolled back");
         });
-  }
-
-  private <T> T connected(Work<T> work) throws TargetException {
-    try (Session session = Session.open(sources.get(sql.dataSource()), sql.schema())) {
-      return work.run(session);
-    } catch (NamingException e) {
-      throw TargetException.outage(
-          "The server has no data source \"%s\"".formatted(sql.dataSource()), e);
-    } catch (SQLException e) {
-      prepared = false;
-      throw TargetException.outage(sql.dataSource() + ": " + describe(e), e);
-    }
-  }
-
-  /** The failure of a batch quotes its statement with the values, and a pool hides its cause. */
-  private static SQLException cause(SQLException e) {
-    SQLException found = e;
-    for (Throwable one = e.getNextException() == null ? e : e.getNextException();
-        one != null;
-        one = one.getCause()) {
-      found = one instanceof SQLException inner ? inner : found;
-    }
-    return found;
-  }
-
-  /** Further lines quote rows or statements. */
-  private static String describe(SQLException e) {
-    String message = String.valueOf(cause(e).getMessage());
-    return message.lines().findFirst().orElse("").replaceFirst("; SQL statement:$", "");
-  }
-
-  private String about(String what) {
-    return "Table " + Session.quoted(sql.table()) + " " + what;
-  }
-
-  private Positions positions(Session session) {
-    return new Positions(session, sql.table());
-  }
-
-  private Table table(Session session) {
-    return new Table(session, sql.table(), rows.columns, columns);
   }
 }

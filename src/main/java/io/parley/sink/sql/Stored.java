@@ -1,5 +1,8 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.Origin;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Stamp;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +52,31 @@ record Stored(Map<String, @Nullable Object> values) {
 
   long number(String column) {
     return values.get(column) instanceof Long number ? number : 0;
+  }
+
+  @Nullable String text(String column) {
+    return values.get(column) instanceof String text ? text : null;
+  }
+
+  /** Whether it was written for this entry. */
+  boolean isOf(EntryRef entry) {
+    return number(Rows.VERSION) == entry.version()
+        && entry.origin().toString().equals(text(Rows.ORIGIN));
+  }
+
+  /** Empty if it is detached, or another program has changed what names its entry. */
+  Optional<Stamp> stamp() {
+    try {
+      return isDetached()
+          ? Optional.empty()
+          : Optional.of(
+              new Stamp(
+                  Origin.parse(String.valueOf(text(Rows.ORIGIN))),
+                  number(Rows.VERSION),
+                  number(Rows.APPENDED)));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   /** Whether the log is known not to have its entry; see {@link Table#LOST}. */

@@ -116,12 +116,30 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
 
   /** The rows with these ids. */
   List<Stored> find(Collection<String> ids) throws SQLException {
-    List<String> all = List.copyOf(ids);
+    return selectIn("", List.of(), Rows.ID, List.copyOf(ids));
+  }
+
+  /** The rows of these entries. */
+  List<Stored> find(Origin origin, List<Long> versions) throws SQLException {
+    return selectIn(
+        quoted(Rows.ORIGIN) + " = ? AND ", List.of(origin.toString()), Rows.VERSION, versions);
+  }
+
+  /** The next rows in the order of their ids. */
+  List<Stored> after(String id, int max) throws SQLException {
+    return select(
+        "%1$s > ? ORDER BY %1$s FETCH FIRST %2$s ROWS ONLY".formatted(quoted(Rows.ID), max), id);
+  }
+
+  private List<Stored> selectIn(String condition, List<?> values, String column, List<?> all)
+      throws SQLException {
     List<Stored> rows = new ArrayList<>();
     for (int from = 0; from < all.size(); from += LOOKUP_VALUES) {
-      List<String> some = all.subList(from, Math.min(all.size(), from + LOOKUP_VALUES));
+      List<?> some = all.subList(from, Math.min(all.size(), from + LOOKUP_VALUES));
       rows.addAll(
-          select("%s IN (%s)".formatted(quoted(Rows.ID), marks(some.size())), some.toArray()));
+          select(
+              "%s%s IN (%s)".formatted(condition, quoted(column), marks(some.size())),
+              Stream.concat(values.stream(), some.stream()).toArray()));
     }
     return rows;
   }
@@ -207,11 +225,19 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
         .formatted(target(), quoted(Rows.ORIGIN), quoted(Rows.VERSION));
   }
 
-  void deleteIfDetached(String id) throws SQLException {
+  /** Deletes the detached rows of all events of an identity, whose ids begin alike. */
+  void deleteIfDetached(String idInView) throws SQLException {
+    // The range lets the primary key find them.
     session.update(
-        "DELETE FROM %s WHERE %s = ? AND %s <= ?"
+        "DELETE FROM %1$s WHERE %2$s BETWEEN ? AND ? AND %2$s LIKE ? AND %3$s <= ?"
             .formatted(target(), quoted(Rows.ID), quoted(Rows.VERSION)),
-        id,
+        idInView,
+        idInView + "g",
+        idInView + "%",
         LOST);
+  }
+
+  void delete(String id) throws SQLException {
+    session.update("DELETE FROM %s WHERE %s = ?".formatted(target(), quoted(Rows.ID)), id);
   }
 }

@@ -121,11 +121,29 @@ class SinkApiIT extends ApiTest {
     await("it has caught up", one -> one.getJsonObject("lag").getInt("entries") == 0);
     JsonObject tested = post("/test").is(200).json();
     assertTrue(tested.getBoolean("ok"), tested::toString);
+    assertRefused(post("/check"), 400, "invalid-request", "no view");
     assertRefused(api.call("DELETE", sink, null), 409, "merge-conflict", "later erasures");
     api.call("DELETE", sink + "?force=true", null).is(204);
     assertEquals(
         List.of("{\"n\":1}", "{\"n\":2}"),
         SinkTargets.column("select \"payload\" from \"%s\" order by \"sequence\"".formatted(id)));
+  }
+
+  @Test
+  void aViewsTableIsComparedWithItsView() {
+    append("{'n':1}");
+    send("PUT", "/views/" + id, "{'streams':['%s'],'values':{'n':{'sum':'/n'}}}".formatted(id))
+        .is(201);
+    String definition =
+        "{'view':'%1$s','sql':{'dataSource':'%2$s','table':'%1$s'}}"
+            .formatted(id, SinkTargets.DATA_SOURCE);
+    send("PUT", sink, definition).is(201);
+    await("it has caught up", one -> one.getJsonObject("lag").getInt("entries") == 0);
+    JsonObject report = post("/check").is(200).json();
+    assertTrue(report.getBoolean("ok"), report::toString);
+    assertEquals(1, report.getInt("matching"));
+    api.call("DELETE", sink + "?force=true", null).is(204);
+    api.call("DELETE", "/views/" + id, null).is(204);
   }
 
   @Test
@@ -173,6 +191,7 @@ class SinkApiIT extends ApiTest {
             post("/pause"),
             post("/resume"),
             post("/test"),
+            post("/check"),
             send("POST", sink + "/rewind", "{'start':'now'}"),
             send("POST", sink + "/parked/replay", "{'all':true}"))) {
       assertRefused(unknown, 404, "unknown-name", "sink \"" + id);

@@ -12,6 +12,7 @@ import io.parley.identity.PrivateFile;
 import io.parley.local.LocalNetwork;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.view.View;
 import io.parley.node.view.ViewNode;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.RetentionLimits;
@@ -87,6 +88,7 @@ final class SinkNode {
     parts =
         new Sinks.Parts(
             node.views,
+            View::read,
             node,
             node.store,
             data.groups(),

@@ -1,9 +1,13 @@
 package io.parley.node.sink;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.node.group.Skipped;
 import io.parley.node.view.ViewNode;
@@ -11,10 +15,19 @@ import io.parley.persistence.Address;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
+import io.parley.sink.Message;
 import io.parley.sink.Target;
+import io.parley.sink.sql.TableReport;
 import io.parley.view.EventTime;
+import io.parley.view.SampleCopy;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -122,6 +135,155 @@ class TableAgreementTest {
       assertEquals(rows, database.sql("SELECT 1 FROM notes").size());
     }
 
+    private void forgetIdsAfterTenSeconds() {
+      a.node
+          .data
+          .wholeLog()
+          .local()
+          .identities()
+          .policy()
+          .retain(Duration.ofSeconds(10), VersionVector.EMPTY, VersionVector.EMPTY);
+      run(3);
+    }
+
+    private void passIdRetention() {
+      network.advanceTo(network.time() + 11_000_000);
+    }
+
+    private void expireUpTo(Entry last) {
+      a.node.local.write(
+          batch -> batch.write(stamp -> new ExpiryCell(stamp, "sales", EntryRef.of(last), null)));
+    }
+
+    private TableReport check() {
+      return a.sinks.check(SINK).join();
+    }
+
+    /** Both now and after a rewind. */
+    private void assertAgreesOn(Integer... amounts) {
+      for (int i = 0; i < 2; i++) {
+        run(3);
+        assertEquals(List.of(amounts), amounts());
+        assertTrue(check().agrees(), check().toString());
+        a.rewind(SINK, "beginning");
+      }
+      run(3);
+    }
+
+    @Test
+    void aReusedIdCountsAgainWhetherTheFirstExistsIsErasedOrHasExpired() {
+      forgetIdsAfterTenSeconds();
+      define(VIEW);
+      pause(true);
+      Entry first = sell("k", "1001", 1, 10);
+      Entry repeat = sell("k", "1001", 1, 10);
+      passIdRetention();
+      sell("k", "1001", 2, 500);
+      passIdRetention();
+      Entry third = sell("k", "1001", 3, 600);
+      sell("k", "1001", 4, 7);
+      pause(false);
+      assertAgreesOn(10, 500, 600);
+      assertEquals(
+          List.of(new Message(first, false).idInView()),
+          database.sql("SELECT `_id` FROM `t` WHERE `n` = 10"));
+
+      invoiceAll();
+      erase(first);
+      erase(repeat);
+      assertAgreesOn(500, 600);
+      assertInvoiced(2);
+
+      // The conflict and the repeat count in the view now, but the table has their rivals.
+      expireUpTo(third);
+      passIdRetention();
+      sell("k", "1001", 2, 500);
+      passIdRetention();
+      sell("k", "1001", 5, 800);
+      run(3);
+      assertEquals(List.of(500, 600, 800), amounts());
+      assertEquals(2, check().expired());
+    }
+
+    @Test
+    void withoutATimeARepeatAfterTheFirstHasExpiredIsOneRow() {
+      forgetIdsAfterTenSeconds();
+      define("{'streams':'sales','values':{'n':{'sum':'/n'}}}");
+      Entry first = sell("k", "1001", 1, 5);
+      run(3);
+      expireUpTo(first);
+      passIdRetention();
+      sell("k", "1001", 2, 5);
+      assertAgreesOn(5);
+      passIdRetention();
+      sell("k", "1001", 3, 6);
+      assertAgreesOn(5, 6);
+    }
+
+    @Test
+    void aConflictOfARejectedEntryGetsNoRowUntilThatIsErased() {
+      define(VIEW);
+      Entry rejected = a.node.append("sales", "k", "1001", "{'t':'2027-01-01T10:00:00Z'}");
+      sell("k", "1001", 1, 5);
+      assertAgreesOn();
+      erase(rejected);
+      a.rewind(SINK, "beginning");
+      assertAgreesOn(5);
+    }
+
+    @Test
+    void aSiteMayReuseAnIdAtOnce() {
+      define(VIEW);
+      var from = SampleCopy.from("berlin", null).from();
+      EntryAttributes attributes =
+          new EntryAttributes("k", Identity.of("1001"), "site:berlin", null, null, from);
+      for (int day : List.of(1, 2, 2)) {
+        byte[] json =
+            "{\"t\":\"2027-01-0%sT10:00:00Z\",\"n\":%s}".formatted(day, day).getBytes(UTF_8);
+        a.node.local.write(
+            batch -> batch.append(new NewEntry("sales", "application/json", json, attributes)));
+      }
+      assertAgreesOn(1, 2);
+    }
+
+    @Test
+    void aCheckNamesDifferencesAndAllowsForExpiredParkedAndPendingEntries() {
+      define(VIEW);
+      database.sql("ALTER TABLE `t` ADD CHECK (`n` <> 13)");
+      Entry oldest = sell(1);
+      Entry deleted = sell(2);
+      sell(3);
+      sell(4);
+      sell(13);
+      run(3);
+      expireUpTo(oldest);
+      pause(true);
+      sell(5);
+      TableReport.Findings none = new TableReport.Findings(0, List.of());
+      assertEquals(new TableReport(3, none, none, none, 1, 1, 1, 0), check());
+
+      database.sql("DELETE FROM `t` WHERE `n` = 2");
+      database.sql("UPDATE `t` SET `n` = 9 WHERE `n` = 3");
+      database.sql("INSERT INTO `t` (`_id`) VALUES ('mine')");
+      TableReport report = check();
+      assertFalse(report.agrees());
+      assertEquals(
+          List.of(1L, 1L, 1L, 1L),
+          List.of(
+              report.matching(),
+              report.missing().count(),
+              report.extra().count(),
+              report.different().count()));
+      assertEquals(EntryRef.of(deleted), report.missing().examples().get(0).entry());
+      assertEquals("mine", report.extra().examples().get(0).row());
+      assertEquals(List.of("n"), report.different().examples().get(0).columns());
+
+      database.sql("DROP TABLE `t`");
+      assertEquals(3, check().missing().count());
+      a.put("raw", "{'streams':'sales','sql':{'dataSource':'jdbc/dwh','table':'raw'}}");
+      assertThrows(InvalidInputException.class, () -> a.sinks.check("raw"));
+    }
+
     @Test
     void aRewindMendsTheSinksColumnsAndLeavesTheOthers() {
       define(VIEW);
@@ -150,6 +312,8 @@ class TableAgreementTest {
       run(3);
       assertEquals(10, amounts().size());
       assertEquals(new Target.Loss(8, false), a.sinks.status(SINK).loss());
+      assertEquals(8, check().extra().count());
+      assertEquals(5, check().extra().examples().size());
       assertTrue(a.sinks.warnings().get(0).contains("8 of its table's rows"));
 
       IntStream.rangeClosed(2, 9).forEach(this::sell);
@@ -208,6 +372,7 @@ class TableAgreementTest {
       pause(false);
       run(3);
       assertEquals(List.of(1, 4), amounts());
+      assertEquals(2, check().missing().count());
       sell(5);
       a.rewind(SINK, "now");
       run(3);

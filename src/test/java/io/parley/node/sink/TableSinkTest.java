@@ -389,7 +389,7 @@ class TableSinkTest {
               new SinkDefinition.Sql("jdbc/dwh", null, "t"),
               null,
               name -> database.source,
-              new SinkLog(a.parts));
+              new SinkLog(a.parts, null));
       Target.Past before = new Target.Past(MovedRanges.NONE, RemovalSet.Erasures.NONE);
       target.open(1, VersionVector.EMPTY, before);
       VersionVector read = a.node.state().version();

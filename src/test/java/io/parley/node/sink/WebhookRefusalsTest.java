@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.local.LocalNetwork;
+import io.parley.replica.EntryRef;
 import io.parley.sink.webhook.Poster;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,6 +138,19 @@ class WebhookRefusalsTest {
     define(1);
     run(3);
     assertEquals(List.of(2), receiver.numbers());
+  }
+
+  @Test
+  void anEntryThatIsSetAsideIsNotSentAhead() {
+    refuse(400, n -> n == 0);
+    append(0, 1);
+    EntryRef aside = EntryRef.of(node.node.append("use", "k1", null, "1"));
+    append(2, 3);
+    define(1);
+    node.parts.commit(batch -> Notes.setAside(batch, SINK, aside));
+    run(5);
+    assertEquals(List.of(2), receiver.numbers());
+    assertEquals(2, sink().parked());
   }
 
   @Test

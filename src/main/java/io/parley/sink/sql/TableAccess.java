@@ -1,0 +1,138 @@
+package io.parley.sink.sql;
+
+import io.parley.sink.SinkDefinition;
+import io.parley.sink.TargetException;
+import io.parley.sink.sql.Positions.State;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.naming.NamingException;
+
+/** Connects to a sink's table, and makes sure that it fits and is this sink's. For one thread. */
+final class TableAccess {
+  interface Work<T> {
+    T run(Session session) throws SQLException, TargetException;
+  }
+
+  /** How the table's owner is recorded. */
+  final String sink;
+
+  private final SinkDefinition.Sql sql;
+  private final Rows rows;
+  private final SqlTarget.DataSources sources;
+
+  /** As of the last time that the table was found to fit. */
+  private Map<String, Schema.Found> columns = Map.of();
+
+  /** False until the table is known to fit, and again after an outage. */
+  private boolean prepared;
+
+  TableAccess(String name, SinkDefinition.Sql sql, Rows rows, SqlTarget.DataSources sources) {
+    this.sink = name + " " + rows.fingerprint();
+    this.sql = sql;
+    this.rows = rows;
+    this.sources = sources;
+  }
+
+  /** As {@link #prepare}, but without a lock while nothing has changed. */
+  State open(Session session) throws SQLException, TargetException {
+    // Someone may have dropped the table, or altered a column so that it would round.
+    boolean fits = prepared && columns.equals(Schema.read(session, sql.table()));
+    State state = fits ? positions(session).read().orElse(null) : null;
+    return state == null || !state.owner().sink().equals(sink) ? prepare(session) : state;
+  }
+
+  /** Creates the table or checks it, and makes it this sink's. */
+  State prepare(Session session) throws SQLException, TargetException {
+    if (!session.h2 && !session.postgres) {
+      throw TargetException.outage(
+          "Data source \"%s\" is a database of %s, but a sink needs PostgreSQL or H2"
+              .formatted(sql.dataSource(), session.product),
+          null);
+    }
+    Positions positions = positions(session);
+    Map<String, Schema.Found> found = Schema.read(session, sql.table());
+    if (found.isEmpty()) {
+      positions.createIfMissing();
+      // First, because H2 commits each CREATE, and an old cursor would leave the new table empty.
+      positions.claim(sink);
+      Schema.create(session, sql.table(), rows.columns);
+      session.connection.commit();
+      found = Schema.read(session, sql.table());
+    }
+    requireFit(session, found);
+    positions.createIfMissing();
+    String owner = positions.lock().map(state -> state.owner().sink()).orElse(null);
+    if (!sink.equals(owner)) {
+      if (owner != null && !table(session).isEmpty()) {
+        String remedy =
+            owner.endsWith(" " + rows.fingerprint())
+                ? "has rows of the sink \"%s\". Use that name to go on with them"
+                : "has rows of another definition, from the sink \"%s\". Drop it";
+        throw TargetException.outage(
+            about(remedy.replace("%s", owner.split(" ", 2)[0]) + ", or choose another table"),
+            null);
+      }
+      positions.claim(sink);
+    }
+    State state = locked(session);
+    session.connection.commit();
+    columns = found;
+    prepared = true;
+    return state;
+  }
+
+  /** The table as it is, for reading. Empty if there is none. */
+  Optional<Table> existing(Session session) throws SQLException, TargetException {
+    Map<String, Schema.Found> found = Schema.read(session, sql.table());
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    requireFit(session, found);
+    return Optional.of(new Table(session, sql.table(), rows.columns, found));
+  }
+
+  private void requireFit(Session session, Map<String, Schema.Found> found)
+      throws SQLException, TargetException {
+    List<String> misfits = Schema.misfits(session, sql.table(), rows.columns, found);
+    if (!misfits.isEmpty()) {
+      throw TargetException.outage(about("does not fit: " + String.join("; ", misfits)), null);
+    }
+  }
+
+  State locked(Session session) throws SQLException, TargetException {
+    return positions(session)
+        .lock()
+        .filter(state -> state.owner().sink().equals(sink))
+        .orElseThrow(this::overtaken);
+  }
+
+  TargetException overtaken() {
+    return new TargetException(TargetException.Kind.OVERTAKEN, about("has another sender"));
+  }
+
+  <T> T connected(Work<T> work) throws TargetException {
+    try (Session session = Session.open(sources.get(sql.dataSource()), sql.schema())) {
+      return work.run(session);
+    } catch (NamingException e) {
+      throw TargetException.outage(
+          "The server has no data source \"%s\"".formatted(sql.dataSource()), e);
+    } catch (SQLException e) {
+      prepared = false;
+      throw TargetException.outage(sql.dataSource() + ": " + SqlErrors.describe(e), e);
+    }
+  }
+
+  String about(String what) {
+    return "Table " + Session.quoted(sql.table()) + " " + what;
+  }
+
+  Positions positions(Session session) {
+    return new Positions(session, sql.table());
+  }
+
+  Table table(Session session) {
+    return new Table(session, sql.table(), rows.columns, columns);
+  }
+}

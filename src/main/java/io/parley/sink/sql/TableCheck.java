@@ -1,0 +1,271 @@
+package io.parley.sink.sql;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Stamp;
+import io.parley.sink.Message;
+import io.parley.sink.NodeLog;
+import io.parley.sink.SinkDefinition;
+import io.parley.sink.TargetException;
+import io.parley.sink.sql.Positions.State;
+import io.parley.sink.sql.TableReport.Example;
+import io.parley.sink.sql.TableReport.Findings;
+import io.parley.view.EventTime;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.RemovalSet;
+import io.parley.view.index.ViewRow;
+import io.parley.view.query.ResultPage;
+import io.parley.view.query.Selection;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a table with its view, a page at a time, while both go on changing. It first looks for
+ * the view's entries in the table, and then for the table's rows in the view. It changes nothing
+ * and takes no lock. For one use.
+ */
+public final class TableCheck {
+  private static final int PAGE = 1000;
+  private static final int EXAMPLES = 5;
+
+  /**
+   * What the sink is known to have delivered, as of before the check.
+   *
+   * @param start the least timestamp of the entries that it was ever asked to deliver
+   * @param lagging whether it has entries to deliver
+   */
+  public record Progress(VersionVector cursor, long start, Set<EntryRef> parked, boolean lagging) {}
+
+  private static final class Tally {
+    private final List<Example> examples = new ArrayList<>();
+    private long count;
+
+    void add(Example example) {
+      if (count++ < EXAMPLES) {
+        examples.add(example);
+      }
+    }
+
+    Findings findings() {
+      return new Findings(count, List.copyOf(examples));
+    }
+  }
+
+  private final Rows rows;
+  private final TableAccess access;
+  private final NodeLog log;
+  private final Progress progress;
+  private final Tally missing = new Tally();
+  private final Tally extra = new Tally();
+  private final Tally different = new Tally();
+  private long matching;
+  private long expired;
+  private long parked;
+  private long pending;
+  private long beforeStart;
+
+  public TableCheck(
+      String name,
+      SinkDefinition.Sql sql,
+      ViewDefinition view,
+      SqlTarget.DataSources sources,
+      NodeLog log,
+      Progress progress) {
+    this.rows = new Rows(view);
+    this.access = new TableAccess(name, sql, rows, sources);
+    this.log = log;
+    this.progress = progress;
+  }
+
+  /** Fails if the database cannot be read, or as {@link NodeLog#read} does. */
+  public TableReport run() throws TargetException {
+    return access.connected(
+        session -> {
+          Table table = access.existing(session).orElse(null);
+          findEntries(table);
+          if (table != null) {
+            findRows(table, access.positions(session));
+          }
+          return new TableReport(
+              matching,
+              missing.findings(),
+              extra.findings(),
+              different.findings(),
+              expired,
+              parked,
+              pending,
+              beforeStart);
+        });
+  }
+
+  private void findEntries(@Nullable Table table) throws SQLException {
+    String next = null;
+    do {
+      String after = next;
+      ResultPage<ViewRow> page = log.read(reader -> reader.search(Selection.ALL, after, PAGE));
+      Map<EntryRef, List<Stored>> found = table == null ? Map.of() : rowsOf(table, page.items());
+      List<ViewRow> lacking = new ArrayList<>();
+      for (ViewRow entry : page.items()) {
+        List<Stored> own = found.getOrDefault(entry.ref(), List.of());
+        if (own.isEmpty()) {
+          lacking.add(entry);
+        } else {
+          compare(entry, own);
+        }
+      }
+      // An erasure or a rival may have come since the page was read.
+      for (ViewRow entry :
+          inView(
+              lacking.stream().map(one -> Map.entry(one.stamp(), one.reading().time())).toList())) {
+        if (entry.status() == ViewRow.Status.COUNTED) {
+          explainAbsence(entry, table);
+        }
+      }
+      next = page.next();
+    } while (next != null);
+  }
+
+  private static Map<EntryRef, List<Stored>> rowsOf(Table table, List<ViewRow> entries)
+      throws SQLException {
+    Map<Origin, List<Long>> versions =
+        entries.stream()
+            .map(ViewRow::ref)
+            .collect(
+                Collectors.groupingBy(
+                    EntryRef::origin, Collectors.mapping(EntryRef::version, Collectors.toList())));
+    Map<EntryRef, List<Stored>> found = new HashMap<>();
+    for (Map.Entry<Origin, List<Long>> one : versions.entrySet()) {
+      for (Stored row : table.find(one.getKey(), one.getValue())) {
+        found
+            .computeIfAbsent(
+                new EntryRef(one.getKey(), row.number(Rows.VERSION)), first -> new ArrayList<>())
+            .add(row);
+      }
+    }
+    return found;
+  }
+
+  private List<ViewRow> inView(List<Map.Entry<Stamp, Long>> entries) {
+    return entries.isEmpty() ? List.of() : log.read(reader -> reader.rowsOf(entries));
+  }
+
+  private void compare(ViewRow entry, List<Stored> own) {
+    List<String> columns = rows.differences(own.get(0), entry);
+    if (columns.isEmpty()) {
+      matching++;
+    } else {
+      different.add(
+          new Example(entry.ref(), entry.sequence(), entry.stream(), own.get(0).id(), columns));
+    }
+    own.stream().skip(1).forEach(row -> extra.add(example(row)));
+  }
+
+  private void explainAbsence(ViewRow entry, @Nullable Table table) throws SQLException {
+    if (entry.stamp().timestamp() < progress.start()) {
+      beforeStart++;
+    } else if (progress.parked().contains(entry.ref())) {
+      parked++;
+    } else if (!entry.ref().isCoveredBy(progress.cursor())) {
+      pending++;
+    } else if (table == null || !hasExpiredRival(entry, table)) {
+      missing.add(new Example(entry.ref(), entry.sequence(), entry.stream(), null, List.of()));
+    }
+  }
+
+  /** A view counts a repeat once the first entry has expired, but the table keeps the first. */
+  private boolean hasExpiredRival(ViewRow entry, Table table) throws SQLException {
+    String id =
+        entry.identity() == null
+            ? null
+            : log.header(entry.ref()).map(one -> new Message(one, false).idInView()).orElse(null);
+    if (id == null) {
+      return false;
+    }
+    RemovalSet removals = log.removals();
+    return table.find(List.of(id, rows.furtherId(id, entry.reading()))).stream()
+        .filter(row -> hasExpired(row, removals))
+        .anyMatch(
+            row ->
+                rows.isSameEvent(row, entry.reading()) || Placing.isRival(row, entry.identified()));
+  }
+
+  private static boolean hasExpired(Stored row, RemovalSet removals) {
+    return refOf(row)
+        .filter(ref -> removals.expiries().covers(ref, String.valueOf(row.text(Rows.STREAM))))
+        .isPresent();
+  }
+
+  private void findRows(Table table, Positions positions) throws SQLException {
+    for (String after = ""; ; ) {
+      // In this order, whatever changes meanwhile makes a row pending, and not extra.
+      Optional<State> state = positions.readIfCreated();
+      List<Stored> page = table.after(after, PAGE);
+      if (page.isEmpty()) {
+        return;
+      }
+      VersionVector here = log.state().version();
+      Map<EntryRef, ViewRow> entries = new HashMap<>();
+      inView(page.stream().flatMap(TableCheck::positionOf).toList())
+          .forEach(one -> entries.put(one.ref(), one));
+      RemovalSet removals = log.removals();
+      boolean erasing =
+          state
+              .filter(one -> !removals.erasures().all().stream().allMatch(one.owner()::hasHad))
+              .isPresent();
+      for (Stored row : page) {
+        EntryRef ref = refOf(row).orElse(null);
+        ViewRow entry = entries.get(ref);
+        if (entry != null && entry.status() == ViewRow.Status.COUNTED) {
+          continue;
+        }
+        if (entry == null && hasExpired(row, removals)) {
+          expired++;
+        } else if (entry == null ? isPending(row, here, erasing) : progress.lagging()) {
+          pending++;
+        } else {
+          extra.add(example(row));
+        }
+      }
+      after = page.get(page.size() - 1).id();
+    }
+  }
+
+  /** For a row whose entry the view lacks. */
+  private boolean isPending(Stored row, VersionVector here, boolean erasing) {
+    return refOf(row)
+        .map(ref -> ref.isCoveredBy(here) ? erasing : !log.hasLost(ref.origin(), ref.version()))
+        .orElse(row.number(Rows.VERSION) == Table.MOVED);
+  }
+
+  private static Stream<Map.Entry<Stamp, Long>> positionOf(Stored row) {
+    return row.values().get(Rows.TIME) instanceof OffsetDateTime time
+            && time.toInstant().isAfter(EventTime.instant(EventTime.MIN - 1))
+            && time.toInstant().isBefore(EventTime.instant(EventTime.MAX))
+        ? row.stamp().stream().map(stamp -> Map.entry(stamp, EventTime.micros(time.toInstant())))
+        : Stream.empty();
+  }
+
+  private static Optional<EntryRef> refOf(Stored row) {
+    return row.stamp().map(stamp -> new EntryRef(stamp.origin(), stamp.version()));
+  }
+
+  private static Example example(Stored row) {
+    return new Example(
+        refOf(row).orElse(null),
+        row.number(Rows.SEQUENCE),
+        Objects.toString(row.text(Rows.STREAM), ""),
+        row.id(),
+        List.of());
+  }
+}
