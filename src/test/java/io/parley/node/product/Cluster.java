@@ -115,7 +115,7 @@ final class Cluster {
     backup.objects().forEach((key, object) -> archive.set(key, object.bytes()));
     nodes.clear();
     isolated = null;
-    backup.disks().forEach((id, disk) -> boot(id, disk.copy()));
+    backup.disks().forEach((id, disk) -> boot(id, disk.restored(clock.now())));
     join();
   }
 

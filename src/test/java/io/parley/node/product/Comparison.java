@@ -39,14 +39,16 @@ final class Comparison {
   /** The rare cases that a comparison has met. */
   final Set<String> reached = new TreeSet<>();
 
+  final TableCheck table;
+
   private final Company company;
   private final Model model;
 
   /** The erased entries that no statement had billed when all nodes knew of the erasure. */
   private final Set<Copy> neverToBill = new HashSet<>();
 
-  /** Whether the sink has said that the table differs from the log. A rewind resets its status. */
-  private boolean sinkHasReported;
+  /** From and to when no period may close by itself, because all nodes were restored. */
+  private Bounds held = new Bounds(0, 0);
 
   // These are as of the comparison that is under way.
   private List<List<Copy>> events;
@@ -57,17 +59,18 @@ final class Comparison {
   Comparison(Company company, Model model) {
     this.company = company;
     this.model = model;
+    this.table = new TableCheck(company, model, this);
   }
 
   void restored(Map<String, String> finalsThen) {
     finals.keySet().retainAll(finalsThen.keySet());
     neverToBill.clear();
+    held = new Bounds(company.clock.now(), Long.MAX_VALUE);
   }
 
-  void noteSinkReports() {
-    for (Server node : company.hq.nodes()) {
-      sinkHasReported |= node.sinks.status(Company.SINK).overrun() > 0;
-    }
+  /** Call it before an administrator closes a period or changes the view. */
+  void releaseHold() {
+    held = new Bounds(held.start(), Math.min(held.end(), company.clock.now()));
   }
 
   void noteFinals(List<JsonObject> statements) {
@@ -111,6 +114,7 @@ final class Comparison {
   void closeAll() {
     company.clock.pass(Duration.ofDays(2));
     company.run(3);
+    releaseHold();
     List<CompletableFuture<?>> closings = new ArrayList<>();
     days().forEach(day -> closings.add(company.close(company.hq.first(), day, false)));
     company.rest();
@@ -135,8 +139,9 @@ final class Comparison {
       checkStatements(answers.allStatements(), allClosed);
       checkTotals(answers, "");
       checkTotals(answers, "&window=day");
+      new AccountCheck(model, present, billed, answers.totals("by=sale,key,site")).check(periods);
     }
-    checkTable();
+    table.check(present);
     noteRareCases();
     if (allClosed) {
       checkRecomputation();
@@ -201,6 +206,10 @@ final class Comparison {
               && statement.getInt("entries") == items.stream().mapToLong(Item::count).sum(),
           "a statement's lines add up to its summary",
           statement);
+      unless(
+          statement.containsKey("by") || !held.has(Clock.micros(statement.getString("opened"))),
+          "nothing closes unasked after a restore",
+          statement);
       billed.addAll(items);
     }
     requireKnown(billed, "a statement");
@@ -229,12 +238,12 @@ final class Comparison {
     return items.stream().map(Item::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
-  private static List<Copy> copiesOf(List<Copy> event, Sale sale) {
+  static List<Copy> copiesOf(List<Copy> event, Sale sale) {
     return event.stream().filter(one -> one.sale.equals(sale)).toList();
   }
 
   /** Each item must be a readable sale, with its own figures and in its own period. */
-  private void requireKnown(List<Item> items, String where) {
+  void requireKnown(List<Item> items, String where) {
     for (Item item : items) {
       List<Copy> copies =
           model.copies.stream()
@@ -261,7 +270,7 @@ final class Comparison {
   }
 
   /** The sale by which these items count an event. */
-  private static Optional<Sale> counted(List<Copy> event, List<Item> items, String where) {
+  static Optional<Sale> counted(List<Copy> event, List<Item> items, String where) {
     List<Sale> found = new ArrayList<>();
     for (Sale sale : event.stream().map(one -> one.sale).distinct().toList()) {
       items.stream()
@@ -278,7 +287,7 @@ final class Comparison {
   }
 
   /** A repeat of a billed event need not take the place of its erased copy. */
-  private boolean mustCount(List<Copy> event) {
+  boolean mustCount(List<Copy> event) {
     Predicate<Copy> live = one -> one.state == State.LIVE && model.isReadable(one.sale);
     return counted(event, billed, "a statement").isPresent()
         ? candidates(event).stream().allMatch(live)
@@ -297,7 +306,7 @@ final class Comparison {
   }
 
   /** Whether the event never reached headquarters, and the status of its site says so. */
-  private boolean isInReportedGap(List<Copy> event) {
+  boolean isInReportedGap(List<Copy> event) {
     String site = event.get(0).sale.site();
     return event.stream().anyMatch(one -> one.state == State.LIVE && one.stored == 0)
         && company.hq.first().transfers.sites().status(site).received().hasGap();
@@ -347,28 +356,6 @@ final class Comparison {
         sale,
         "of",
         event);
-  }
-
-  /** A row stays when a rival arrives that is earlier in the log, so any rival may have the row. */
-  private void checkTable() {
-    noteSinkReports();
-    List<Item> rows = company.table();
-    requireKnown(rows, "the table");
-    for (List<Copy> event : events) {
-      Optional<Sale> sale = counted(event, rows, "the table");
-      if (sale.isPresent()) {
-        unless(
-            copiesOf(event, sale.get()).stream().anyMatch(one -> one.state != State.ERASED),
-            "the table has no erased sale",
-            event);
-      } else if (mustCount(event)) {
-        boolean isGone = event.stream().noneMatch(present::contains);
-        unless(
-            isGone && (sinkHasReported || isInReportedGap(event)),
-            "the table has every event",
-            event);
-      }
-    }
   }
 
   private void checkRecomputation() {

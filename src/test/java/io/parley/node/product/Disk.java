@@ -12,6 +12,7 @@ import java.util.Optional;
 /** What a node keeps when it crashes. */
 record Disk(
     MemoryStore store, MemoryViews views, MemoryHeadStore heads, Map<String, String> records) {
+  private static final String RESTORED = "simulated-restore";
 
   Disk {
     store.afterCommit(
@@ -30,6 +31,18 @@ record Disk(
     heads.load().logs().forEach((origin, log) -> signed.save(List.of(log), true));
     signed.saveKeys(heads.load().keys());
     return new Disk(store.copy(), views.copy(), signed, new HashMap<>(records));
+  }
+
+  /** A copy that knows that it has come from a backup. */
+  Disk restored(long time) {
+    Disk copy = copy();
+    copy.records.put(RESTORED, Long.toString(time));
+    return copy;
+  }
+
+  /** The time of its latest restore, or 0. */
+  long restored() {
+    return record(RESTORED).map(Long::parseLong).orElse(0L);
   }
 
   Optional<String> record(String key) {

@@ -104,7 +104,7 @@ final class Model {
     return one.id() != null && one.id().equals(other.id()) && one.site().equals(other.site());
   }
 
-  private List<Copy> eventOf(Copy copy) {
+  List<Copy> eventOf(Copy copy) {
     return copies.stream().filter(other -> !other.isUndone() && countOnce(copy, other)).toList();
   }
 

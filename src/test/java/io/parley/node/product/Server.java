@@ -1,5 +1,6 @@
 package io.parley.node.product;
 
+import io.parley.node.writer.Reports;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.sink.WebhookBodies;
@@ -143,6 +144,7 @@ final class Server implements Writes, Transport {
         new Statements(
             new Statements.Parts(views, this, store, data.wholeLog(), tiles, size, time));
     cleaner.holdFor(statements);
+    statements.holdAfter(disk::restored);
     sinks =
         new Sinks(
             new Sinks.Parts(views, this, store, data.groups(), data.polls(), data.groupLag(), time),
@@ -238,8 +240,14 @@ final class Server implements Writes, Transport {
     attempt(() -> repeat(statements::advance));
     attempt(sinks::supervise);
     attempt(() -> data.retention().erasures().forEach(transfers::eraseLateCopies));
+    attempt(this::eraseEqualCopies);
     attempt(() -> repeat(() -> turn(batch -> cleaner.step(batch, batch.now()))));
     attempt(archiver::run);
+  }
+
+  private void eraseEqualCopies() {
+    VersionVector stable = new Reports(status(), () -> cluster.size).stable();
+    data.retention().erasures().forEach(one -> data.retention().eraseLateCopies(one, stable));
   }
 
   private static void repeat(BooleanSupplier step) {

@@ -1,6 +1,13 @@
 package io.parley.node.product;
 
+import io.parley.access.Rights;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.node.transfer.Host;
+import io.parley.api.group.GroupFields;
+import io.parley.api.group.GroupRequest;
+import io.parley.api.group.GroupWrites;
 import io.parley.crdt.Origin;
 import io.parley.group.Groups;
 import io.parley.node.error.ReplicationException;
@@ -173,6 +180,7 @@ final class World implements AutoCloseable {
       long time = company.clock.now() - DAY * (random.nextInt(2) + (force ? 0 : 1));
       String period = LocalDate.ofEpochDay(time / DAY).toString();
       say("close %s at %s%s", period, node.id, force ? " by force" : "");
+      comparison.releaseHold();
       var unused = company.close(node, period, force);
       tick(random.nextInt(5));
       if (company.hasView(node)) {
@@ -277,8 +285,13 @@ final class World implements AutoCloseable {
 
   private void rewind(Server node, long from) {
     say("rewind the sink at %s to %s", node.id, from == 0 ? "the beginning" : Clock.instant(from));
-    comparison.noteSinkReports();
-    node.change(batch -> Groups.rewind(batch, Sinks.groupOf(Company.SINK), from, false));
+    comparison.table.noteReports();
+    String body = "{\"start\":\"%s\"}".formatted(from == 0 ? "beginning" : Clock.instant(from));
+    GroupFields.Body fields = GroupFields.body(body.getBytes(UTF_8));
+    Host.await(
+        GroupWrites.rewind(
+                new GroupRequest(node.data, Rights.ALL, Sinks.groupOf(Company.SINK), fields, null))
+            .toCompletableFuture());
   }
 
   private void redefine() {
@@ -286,6 +299,7 @@ final class World implements AutoCloseable {
     if (company.hasView(node)) {
       say("delete the view");
       node.commit(node.views.deleting(Company.VIEW));
+      comparison.releaseHold();
       model.allowsLoss = true;
     } else {
       say("define the view again");
@@ -342,7 +356,7 @@ final class World implements AutoCloseable {
     if (hq.size > 1) {
       say("rest, restore %s alone, and rest", id);
       company.rest();
-      hq.restart(id, backups.get(hq).backup().disks().get(id).copy());
+      hq.restart(id, backups.get(hq).backup().disks().get(id).restored(company.clock.now()));
       company.rest();
     }
   }

@@ -1,0 +1,141 @@
+package io.parley.node.product;
+
+import static io.parley.node.product.Comparison.copiesOf;
+import static io.parley.node.product.Comparison.counted;
+import static io.parley.node.product.Disagreement.unless;
+
+import io.parley.node.product.Answers.Bounds;
+import io.parley.node.product.Answers.Item;
+import io.parley.node.product.Model.Copy;
+import io.parley.node.product.Model.Sale;
+import io.parley.node.product.Model.State;
+import io.parley.node.sink.SinkStatus;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares the counts of periods' accounts, and of what totals omit, with the model.
+ *
+ * @param present the copies whose bodies the log still has
+ * @param billed the items of all statements
+ * @param totals for all times
+ */
+record AccountCheck(Model model, Set<Copy> present, List<Item> billed, JsonObject totals) {
+  private static final List<String> FATES =
+      List.of("billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost");
+
+  void check(List<JsonObject> periods) {
+    periods.forEach(this::checkAccount);
+    checkOmissions();
+  }
+
+  private void checkAccount(JsonObject period) {
+    JsonObject account = period.getJsonObject("account");
+    checkSum(account);
+    Answers.list(account, "sites").forEach(AccountCheck::checkSum);
+    Bounds bounds = Bounds.of(period);
+    List<Copy> copies =
+        model.copies.stream()
+            .filter(one -> !one.isUndone() && bounds.has(model.time(one)))
+            .toList();
+    long inStatements =
+        billed.stream().filter(one -> one.bounds().equals(bounds)).mapToLong(Item::count).sum();
+    List<Copy> unreadable = select(copies, one -> !model.isReadable(one.sale));
+    List<Copy> inLog = select(copies, present::contains);
+    List<Copy> gone = select(copies, one -> !present.contains(one));
+    List<Copy> live = select(copies, one -> one.state == State.LIVE);
+    // An entry that has never left its site may be counted too.
+    require(period, "received", stored(copies), atMost(copies), copies);
+    require(period, "billed", inStatements, inStatements, copies);
+    require(period, "unbilled", 0, sales(inLog), copies);
+    require(
+        period,
+        "rejected",
+        sales(select(unreadable, one -> live.contains(one) && one.stored > 0)),
+        stored(unreadable),
+        copies);
+    require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);
+    require(period, "lost", 0, model.allowsLoss ? atMost(gone) : 0, copies);
+    require(period, "repeated", 0, stored(select(copies, this::hasTwin)), copies);
+    require(period, "conflicts", 0, stored(select(copies, this::hasRival)), copies);
+  }
+
+  private static void checkSum(JsonObject account) {
+    unless(
+        FATES.stream().anyMatch(account::isNull)
+            ? account.isNull("received")
+            : FATES.stream().mapToInt(account::getInt).sum() == account.getInt("received", -1),
+        "an account adds up",
+        account);
+  }
+
+  /** A count may be unknown only if some entry is gone, and the model's limits bind all others. */
+  private void require(JsonObject period, String name, long min, long max, List<Copy> copies) {
+    JsonObject account = period.getJsonObject("account");
+    unless(
+        account.isNull(name)
+            ? !present.containsAll(model.copies)
+            : min <= account.getInt(name) && account.getInt(name) <= max,
+        "an account has what was " + name,
+        min,
+        "to",
+        max,
+        copies,
+        period);
+  }
+
+  private void checkOmissions() {
+    JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
+    List<Copy> unreadable = select(List.copyOf(present), one -> !model.isReadable(one.sale));
+    unless(
+        omitted.getInt("rejected", 0) == sales(unreadable),
+        "totals count what is rejected",
+        unreadable,
+        totals);
+    List<Copy> beaten = new ArrayList<>();
+    for (List<Copy> event : model.events()) {
+      Optional<Sale> winner =
+          counted(event, billed, "a statement")
+              .or(() -> counted(event, Answers.items(totals), "a total"));
+      beaten.addAll(
+          select(
+              event,
+              one ->
+                  present.contains(one)
+                      && model.isReadable(one.sale)
+                      && !winner.equals(Optional.of(one.sale))));
+    }
+    unless(
+        omitted.getInt("conflicts", 0) == sales(beaten), "totals count conflicts", beaten, totals);
+  }
+
+  private boolean hasTwin(Copy copy) {
+    return stored(select(model.copies, one -> one.sale.equals(copy.sale))) > 1;
+  }
+
+  private boolean hasRival(Copy copy) {
+    return model.eventOf(copy).stream().anyMatch(one -> !one.sale.equals(copy.sale));
+  }
+
+  private static List<Copy> select(List<Copy> copies, Predicate<Copy> wanted) {
+    return copies.stream().filter(wanted).toList();
+  }
+
+  private static long sales(List<Copy> copies) {
+    return copies.stream().map(one -> one.sale).distinct().count();
+  }
+
+  private static long stored(List<Copy> copies) {
+    return copies.stream().mapToLong(one -> one.stored).sum();
+  }
+
+  private static long atMost(List<Copy> copies) {
+    return copies.stream().mapToLong(one -> Math.max(1, one.stored)).sum();
+  }
+}
