@@ -88,7 +88,7 @@ final class SinkParser {
       throw wrong("view", all.get("view"), "it only with sql; give a webhook streams");
     }
     String view = text("view", all.get("view"), "the name of a view");
-    ViewDefinition reads = views.apply(view).withoutGrace();
+    ViewDefinition reads = views.apply(view).forTables();
     return new SinkDefinition(reads.streams(), view, reads, destination);
   }
 

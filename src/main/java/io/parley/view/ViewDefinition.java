@@ -150,6 +150,11 @@ public record ViewDefinition(
         streams, where, time, zone, key, fields, values, period, null, closed);
   }
 
+  /** What makes a table's rows. The bounds of closed periods are no part of it. */
+  public ViewDefinition forTables() {
+    return withoutGrace().with(ClosedBounds.NONE);
+  }
+
   /** Whether it reads anything from payloads, which must then be JSON. */
   boolean readsPayload() {
     return !where.isEmpty()

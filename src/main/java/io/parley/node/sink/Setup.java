@@ -53,7 +53,7 @@ record Setup(
     if (view != null
         && views.all().stream()
             .filter(one -> one.name().equals(view) && one.isServed())
-            .noneMatch(one -> one.definition().withoutGrace().equals(definition.reads()))) {
+            .noneMatch(one -> one.definition().forTables().equals(definition.reads()))) {
       return "View \"%s\" was changed or deleted. Restore it, or delete the sink, drop its table and define it again"
           .formatted(view);
     }
