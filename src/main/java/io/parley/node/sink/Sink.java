@@ -51,6 +51,12 @@ final class Sink {
   private volatile @Nullable String erasureProblem;
   private volatile RemovalSet.Erasures erased = RemovalSet.Erasures.NONE;
 
+  /**
+   * Whether this node has compared the table with its log since it started. After a restore, only a
+   * node itself knows that writes of its own are lost, and not merely under way.
+   */
+  private volatile boolean compared;
+
   /** For {@link #supervise} alone. */
   private final SoleLease lease;
 
@@ -109,7 +115,7 @@ final class Sink {
         group != null
             && lease.keep(
                 group, parts.self(), problem == null && !notes.paused() && isMyTurn(group, notes));
-    if (sending || hasErasuresToApply()) {
+    if (sending || needsUpkeep()) {
       task.ask();
     }
   }
@@ -126,6 +132,10 @@ final class Sink {
     return setup.mayHaveTable() && !erased.includes(parts.views().removals().erasures());
   }
 
+  private boolean needsUpkeep() {
+    return hasErasuresToApply() || (!compared && setup.mayHaveTable() && setup.target() != null);
+  }
+
   private void work() {
     do {
       erase();
@@ -139,16 +149,17 @@ final class Sink {
   /** Every node erases, because only it knows that it will not send those entries any more. */
   private void erase() {
     Target target = setup.target();
-    if (target == null || retired || !hasErasuresToApply() || !isDue(nextErasure)) {
+    if (target == null || retired || !needsUpkeep() || !isDue(nextErasure)) {
       return;
     }
     Target.Past past = parts.past();
     try {
       target.erase(past);
       erased = past.erasures();
+      compared = true;
       erasureProblem = null;
     } catch (TargetException e) {
-      erasureProblem = "This node cannot erase rows. " + e.getMessage();
+      erasureProblem = hasErasuresToApply() ? "This node cannot erase rows. " + e.getMessage() : null;
       nextErasure = parts.time().getAsLong() + IDLE;
     }
     recordLoss(target);
