@@ -26,11 +26,11 @@ import java.util.stream.Stream;
  * @param billed the items of all statements
  * @param totals for all times
  */
-record AccountCheck(Model model, Set<Copy> present, List<Item> billed, JsonObject totals) {
+record AccountCheck(Model model, Set<Copy> present, List<JsonObject> periods, List<Item> billed, JsonObject totals) {
   private static final List<String> FATES =
       List.of("billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost");
 
-  void check(List<JsonObject> periods) {
+  void check() {
     periods.forEach(this::checkAccount);
     checkOmissions();
   }
@@ -40,10 +40,9 @@ record AccountCheck(Model model, Set<Copy> present, List<Item> billed, JsonObjec
     checkSum(account);
     Answers.list(account, "sites").forEach(AccountCheck::checkSum);
     Bounds bounds = Bounds.of(period);
-    List<Copy> copies =
-        model.copies.stream()
-            .filter(one -> !one.isUndone() && bounds.has(model.time(one)))
-            .toList();
+    List<Copy> copies = select(model.copies, one -> bounds.has(model.time(one)));
+    List<Copy> certain =
+        select(copies, one -> present.contains(one) || !isReportedWhereAppended(one, period));
     long inStatements =
         billed.stream().filter(one -> one.bounds().equals(bounds)).mapToLong(Item::count).sum();
     List<Copy> unreadable = select(copies, one -> !model.isReadable(one.sale));
@@ -51,19 +50,25 @@ record AccountCheck(Model model, Set<Copy> present, List<Item> billed, JsonObjec
     List<Copy> gone = select(copies, one -> !present.contains(one));
     List<Copy> live = select(copies, one -> one.state == State.LIVE);
     // An entry that has never left its site may be counted too.
-    require(period, "received", stored(copies), atMost(copies), copies);
+    require(period, "received", stored(certain), atMost(copies), copies);
     require(period, "billed", inStatements, inStatements, copies);
     require(period, "unbilled", 0, sales(inLog), copies);
     require(
         period,
         "rejected",
-        sales(select(unreadable, one -> live.contains(one) && one.stored > 0)),
+        sales(select(unreadable, one -> live.contains(one) && certain.contains(one) && one.stored > 0)),
         stored(unreadable),
         copies);
     require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);
     require(period, "lost", 0, model.allowsLoss ? atMost(gone) : 0, copies);
     require(period, "repeated", 0, stored(select(copies, this::hasTwin)), copies);
     require(period, "conflicts", 0, stored(select(copies, this::hasRival)), copies);
+  }
+
+  private boolean isReportedWhereAppended(Copy copy, JsonObject period) {
+    return Comparison.inPlaceOf(period, copy, periods)
+        .filter(other -> other.getJsonObject("account").isNull("received"))
+        .isPresent();
   }
 
   private static void checkSum(JsonObject account) {

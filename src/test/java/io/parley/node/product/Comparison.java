@@ -101,7 +101,7 @@ final class Comparison {
 
   /** The names of all days that can have a sale, whatever the zone's offset. */
   private List<String> days() {
-    LongSummaryStatistics times = model.copies.stream().mapToLong(model::time).summaryStatistics();
+    LongSummaryStatistics times = model.copies.stream().flatMapToLong(one -> LongStream.of(model.time(one), one.appended)).summaryStatistics();
     long hour = Clock.micros(Duration.ofHours(1));
     return times.getCount() == 0
         ? List.of()
@@ -139,7 +139,7 @@ final class Comparison {
       checkStatements(answers.allStatements(), allClosed);
       checkTotals(answers, "");
       checkTotals(answers, "&window=day");
-      new AccountCheck(model, present, billed, answers.totals("by=sale,key,site")).check(periods);
+      new AccountCheck(model, present, periods, billed, answers.totals("by=sale,key,site")).check();
     }
     table.check(present);
     noteRareCases();
@@ -299,10 +299,30 @@ final class Comparison {
   }
 
   private boolean isInPartialPeriod(List<Copy> event) {
-    return periods.stream()
-        .filter(Comparison::isPartial)
-        .map(Bounds::of)
-        .anyMatch(bounds -> event.stream().anyMatch(one -> bounds.has(model.time(one))));
+    for (Copy copy : event) {
+      JsonObject own = periodAt(model.time(copy), periods);
+      if (isPartial(own) || inPlaceOf(own, copy, periods).filter(Comparison::isPartial).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * If an entry is gone before the view has read it, nobody knows its time. It is then reported in
+   * the periods that were open at its append, because it would otherwise mark every closed one.
+   *
+   * @return the period of the append, if the entry's own was closed by then
+   */
+  static Optional<JsonObject> inPlaceOf(JsonObject own, Copy copy, List<JsonObject> periods) {
+    return Answers.list(own, "statements").stream()
+        .findFirst()
+        .filter(first -> Clock.micros(first.getString("opened")) < copy.appended)
+        .map(first -> periodAt(copy.appended, periods));
+  }
+
+  private static JsonObject periodAt(long time, List<JsonObject> periods) {
+    return periods.stream().filter(one -> Bounds.of(one).has(time)).findFirst().orElseThrow();
   }
 
   /** Whether the event never reached headquarters, and the status of its site says so. */
