@@ -1,6 +1,5 @@
 package io.parley.node.product;
 
-import static io.parley.node.product.Comparison.copiesOf;
 import static io.parley.node.product.Comparison.counted;
 import static io.parley.node.product.Disagreement.unless;
 
@@ -9,7 +8,6 @@ import io.parley.node.product.Answers.Item;
 import io.parley.node.product.Model.Copy;
 import io.parley.node.product.Model.Sale;
 import io.parley.node.product.Model.State;
-import io.parley.node.sink.SinkStatus;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Compares the counts of periods' accounts, and of what totals omit, with the model.
@@ -26,7 +23,12 @@ import java.util.stream.Stream;
  * @param billed the items of all statements
  * @param totals for all times
  */
-record AccountCheck(Model model, Set<Copy> present, List<JsonObject> periods, List<Item> billed, JsonObject totals) {
+record AccountCheck(
+    Model model,
+    Set<Copy> present,
+    List<JsonObject> periods,
+    List<Item> billed,
+    JsonObject totals) {
   private static final List<String> FATES =
       List.of("billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost");
 
@@ -56,7 +58,9 @@ record AccountCheck(Model model, Set<Copy> present, List<JsonObject> periods, Li
     require(
         period,
         "rejected",
-        sales(select(unreadable, one -> live.contains(one) && certain.contains(one) && one.stored > 0)),
+        sales(
+            select(
+                unreadable, one -> live.contains(one) && certain.contains(one) && one.stored > 0)),
         stored(unreadable),
         copies);
     require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);

@@ -101,7 +101,10 @@ final class Comparison {
 
   /** The names of all days that can have a sale, whatever the zone's offset. */
   private List<String> days() {
-    LongSummaryStatistics times = model.copies.stream().flatMapToLong(one -> LongStream.of(model.time(one), one.appended)).summaryStatistics();
+    LongSummaryStatistics times =
+        model.copies.stream()
+            .flatMapToLong(one -> LongStream.of(model.time(one), one.appended))
+            .summaryStatistics();
     long hour = Clock.micros(Duration.ofHours(1));
     return times.getCount() == 0
         ? List.of()
@@ -301,7 +304,8 @@ final class Comparison {
   private boolean isInPartialPeriod(List<Copy> event) {
     for (Copy copy : event) {
       JsonObject own = periodAt(model.time(copy), periods);
-      if (isPartial(own) || inPlaceOf(own, copy, periods).filter(Comparison::isPartial).isPresent()) {
+      if (isPartial(own)
+          || inPlaceOf(own, copy, periods).filter(Comparison::isPartial).isPresent()) {
         return true;
       }
     }

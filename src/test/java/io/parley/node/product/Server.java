@@ -1,6 +1,5 @@
 package io.parley.node.product;
 
-import io.parley.node.writer.Reports;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.sink.WebhookBodies;
@@ -34,6 +33,7 @@ import io.parley.node.transfer.Host;
 import io.parley.node.transfer.SharedRecords;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Operation;
+import io.parley.node.writer.Reports;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Changes;

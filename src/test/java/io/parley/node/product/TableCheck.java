@@ -4,20 +4,15 @@ import static io.parley.node.product.Comparison.copiesOf;
 import static io.parley.node.product.Comparison.counted;
 import static io.parley.node.product.Disagreement.unless;
 
-import io.parley.node.product.Answers.Bounds;
 import io.parley.node.product.Answers.Item;
 import io.parley.node.product.Model.Copy;
 import io.parley.node.product.Model.Sale;
 import io.parley.node.product.Model.State;
 import io.parley.node.sink.SinkStatus;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Compares the table with the model. The sink's status must report each difference. */
 final class TableCheck {

@@ -1,20 +1,18 @@
 package io.parley.node.product;
 
-import io.parley.access.Rights;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.node.transfer.Host;
+import io.parley.access.Rights;
 import io.parley.api.group.GroupFields;
 import io.parley.api.group.GroupRequest;
 import io.parley.api.group.GroupWrites;
 import io.parley.crdt.Origin;
-import io.parley.group.Groups;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.product.Model.Copy;
 import io.parley.node.product.Model.Sale;
 import io.parley.node.sink.Sinks;
 import io.parley.node.state.Appended;
+import io.parley.node.transfer.Host;
 import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
