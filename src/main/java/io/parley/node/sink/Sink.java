@@ -159,7 +159,8 @@ final class Sink {
       compared = true;
       erasureProblem = null;
     } catch (TargetException e) {
-      erasureProblem = hasErasuresToApply() ? "This node cannot erase rows. " + e.getMessage() : null;
+      erasureProblem =
+          hasErasuresToApply() ? "This node cannot erase rows. " + e.getMessage() : null;
       nextErasure = parts.time().getAsLong() + IDLE;
     }
     recordLoss(target);
