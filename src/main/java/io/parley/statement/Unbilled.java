@@ -22,9 +22,7 @@ public final class Unbilled {
   /** Gets each row that the statement bills. */
   @FunctionalInterface
   public interface Observer {
-    /**
-     * @param rules the earliest by which it counts; see {@link Heading#rules}
-     */
+    /** The rules are the earliest by which the row counts; see {@link Heading#rules}. */
     void accept(ViewRow row, int rules);
   }
 

@@ -32,6 +32,7 @@ import io.parley.node.statement.Statements;
 import io.parley.node.transfer.Host;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Operation;
+import io.parley.node.writer.Reports;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Changes;
@@ -143,6 +144,7 @@ final class Server implements Writes, Transport {
         new Statements(
             new Statements.Parts(views, this, store, data.wholeLog(), tiles, size, time));
     cleaner.holdFor(statements);
+    statements.holdAfter(disk::restored);
     sinks =
         new Sinks(
             new Sinks.Parts(
@@ -246,8 +248,14 @@ final class Server implements Writes, Transport {
     attempt(() -> repeat(statements::advance));
     attempt(sinks::supervise);
     attempt(() -> data.retention().erasures().forEach(transfers::eraseLateCopies));
+    attempt(this::eraseEqualCopies);
     attempt(() -> repeat(() -> turn(batch -> cleaner.step(batch, batch.now()))));
     attempt(archiver::run);
+  }
+
+  private void eraseEqualCopies() {
+    VersionVector stable = new Reports(status(), () -> cluster.size).stable();
+    data.retention().erasures().forEach(one -> data.retention().eraseLateCopies(one, stable));
   }
 
   private static void repeat(BooleanSupplier step) {
