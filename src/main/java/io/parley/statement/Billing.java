@@ -92,6 +92,8 @@ public final class Billing {
   }
 
   /**
+   * Works for any row that the cursor covers.
+   *
    * @param copies all rows of the view with its identity. May be empty if there is no other
    */
   public Verdict judge(ViewRow row, List<ViewRow> copies) {

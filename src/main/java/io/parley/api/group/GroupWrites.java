@@ -118,6 +118,7 @@ public final class GroupWrites {
     ToLongFunction<WriteBatch> from = GroupFields.timestamp(start);
     boolean discardState = fields.flag("discardState").orElse(false);
     EntryTimes times = request.data().groups().parkedTimes(group);
+    boolean overrun = !request.data().overruns().of(List.of(group)).get(0).isEmpty();
     Skipped.Count count =
         request.data().groupLag().skippedBy(group, GroupFields.time(start).orElse(Long.MAX_VALUE));
     return request.once(
@@ -131,7 +132,7 @@ public final class GroupWrites {
           batch.together(
               () -> {
                 Groups.rewind(batch, group.name(), time, discardState, times);
-                Rewinds.record(batch, ended, cursor, Math.max(0, time), skipped);
+                Rewinds.record(batch, ended, cursor, Math.max(0, time), skipped, overrun);
               });
           JsonObjectBuilder json = GroupJson.summary(Group.get(batch, group.name()));
           return skipped.entries() == 0 ? json : json.add("skipped", GroupJson.skipped(skipped));

@@ -71,6 +71,11 @@ public final class GroupLag {
     return Skipped.count(group, start, log, writer.state().version());
   }
 
+  /** The group's entries from a time until before its start that a cursor does not cover. */
+  public Skipped before(Group group, long from, VersionVector cursor) {
+    return Skipped.before(group, from, log, cursor, writer.state().version());
+  }
+
   private Report report(Group group, Backlog.Budget budget, ArchivedCounts archived) {
     ReplicaState state = writer.state();
     // Only the headers above the cut can be counted.

@@ -62,6 +62,14 @@ public record Skipped(long entries, boolean exact, long oldest) {
     };
   }
 
+  static Skipped before(
+      Group group, long from, WholeLog log, VersionVector cursor, VersionVector here) {
+    long start = group.definition().from();
+    EntryFilter filter =
+        new EntryFilter(group.definition().filter().streams(), null, from, Math.max(from, start));
+    return scan(filter, List.of(cursor), log, cursor, here, MAX_PAGES);
+  }
+
   private static List<VersionVector> cursors(Group group) {
     return group.partitions().stream().map(one -> one.latest().cursor()).toList();
   }
@@ -73,9 +81,17 @@ public record Skipped(long entries, boolean exact, long oldest) {
 
   private static Skipped scan(
       Group group, long start, WholeLog log, VersionVector from, VersionVector upTo, int pages) {
-    List<VersionVector> cursors = cursors(group);
+    return scan(filter(group, start), cursors(group), log, from, upTo, pages);
+  }
+
+  private static Skipped scan(
+      EntryFilter filter,
+      List<VersionVector> cursors,
+      WholeLog log,
+      VersionVector from,
+      VersionVector upTo,
+      int pages) {
     VersionVector least = cursors.stream().reduce(VersionVector::minimum).orElseThrow().merge(from);
-    EntryFilter filter = filter(group, start);
     Skipped found = NONE;
     int left = pages;
     for (Origin origin : upTo.above(least).keySet()) {

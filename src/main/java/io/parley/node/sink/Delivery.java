@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -104,6 +105,7 @@ final class Delivery {
    * @param storeIdle whether to store a cursor that has passed nothing to deliver
    */
   boolean run(boolean storeIdle) throws TargetException {
+    Optional.ofNullable(notes.lateSkips()).ifPresent(late -> late.count(parts, sink, group));
     Target.Past past = parts.past();
     moved = past.moved();
     VersionVector acknowledged = moved.correct(partition.latest().cursor());
@@ -177,10 +179,7 @@ final class Delivery {
                 () -> {
                   Group.get(batch, group.name()).requireEpoch(group.epoch().toString());
                   Groups.rewind(batch, group.name(), start, false, times);
-                  Rewinds.record(batch, group, VersionVector.EMPTY, start, Skipped.NONE);
-                  if (expired) {
-                    Notes.overrun(batch, sink);
-                  }
+                  Rewinds.record(batch, group, VersionVector.EMPTY, start, Skipped.NONE, expired);
                 }));
   }
 

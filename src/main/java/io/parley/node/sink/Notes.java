@@ -31,6 +31,7 @@ record Notes(
     long overrun,
     @Nullable EntryRef aside,
     Rewinds rewinds,
+    @Nullable LateSkips lateSkips,
     Target.Loss loss) {
   private static final String KIND = "sink-note";
   private static final String PAUSE = ".pause";
@@ -38,6 +39,7 @@ record Notes(
   private static final String OVERRUN = ".overrun";
   private static final String ASIDE = ".aside";
   private static final String REWINDS = ".rewinds";
+  private static final String LATE_SKIPS = ".late-skips";
   private static final String LOST_ROWS = ".lost-rows";
   private static final String LOST_ERASURES = ".lost-erasures";
   private static final int MAX_ERROR_CHARS = 1500;
@@ -53,6 +55,7 @@ record Notes(
     Definition overrun = all.get(sink + OVERRUN);
     Definition aside = all.get(sink + ASIDE);
     Definition rewinds = all.get(sink + REWINDS);
+    Definition late = all.get(sink + LATE_SKIPS);
     Definition rows = all.get(sink + LOST_ROWS);
     Definition erasures = all.get(sink + LOST_ERASURES);
     return new Notes(
@@ -64,6 +67,7 @@ record Notes(
             ? null
             : EntryRef.parse(String.valueOf(DefinitionJson.parse(aside.json()).get("ref"))),
         rewinds == null ? Rewinds.NONE : Rewinds.read(rewinds.json()),
+        late == null ? null : LateSkips.read(late.json()),
         new Target.Loss(
             rows == null ? 0 : Long.parseLong(rows.json()),
             erasures != null && erasures.time() >= epoch));
@@ -134,6 +138,23 @@ record Notes(
     DefinitionService.record(batch, KIND, sink + REWINDS, change.apply(before).json());
   }
 
+  static void lateSkips(WriteBatch batch, String sink, LateSkips more) {
+    LateSkips all =
+        DefinitionService.present(batch, KIND, sink + LATE_SKIPS)
+            .map(note -> LateSkips.read(note.json()).plus(more))
+            .orElse(more);
+    DefinitionService.record(batch, KIND, sink + LATE_SKIPS, all.json());
+  }
+
+  /** Deletes the note, and returns whether there was one. */
+  static boolean takeLateSkips(WriteBatch batch, String sink) {
+    boolean present = DefinitionService.present(batch, KIND, sink + LATE_SKIPS).isPresent();
+    if (present) {
+      DefinitionService.record(batch, KIND, sink + LATE_SKIPS, null);
+    }
+    return present;
+  }
+
   static void lost(WriteBatch batch, String sink, Target.Loss loss) {
     DefinitionService.record(batch, KIND, sink + LOST_ROWS, Long.toString(loss.rows()));
     if (loss.erasures()) {
@@ -142,7 +163,8 @@ record Notes(
   }
 
   static void delete(WriteBatch batch, String sink) {
-    for (String note : List.of(PAUSE, FAILURE, OVERRUN, ASIDE, REWINDS, LOST_ROWS, LOST_ERASURES)) {
+    for (String note :
+        List.of(PAUSE, FAILURE, OVERRUN, ASIDE, REWINDS, LATE_SKIPS, LOST_ROWS, LOST_ERASURES)) {
       if (DefinitionService.present(batch, KIND, sink + note).isPresent()) {
         DefinitionService.record(batch, KIND, sink + note, null);
       }

@@ -31,13 +31,31 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
   /**
    * Call it in the batch of a rewind, with the group and its cursor from before. It ignores other
    * groups.
+   *
+   * @param overrun whether a hard limit has overtaken that cursor, which no sender will notice now
    */
   public static void record(
-      WriteBatch batch, Group ended, VersionVector cursor, long start, Skipped skipped) {
+      WriteBatch batch,
+      Group ended,
+      VersionVector cursor,
+      long start,
+      Skipped skipped,
+      boolean overrun) {
     GroupService.sinkOf(batch::named, ended.name())
         .ifPresent(
-            sink ->
-                Notes.rewound(batch, sink, before -> before.after(ended, cursor, start, skipped)));
+            sink -> {
+              Notes.rewound(batch, sink, before -> before.after(ended, cursor, start, skipped));
+              if (start > ended.definition().from()) {
+                Notes.lateSkips(
+                    batch,
+                    sink,
+                    new LateSkips(
+                        ended.definition().from(), batch.result().version().merge(cursor)));
+              }
+              if (overrun) {
+                Notes.overrun(batch, sink);
+              }
+            });
   }
 
   private Rewinds after(Group ended, VersionVector cursor, long start, Skipped more) {
@@ -53,6 +71,11 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
         progressed ? cursor : delivered,
         left.plus(more),
         more.entries() > 0 ? start : Math.min(start, skippedBefore));
+  }
+
+  /** With further skipped entries, all of which are before a time. */
+  Rewinds plus(Skipped more, long before) {
+    return new Rewinds(earliest, delivered, skipped.plus(more), Math.max(skippedBefore, before));
   }
 
   static Rewinds read(String json) {
@@ -82,7 +105,7 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
   }
 
   /** A note is small. The origins with the most writes show best whether a table is older. */
-  private static VersionVector sample(VersionVector cursor) {
+  static VersionVector sample(VersionVector cursor) {
     return VersionVector.of(
         cursor.asMap().entrySet().stream()
             .sorted(Map.Entry.<Origin, Long>comparingByValue().reversed())

@@ -251,6 +251,17 @@ class WebhookSinkTest {
   }
 
   @Test
+  void aRewindReportsWhatAHardLimitHasTakenBeforeAnySenderNoticed() {
+    a.put(SINK, definition("").replace("{'streams", "{'paused':true,'streams"));
+    a.limit(RetentionLimits.NONE, ONE);
+    append(1, 2, 3);
+    run(10);
+    assertEquals(0, sink().overrun());
+    a.rewind(SINK, "now");
+    assertTrue(sink().overrun() > 0);
+  }
+
+  @Test
   void entriesThatAHardLimitHasTakenAreReportedUntilARewind() {
     a.put(SINK, definition("").replace("{'streams", "{'paused':true,'streams"));
     a.limit(RetentionLimits.NONE, ONE);
