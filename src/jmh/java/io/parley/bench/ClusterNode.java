@@ -178,7 +178,8 @@ final class ClusterNode implements AutoCloseable {
                 states,
                 () -> {},
                 () -> false,
-                cut -> false));
+                cut -> false,
+                batch -> {}));
 
     transport.subscribe(new Membership(writer), writer::mail, () -> {});
     transport.start();
