@@ -59,35 +59,33 @@ public final class Unbilled {
 
   /** Gives an observer the rows that count, and accounts for all others. */
   public Found forEach(Observer observer) {
-    Account.Builder account = new Account.Builder();
-    long gone = addTraces(account);
+    Account gone = traces();
+    Account.Builder account = new Account.Builder().add(gone);
     Scan scan = new Scan(account, observer);
     chunks.forEach(scan::add);
-    if (addTraces(new Account.Builder()) != gone) {
+    Account now = traces();
+    if (!now.equals(gone)) {
       // A row that has left meanwhile may or may not have been passed.
       account.addAnywhere(Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
-      account.addAnywhere(lost() ? Fates.unknown(Fate.LOST) : Fates.NONE);
+      if (now.total().count(Fate.LOST) != gone.total().count(Fate.LOST)) {
+        account.addAnywhere(Fates.unknown(Fate.LOST));
+      }
     }
     return new Found(account.build(), scan.repeats);
   }
 
-  private boolean lost() {
-    return rows.spans(period).stream().anyMatch(span -> span.gone().count(Fate.LOST) > 0);
-  }
-
-  private long addTraces(Account.Builder account) {
-    long[] count = {0};
+  private Account traces() {
+    Account.Builder account = new Account.Builder();
     rows.forEachTrace(
         period,
         chunk -> {
           for (Trace trace : chunk) {
             if (trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base)) {
               account.add(trace.site(), Fates.of(trace.fate(), 1));
-              count[0]++;
             }
           }
         });
-    return count[0];
+    return account.build();
   }
 
   private final class Scan {

@@ -169,9 +169,7 @@ public final class Statements implements StatementHolds {
             e);
       }
     }
-    String stream = StatementStreams.of(name);
-    if (parts.log().local().streams().containsKey(stream)
-        || parts.log().counts().streams().contains(stream)) {
+    if (Views.hasStatements(name, parts.log())) {
       String obstacle = Catalog.obstacle(catalog.chain(name), definition);
       if (obstacle != null) {
         throw new MergeConflictException("view \"%s\": %s".formatted(name, obstacle));

@@ -80,7 +80,19 @@ public final class Views {
             new Directory(rows, generation, this::commit),
             log.index(),
             writer::state,
-            () -> new RemovalSet(erasures.get(), expiries.get()));
+            () -> new RemovalSet(erasures.get(), expiries.get()),
+            view -> unguarded(view, log));
+  }
+
+  /** Before a view's first statement, a node that lacks its definition may expire anything. */
+  private long unguarded(String view, WholeLog log) {
+    return hasStatements(view, log) ? Overruns.since(this, view, 0) : Long.MAX_VALUE;
+  }
+
+  /** Whether the log has entries of a view's statements, here or in the archive. */
+  public static boolean hasStatements(String view, WholeLog log) {
+    String stream = StatementStreams.of(view);
+    return log.local().streams().containsKey(stream) || log.counts().streams().contains(stream);
   }
 
   /** Takes note of a commit, without blocking. */

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +50,16 @@ public final class Indexer {
    * What it needs of the node.
    *
    * @param log reads through to the archive
+   * @param unguarded for a view's name, the timestamp up to which entries may have expired without
+   *     waiting for its statements
    */
   public record Source(
       SortedRows rows,
       Directory directory,
       LogIndex log,
       Supplier<ReplicaState> state,
-      Supplier<RemovalSet> removals) {}
+      Supplier<RemovalSet> removals,
+      ToLongFunction<String> unguarded) {}
 
   /** The outcome of a step. */
   public enum Step {
@@ -168,7 +172,7 @@ public final class Indexer {
     RowWriter writer = new RowWriter(now.view, now.keys, draft);
     boolean erasing = now.removals.isErasing();
     Map<Key, Optional<ErasureCell>> removed = now.removals.next(now.counts.keySet(), STEP_ROWS);
-    writer.remove(removed);
+    writer.remove(removed, view.period() == null ? 0 : source.unguarded().applyAsLong(name));
     if (erasing && !removed.isEmpty()) {
       draft.erases();
     }

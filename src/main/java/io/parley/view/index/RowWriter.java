@@ -59,8 +59,12 @@ final class RowWriter {
     }
   }
 
-  /** Removes rows by their positions, each with its erasure, or without one if it has expired. */
-  void remove(Map<Key, Optional<ErasureCell>> removed) {
+  /**
+   * Removes rows by their positions, each with its erasure, or without one if it has expired.
+   *
+   * @param unguarded see {@link Indexer.Source#unguarded}
+   */
+  void remove(Map<Key, Optional<ErasureCell>> removed, long unguarded) {
     Set<Key> positions = removed.keySet();
     draft.load(positions.stream().map(keys.rows()::plus).toList());
     draft.load(identities(positions.stream().map(this::row)));
@@ -76,19 +80,24 @@ final class RowWriter {
       changeCopies(row, copies -> copies.remove(position));
       one.getValue()
           .ifPresentOrElse(
-              erasure -> periods.erased(row, erasure), () -> periods.gone(row, expired(row)));
+              erasure -> periods.erased(row, erasure),
+              () -> periods.gone(row, expired(row, unguarded)));
     }
   }
 
   /** The fate of a row that has expired before a statement has read it. */
-  private Fate expired(ViewRow row) {
+  private Fate expired(ViewRow row, long unguarded) {
     Key identity = row.identity();
     if (row.copied()
         && identity != null
         && new Copies(draft.get(keys.identity(identity))).hasContentOf(row.sighting())) {
       return Fate.REPEATED;
     }
-    return row.status() == Status.COUNTED ? Fate.LOST : row.status().fate();
+    if (row.status() != Status.COUNTED) {
+      return row.status().fate();
+    }
+    // If retention has waited, the row repeats one whose statement the rows do not follow yet.
+    return identity != null && row.stamp().timestamp() > unguarded ? Fate.REPEATED : Fate.LOST;
   }
 
   /** See {@link Ruling.Pin}. A row may have been removed meanwhile. */
