@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.EveryCopy;
 import io.parley.replica.internal.IdentityIndex;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,6 +74,9 @@ final class FeedDuplicates {
       return Verdict.UNKNOWN;
     }
     caughtUp.add(after);
+    if (lost instanceof EveryCopy) {
+      return Verdict.NEW;
+    }
     Verdict verdict = Verdict.NEW;
     for (Entry copy : others(entry, identity)) {
       if (!isSelected(copy)

@@ -30,6 +30,9 @@ public interface NodeLog {
   /** An entry above the cut, perhaps without its body. */
   Optional<Entry> header(EntryRef ref);
 
+  /** As {@link #header}, but also from the archive. */
+  Optional<Entry> anyHeader(EntryRef ref);
+
   /** The first entry above the cut that was appended after a time, up to a version. */
   Optional<Entry> firstAfter(Origin origin, long time, long upTo);
 }

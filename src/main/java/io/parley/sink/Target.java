@@ -25,6 +25,14 @@ public interface Target {
   int batch();
 
   /**
+   * Whether it decides itself which entry with an identity counts. It then needs every copy,
+   * because the one that the feed would choose may have expired.
+   */
+  default boolean choosesCopies() {
+    return false;
+  }
+
+  /**
    * Makes {@link #open} fail as {@link TargetException.Kind#EMPTIED} if the target keeps entries,
    * and has lost some of those that were delivered up to this cursor, before a rewind.
    */

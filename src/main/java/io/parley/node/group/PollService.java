@@ -23,6 +23,7 @@ import io.parley.replica.ReplayCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
+import io.parley.replica.internal.EveryCopy;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.replica.internal.StatementStreams;
 import java.time.Duration;
@@ -102,11 +103,22 @@ public final class PollService {
   private final Writes writer;
   private final Store store;
   private final LogIndex index;
+  private final boolean everyCopy;
 
   public PollService(Writes writer, Store store, LogIndex index) {
+    this(writer, store, index, false);
+  }
+
+  private PollService(Writes writer, Store store, LogIndex index, boolean everyCopy) {
+    this.everyCopy = everyCopy;
     this.writer = writer;
     this.store = store;
     this.index = index;
+  }
+
+  /** A service whose polls skip no duplicates and mark no conflicts. */
+  public PollService withEveryCopy() {
+    return new PollService(writer, store, index, true);
   }
 
   /**
@@ -237,7 +249,7 @@ public final class PollService {
             cursors,
             partitions,
             filter,
-            writer.lostWrites(),
+            everyCopy ? new EveryCopy(writer.lostWrites()) : writer.lostWrites(),
             max - items.size(),
             bytes);
     if (ends.stopBefore(state.version())) {

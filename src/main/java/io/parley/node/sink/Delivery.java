@@ -187,7 +187,8 @@ final class Delivery {
     PollService.Request request =
         new PollService.Request(
             parts.self(), null, new TreeMap<>(Map.of(0, start)), replay, PAGE, Duration.ZERO);
-    return parts.polls().open(() -> group, request, parts.time()).read();
+    PollService polls = target.choosesCopies() ? parts.polls().withEveryCopy() : parts.polls();
+    return polls.open(() -> group, request, parts.time()).read();
   }
 
   /**

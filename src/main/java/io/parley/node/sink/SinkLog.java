@@ -63,6 +63,19 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
     return first(later, origin, state().cuts().get(origin), upTo);
   }
 
+  @Override
+  public Optional<Entry> anyHeader(EntryRef ref) {
+    return ref.isCoveredBy(state().cuts())
+        ? parts
+            .groups()
+            .log()
+            .index()
+            .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+            .stream()
+            .findFirst()
+        : header(ref);
+  }
+
   private Optional<Entry> first(EntryFilter filter, Origin origin, long after, long upTo) {
     return after >= upTo || upTo > state().version(origin)
         ? Optional.empty()

@@ -70,8 +70,14 @@ final class Restores {
     State state = positions.read().orElseThrow();
     boolean lostErasures = false;
     Set<Origin> due = due(state);
-    for (Origin origin : due) {
-      if (repair(origin, table, positions)) {
+    for (Origin origin : List.copyOf(due)) {
+      List<Table.Mark> last = table.marks(origin, Long.MAX_VALUE, 1);
+      // After a rewind, the table has rows beyond its cursor, which this node may yet receive.
+      if (!last.isEmpty() && isAwaited(origin, last.get(0).version(), reached(state))) {
+        due.remove(origin);
+        last = List.of();
+      }
+      if (repair(origin, last, table, positions)) {
         long erased = state.owner().times().get(origin);
         lostErasures |=
             erased > 0
@@ -86,20 +92,35 @@ final class Restores {
     compared.addAll(finding.compared());
   }
 
-  /** Returns whether the table had seen another history of the origin. */
-  private boolean repair(Origin origin, Table table, Positions positions) throws SQLException {
+  private boolean isAwaited(Origin origin, long version, VersionVector reached) {
+    return version > log.state().version(origin)
+        && !log.hasLost(origin, Math.max(version, reached.get(origin)));
+  }
+
+  /** Whether the cursor covers writes that are lost by now. It costs no query. */
+  boolean isOverdue(State state) {
+    return !log.isForked()
+        && reached(state).above(log.state().version()).entrySet().stream()
+            .anyMatch(one -> log.hasLost(one.getKey(), one.getValue()));
+  }
+
+  /**
+   * Returns whether the table had seen another history of the origin.
+   *
+   * @param last the origin's last row, if there is one to compare
+   */
+  private boolean repair(Origin origin, List<Table.Mark> last, Table table, Positions positions)
+      throws SQLException {
     ReplicaState here = log.state();
     long end = here.version(origin);
-    List<Table.Mark> last = table.marks(origin, Long.MAX_VALUE, 1);
-    // After a rewind, the table has rows beyond its cursor, which this node may yet receive.
-    boolean behind =
-        !last.isEmpty()
-            && last.get(0).version() > end
-            && !log.hasLost(origin, last.get(0).version());
-    boolean lostRows = !last.isEmpty() && !behind && !isInLog(origin, last.get(0), here);
+    boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), here);
     if (lostRows) {
       end = lastInLog(origin, table, here);
       table.detach(origin, end, Long.MAX_VALUE, Table.LOST);
+      // An entry may have come again and been erased before its earlier row was known to be lost.
+      Positions.Owner owner = positions.read().orElseThrow().owner();
+      positions.put(
+          new Positions.Owner(owner.sink(), VersionVector.EMPTY, owner.times(), owner.moves()));
     }
     boolean found = lostRows;
     for (Map.Entry<Long, Cursor> one : positions.read().orElseThrow().cursors().entrySet()) {

@@ -175,6 +175,10 @@ final class Rows {
     return Optional.of(new Source(message.id(), entry, reading, asText(entry.payload())));
   }
 
+  boolean areOfView() {
+    return view != null;
+  }
+
   /** Whether other entries can decide if the view counts this one. */
   boolean hasRivals(Source source) {
     return view != null && source.entry().header().identity() != null;

@@ -89,6 +89,11 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public boolean choosesCopies() {
+    return rows.areOfView();
+  }
+
+  @Override
   public void expectEntriesUpTo(VersionVector delivered) {
     deliveredEarlier = delivered;
   }
@@ -129,14 +134,16 @@ public final class SqlTarget implements Target {
       state = followRestores(session, state, past);
     }
     while (!Upkeep.isDone(state, past)) {
-      Upkeep.step(access.locked(session), past, access.table(session), positions, log);
+      Upkeep.step(
+          access.locked(session), past, access.table(session), positions, log, rows.areOfView());
       state = positions.read().orElseThrow();
       session.connection.commit();
       if (detached || !past.moved().all().isEmpty()) {
         countDetached(session, state);
       }
     }
-    return followRestores(session, state, past);
+    state = followRestores(session, state, past);
+    return Upkeep.isDone(state, past) ? state : keepUp(session, state, past);
   }
 
   private State followRestores(Session session, State before, Past past)
@@ -253,7 +260,7 @@ public final class SqlTarget implements Target {
       Past past)
       throws SQLException, TargetException {
     State state = access.locked(session);
-    if (!expected.equals(state.cursors().get(epoch))) {
+    if (!expected.equals(state.cursors().get(epoch)) || restores.isOverdue(state)) {
       throw access.overtaken();
     }
     access.positions(session).put(epoch, next);

@@ -5,6 +5,7 @@ import static io.parley.sink.sql.Session.quoted;
 import io.parley.crdt.Origin;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
 import io.parley.replica.internal.Patterns;
 import java.math.BigDecimal;
 import java.sql.PreparedStatement;
@@ -18,6 +19,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -162,8 +166,12 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
         upTo);
   }
 
-  /** Deletes the rows whose entries {@link ErasureCell#covers} would name. */
-  void erase(ErasureCell erasure) throws SQLException {
+  /**
+   * Deletes the rows whose entries {@link ErasureCell#covers} would name.
+   *
+   * @param deleted is told their entries
+   */
+  void erase(ErasureCell erasure, @Nullable Consumer<Stamp> deleted) throws SQLException {
     EntryRef entry = erasure.entry();
     String hash = erasure.target().hex();
     String where;
@@ -183,11 +191,30 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
         session.query("SELECT DISTINCT " + stream + rows, row -> row.getString(1), values)) {
       if (!Patterns.anyCovers(erasure.except(), one)
           && (entry != null || erasure.stream() == null || one.equals(erasure.stream()))) {
-        session.update(
-            "DELETE" + rows + " AND " + stream + " = ?",
-            Stream.concat(Arrays.stream(values), Stream.of(one)).toArray());
+        String ofStream = rows + " AND " + stream + " = ?";
+        Object[] all = Stream.concat(Arrays.stream(values), Stream.of(one)).toArray();
+        if (deleted != null) {
+          stamps(ofStream, all).forEach(deleted);
+        }
+        session.update("DELETE" + ofStream, all);
       }
     }
+  }
+
+  private List<Stamp> stamps(String from, Object... values) throws SQLException {
+    List<Column> naming =
+        columns.stream()
+            .filter(one -> Set.of(Rows.ORIGIN, Rows.VERSION, Rows.APPENDED).contains(one.name()))
+            .toList();
+    Map<String, Schema.Found> types = Schema.read(session, name);
+    return session
+        .query(
+            "SELECT %s%s ORDER BY 1, 2".formatted(names(naming, ""), from),
+            row -> Stored.read(row, naming, types).stamp(),
+            values)
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /**

@@ -40,7 +40,8 @@ final class Upkeep {
   }
 
   /** Call it under the lock. */
-  static void step(State state, Target.Past past, Table table, Positions positions, NodeLog log)
+  static void step(
+      State state, Target.Past past, Table table, Positions positions, NodeLog log, boolean ofView)
       throws SQLException {
     for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
       VersionVector reached = one.getValue().reached();
@@ -70,10 +71,17 @@ final class Upkeep {
             .sorted(Comparator.comparingLong(ErasureCell::version))
             .limit(ERASURES_AT_ONCE)
             .toList();
+    Successors successors = new Successors(log);
     for (ErasureCell erasure : due) {
-      table.erase(erasure);
+      table.erase(erasure, ofView ? successors::add : null);
       eraseDetached(erasure, past, table, log);
+      EntryRef entry = erasure.entry();
+      if (ofView && entry != null) {
+        // A rejected entry has no row, but can have kept a rival out.
+        log.header(entry).map(Entry::stamp).ifPresent(successors::add);
+      }
     }
+    successors.rewind(positions);
     positions.put(
         new Owner(
             owner.sink(),

@@ -116,7 +116,11 @@ final class Model {
   /** The rules do not say what counts if a sale joins only a part of an event, or two events. */
   boolean isAmbiguous(Sale sale, long now) {
     List<Copy> joined = eventOf(new Copy(sale, now));
-    return joined.stream().anyMatch(one -> !eventOf(one).equals(joined));
+    // A restored shop has forgotten an id that headquarters still has, and may rightly use it
+    // again.
+    return joined.stream()
+        .anyMatch(
+            one -> !eventOf(one).equals(joined) || (one.rolledBack && !one.sale.equals(sale)));
   }
 
   Copy acknowledged(Sale sale, long appended) {

@@ -34,10 +34,7 @@ record Setup(
           new Apart(
               Set.of(Step.Kind.SHOP_ERASES_KEY, Step.Kind.SHOP_ERASES_ENTRY),
               Set.of(Step.Kind.EXPIRE, Step.Kind.HARD_LIMIT)),
-          // The table gets both rivals of a conflict if a hard limit takes one before they meet.
-          new Apart(Set.of(Step.Kind.REUSE), Set.of(Step.Kind.HARD_LIMIT)),
-          // The table does not notice that a restore has taken a whole origin from the log.
-          new Apart(Set.of(Step.Kind.RESTORE), Set.of(Step.Kind.RESTORE_NODE)),
+
           // An entry's erasure at headquarters misses an equal copy that a shop has yet to send.
           new Apart(Set.of(Step.Kind.RETRY), Set.of(Step.Kind.ERASE_ENTRY)));
 

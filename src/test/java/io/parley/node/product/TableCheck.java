@@ -23,6 +23,9 @@ final class TableCheck {
   /** Whether the sink has said that it has passed entries. A rewind resets its status. */
   private boolean hasReportedGap;
 
+  /** Whether a restore may have brought back entries that the sink had reported as gone. */
+  private boolean restoredGap;
+
   TableCheck(Company company, Model model, Comparison comparison) {
     this.company = company;
     this.model = model;
@@ -34,6 +37,11 @@ final class TableCheck {
       SinkStatus status = node.sinks.status(Company.SINK);
       hasReportedGap |= status.overrun() > 0 || status.skipped().entries() > 0;
     }
+  }
+
+  void restoring() {
+    noteReports();
+    restoredGap |= hasReportedGap;
   }
 
   /** The copies are those whose bodies the log still has. */
@@ -65,7 +73,7 @@ final class TableCheck {
       }
     }
     unless(
-        skipped.size() <= status.skipped().entries(),
+        restoredGap || skipped.size() <= status.skipped().entries(),
         "the table has every event",
         skipped,
         status.skipped());

@@ -167,6 +167,7 @@ final class World implements AutoCloseable {
     company.rest();
     if (!company.hasView(hq.first())) {
       say("define the view again");
+      comparison.releaseHold();
       company.defineView(hq.first());
       company.rest();
     }
@@ -205,7 +206,8 @@ final class World implements AutoCloseable {
   }
 
   private void eraseFound(Server node) {
-    List<JsonObject> found = company.hasView(node) ? new Answers(node).search() : List.of();
+    List<JsonObject> found =
+        company.hasView(node) && node.gossip.writable() ? new Answers(node).search() : List.of();
     if (!found.isEmpty()) {
       JsonObject entry = any(found);
       int number = Integer.parseInt(entry.getJsonObject("fields").getString("sale"));
@@ -342,6 +344,7 @@ final class World implements AutoCloseable {
 
   private void restoreHq() {
     say("restore all nodes of hq");
+    comparison.table.restoring();
     Saved saved = backups.get(hq);
     hq.restore(saved.backup());
     model.copies.forEach(one -> one.stored = saved.stored().getOrDefault(one, 0));
