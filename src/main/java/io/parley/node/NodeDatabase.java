@@ -14,6 +14,7 @@ import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.JtaTransactions;
 import io.parley.persistence.transaction.PostgresDatabase;
 import io.parley.persistence.transaction.PostgresLease;
+import io.parley.persistence.transaction.PostgresRestores;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.wipe.Wipe;
 import io.parley.replica.StoreException;
@@ -32,6 +33,7 @@ import javax.sql.DataSource;
  * @param notes transactions for background records; their failures do not count as write failures
  * @param failure tracks whether the database accepts writes
  * @param lease keeps other nodes out; H2 locks its file instead
+ * @param restores empty for H2, whose backups are marked
  */
 record NodeDatabase(
     EntityManagerFactory factory,
@@ -40,6 +42,7 @@ record NodeDatabase(
     Transactions notes,
     WriteFailure failure,
     Optional<PostgresLease> lease,
+    Optional<PostgresRestores> restores,
     Wipe wipe) {
 
   /**
@@ -69,26 +72,29 @@ record NodeDatabase(
       Migration.run(dataSource);
       lease.acquire();
       PostgresDatabase.tune(plain, health);
-      return of(factory, lease.guard(plain), health, Optional.of(lease));
+      Transactions guarded = lease.guard(plain);
+      PostgresRestores restores = PostgresRestores.check(plain, guarded, health);
+      return of(factory, guarded, health, Optional.of(lease), Optional.of(restores));
     }
     Optional<EmbeddedDatabase> embedded = EmbeddedDatabase.of(dataSource, health);
     embedded.ifPresent(EmbeddedDatabase::closeToOthers);
     Migration.run(dataSource);
     Transactions transactions =
         embedded.isEmpty() ? plain : new H2Transactions(plain, embedded.get(), forced);
-    return of(factory, transactions, health, Optional.empty());
+    return of(factory, transactions, health, Optional.empty(), Optional.empty());
   }
 
   private static NodeDatabase of(
       EntityManagerFactory factory,
       Transactions transactions,
       DatabaseHealth health,
-      Optional<PostgresLease> lease) {
+      Optional<PostgresLease> lease,
+      Optional<PostgresRestores> restores) {
     JpaStore store = new JpaStore(factory, transactions, health);
     WriteFailure failure = new WriteFailure();
     Transactions beside = new ReportedTransactions(transactions, failure::failedBeside);
     Wipe wipe = new Wipe(store.reads(), store.origins(), transactions);
-    return new NodeDatabase(factory, store, beside, transactions, failure, lease, wipe);
+    return new NodeDatabase(factory, store, beside, transactions, failure, lease, restores, wipe);
   }
 
   /**
@@ -99,6 +105,7 @@ record NodeDatabase(
     try {
       lease.ifPresent(PostgresLease::renew);
       store.relieve();
+      restores.ifPresent(one -> one.follow(store::relieve));
       wipe.step();
     } catch (StoreException e) {
       failure.failedBeside(e);

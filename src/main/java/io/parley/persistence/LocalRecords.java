@@ -37,12 +37,6 @@ public final class LocalRecords implements LocalRecord.Source {
         reads
             .read("the time of a restore", em -> SettingRow.content(em, SettingRow.RESTORED))
             .orElse("0");
-    // An administrator writes it after the restore of a dump.
-    if (!time.matches("[0-9]{1,18}")) {
-      throw new IllegalStateException(
-          "parley_setting: got \"%s\" for \"%s\", want microseconds since 1970"
-              .formatted(time, SettingRow.RESTORED));
-    }
     return Long.parseLong(time);
   }
 

@@ -36,6 +36,12 @@ public class SettingRow {
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
+  /** The rows of {@link PostgresRestores}. The anchor is written once, and never updated. */
+  static final String ANCHOR = "postgres.anchor";
+
+  static final String IDENTITY = "postgres.identity";
+  static final String TIMELINE = "postgres.timeline";
+
   /** The rows of {@link WipeMark}. */
   static final String WIPE_REQUESTS = "wipe.requests";
 
@@ -52,6 +58,9 @@ public class SettingRow {
           REWRITES,
           RESTORED,
           LEASE,
+          ANCHOR,
+          IDENTITY,
+          TIMELINE,
           WIPE_REQUESTS,
           WIPE_FILES);
 
