@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,14 +10,28 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Erasures {
   private final Nodes nodes;
+  private final boolean mentions;
 
   Erasures(Nodes nodes) {
+    this(nodes, false);
+  }
+
+  private Erasures(Nodes nodes, boolean mentions) {
     this.nodes = nodes;
+    this.mentions = mentions;
   }
 
   /** The same, with another replication level. */
   public Erasures withLevel(ReplicationLevel level) {
-    return new Erasures(nodes.withLevel(level));
+    return new Erasures(nodes.withLevel(level), mentions);
+  }
+
+  /**
+   * The same, but erasing a key also takes the entries and statement lines that have it as a view's
+   * key or as a field's value. A node of an earlier release refuses that.
+   */
+  public Erasures withMentions() {
+    return new Erasures(nodes, true);
   }
 
   /**
@@ -79,13 +94,36 @@ public final class Erasures {
   }
 
   private CompletableFuture<Erasure> post(Map<String, String> body) {
-    return call("POST", "log/erasures", Json.object(body));
+    if (!mentions) {
+      return call("POST", "log/erasures", Json.object(body));
+    }
+    Map<String, String> all = new HashMap<>(body);
+    all.put("mentions", "true");
+    return eraseMentions(Json.object(all), Long.MAX_VALUE);
+  }
+
+  /** One request erases a limited number of mentions, so it is repeated while fewer are left. */
+  private CompletableFuture<Erasure> eraseMentions(String json, long before) {
+    return send("POST", "log/erasures", json)
+        .thenCompose(
+            result -> {
+              Erasure erasure = Erasure.of(result);
+              long left =
+                  result.objects("remaining", place -> place).stream()
+                      .filter(place -> place.isTrue("erasable"))
+                      .mapToLong(place -> place.number("count"))
+                      .sum();
+              return left > 0 && left < before
+                  ? eraseMentions(json, left).thenApply(later -> later.plus(erasure))
+                  : CompletableFuture.completedFuture(erasure);
+            });
   }
 
   private CompletableFuture<Erasure> call(String method, String path, String json) {
-    return nodes
-        .call(MemberCalls.request(method, path, json))
-        .thenApply(Calls::object)
-        .thenApply(Erasure::of);
+    return send(method, path, json).thenApply(Erasure::of);
+  }
+
+  private CompletableFuture<JsonObject> send(String method, String path, String json) {
+    return nodes.call(MemberCalls.request(method, path, json)).thenApply(Calls::object);
   }
 }

@@ -14,6 +14,7 @@ import io.parley.client.AppendOptions;
 import io.parley.client.Appended;
 import io.parley.client.AtomicBatch;
 import io.parley.client.Codec;
+import io.parley.client.Erasure;
 import io.parley.client.EventLog;
 import io.parley.client.OutgoingEvent;
 import io.parley.client.RefusedException;
@@ -90,6 +91,32 @@ public interface ViewsContract extends ClientContract {
     assertEquals(Optional.empty(), view("n3").status());
     assertFalse(client("n1").listViews().stream().anyMatch(one -> one.name().equals(name("view"))));
     refused("unknown-name", view("n1")::delete);
+  }
+
+  @Test
+  default void anErasureNamesTheMentionsOfAKeyAndTakesThemIfAsked() {
+    View view = define("'period':'month','key':'/who','fields':{'for':'/for'}");
+    String ada = name("ada");
+    append("eu", "{'who':'%s','for':'x'}".formatted(ada));
+    append("eu", "{'who':'bob','for':'%s'}".formatted(ada));
+    Appended other = append("eu", "{'who':'bob','for':'x'}");
+    assertEquals(3, view.entries().count());
+
+    Erasure plain = client("n1").erasures().eraseKey(ada, "asked");
+    assertEquals(0, plain.entries());
+    assertEquals(Map.of(name("view"), 2L), plain.remaining());
+
+    Erasure all =
+        client("n1")
+            .erasures()
+            .withMentions()
+            .withLevel(ReplicationLevel.ALL)
+            .eraseKey(ada, "asked");
+    assertEquals(2, all.entries());
+    assertEquals(Map.of(name("view"), 2L), all.unbilled());
+    assertEquals(Map.of(), all.remaining());
+    assertFalse(all.incompleteViews().contains(name("view")));
+    assertEquals(List.of(other), ids(view("n3").entries()));
   }
 
   @Test
