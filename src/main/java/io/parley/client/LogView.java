@@ -96,6 +96,7 @@ public class LogView {
     return nodes
         .readAfter(filter.addTo("log/feed?limit=" + limit(max)), cursor)
         .thenApply(Calls::object)
+        .thenApply(nodes.losses::check)
         .thenApply(LogView::page);
   }
 

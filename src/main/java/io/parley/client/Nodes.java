@@ -49,6 +49,7 @@ final class Nodes {
   private final int capacity;
   private final Watches watches;
   private final AtomicBoolean closed;
+  final LossWarnings losses;
 
   /** Each level has its own lanes, so that writes that wait for peers hold up no others. */
   private final Map<ReplicationLevel, Lanes> levels;
@@ -66,6 +67,7 @@ final class Nodes {
     this.room = new Semaphore(capacity);
     this.watches = new Watches(calls, this::choose);
     this.closed = new AtomicBoolean();
+    this.losses = new LossWarnings();
     this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
   }
 
@@ -78,6 +80,7 @@ final class Nodes {
     this.room = client.room;
     this.watches = client.watches;
     this.closed = client.closed;
+    this.losses = client.losses;
     this.levels = client.levels;
   }
 

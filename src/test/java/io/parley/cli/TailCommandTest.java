@@ -61,6 +61,15 @@ class TailCommandTest extends CommandFixture {
   }
 
   @Test
+  void lostWritesAreReportedOnce() {
+    String page = "{'items':[{'json':1}],'next':'x','more':%s,'lost':{'writes':2,'next':'y'}}";
+    cluster.next("/log/feed", json(200, page.formatted(true)), json(200, page.formatted(false)));
+    Run run = parley("tail --raw --from-beginning").expect(0, "has lost writes", "--after y");
+    assertEquals("1\n1\n", run.out());
+    assertEquals(1, run.err().lines().count());
+  }
+
+  @Test
   void followingOutlastsARestart() {
     piped("1\n", "append s").expect(0);
     cluster.next(

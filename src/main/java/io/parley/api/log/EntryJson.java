@@ -125,10 +125,18 @@ public final class EntryJson {
 
   /** A page of the feed. */
   public static byte[] feed(Feed feed) {
+    return feed(feed, Json.object());
+  }
+
+  /** The same, with further fields. */
+  static byte[] feed(Feed feed, JsonObjectBuilder fields) {
     return page(
         feed.entries(),
         entry -> of(entry, feed),
-        Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
+        Json.object()
+            .add("next", FeedCursor.encode(feed.next()))
+            .add("more", feed.more())
+            .addAll(fields));
   }
 
   /**

@@ -40,6 +40,31 @@ public final class FeedPages {
     return page;
   }
 
+  /** A page as JSON. */
+  public static byte[] json(FeedService feed, Feed page) {
+    return EntryJson.feed(page, addLoss(Json.object(), feed, page.next()));
+  }
+
+  private static JsonObjectBuilder addLoss(
+      JsonObjectBuilder json, FeedService feed, VersionVector cursor) {
+    return loss(feed, cursor).map(lost -> json.add("lost", lost)).orElse(json);
+  }
+
+  /**
+   * Says that a cursor covers lost writes. The cursor keeps them, because an import may bring them
+   * back, and its consumer would then get them twice.
+   */
+  static Optional<JsonObject> loss(FeedService feed, VersionVector cursor) {
+    VersionVector surviving = feed.surviving(cursor);
+    return surviving.covers(cursor)
+        ? Optional.empty()
+        : Optional.of(
+            Json.object()
+                .add("writes", surviving.lacks(cursor))
+                .add("next", FeedCursor.encode(surviving))
+                .build());
+  }
+
   /**
    * A consumer's lag. It does not read the archive.
    *
@@ -57,6 +82,7 @@ public final class FeedPages {
         Json.object()
             .add("entries", local + archived.entries())
             .add("age", Times.duration(Math.max(0, now - oldest)));
+    addLoss(json, data.feed(), after);
     return Json.bytes(archived.entries() > 0 ? json.add("estimated", true) : json);
   }
 

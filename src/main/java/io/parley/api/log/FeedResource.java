@@ -125,7 +125,7 @@ public class FeedResource {
     Response page =
         call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)
             ? cloudEvents(call, after, read)
-            : page(call, after, () -> EntryJson.feed(read.get()));
+            : page(call, after, () -> FeedPages.json(data.get().feed(), read.get()));
     page.getHeaders().add(HttpHeaders.VARY, HttpHeaders.ACCEPT);
     return page;
   }

@@ -29,6 +29,7 @@ public final class LogEvents implements EventSource {
   private final EntryFilter filter;
   private VersionVector position;
   private VersionVector lastId;
+  private boolean toldOfLoss;
 
   public LogEvents(FeedService feed, VersionVector after, EntryFilter filter) {
     this.feed = feed;
@@ -71,6 +72,14 @@ public final class LogEvents implements EventSource {
     if (skips && lastId.lacks(position) >= MAX_SKIPPED) {
       events.add(Event.ofMarker("skipped", position, false));
       lastId = position;
+    }
+    if (!toldOfLoss) {
+      FeedPages.loss(feed, position)
+          .ifPresent(
+              lost -> {
+                events.add(new Event(null, lost::toString, "lost"));
+                toldOfLoss = true;
+              });
     }
     // A node that is behind tries again after the next commit or keep-alive.
     return new EventPage(events, page.more() && !page.behind());

@@ -11,6 +11,7 @@ import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.CommitEvents;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.error.ReplicationException;
@@ -56,6 +57,7 @@ public class Sessions {
 
   @Inject private NodeStatus node;
   @Inject private Service<CellService> cells;
+  @Inject private Service<DataServices> data;
   @Inject private Service<CommitEvents> commits;
   @Inject private Scheduler scheduler;
 
@@ -198,6 +200,14 @@ public class Sessions {
   }
 
   private Problem behind(VersionVector seen) {
+    long lost = data.get().feed().surviving(seen).lacks(seen);
+    if (lost > 0) {
+      // The type stays, because clients respond to it by dropping their cursor.
+      return Problem.of(
+          ProblemKind.BEHIND,
+          "%s: no node has %d of these writes any more, as after a restore; continue without this cursor"
+              .formatted(HEADER, lost));
+    }
     return Problem.of(
         ProblemKind.BEHIND,
         "%s: this node lacks %d of these writes; ask again, or another node"

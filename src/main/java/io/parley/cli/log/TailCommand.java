@@ -104,6 +104,7 @@ public final class TailCommand extends NodeCommand {
 
   private @Nullable CursorFile saved;
   private @Nullable OutputPipe pipe;
+  private boolean warnedOfLoss;
 
   /**
    * The newest entries first, the feed's cursor behind them, and whether older ones were left out.
@@ -190,6 +191,7 @@ public final class TailCommand extends NodeCommand {
         continue;
       }
       printer.print(entries);
+      warnOfLoss(page);
       if (!entries.isEmpty()) {
         idle = new Backoff(Backoff.forever());
       }
@@ -197,6 +199,17 @@ public final class TailCommand extends NodeCommand {
       save(cursor, selection, entries);
       limit = PAGE;
       more = page.flag("more");
+    }
+  }
+
+  private void warnOfLoss(Fields page) {
+    if (page.has("lost") && !warnedOfLoss) {
+      warnedOfLoss = true;
+      terminal()
+          .error(
+              "warning: the log has lost writes that the cursor had passed, as after a restore, so"
+                  + " entries that were printed before may be gone. To end this warning, continue with --after "
+                  + page.object("lost").text("next"));
     }
   }
 

@@ -13,6 +13,7 @@ import io.parley.api.stream.FeedCursor;
 import io.parley.api.stream.FilterQuery;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Entry;
@@ -30,8 +31,8 @@ final class LogRoutes {
 
   static Reply feed(MemoryNode node, Call call) {
     int max = Paging.limit(call.parameter("limit"));
-    return Reply.json(
-        EntryJson.feed(FeedPages.read(node.data().feed(), cursor(call), filter(call), max)));
+    FeedService feed = node.data().feed();
+    return Reply.json(FeedPages.json(feed, FeedPages.read(feed, cursor(call), filter(call), max)));
   }
 
   static Reply lag(MemoryNode node, Call call) {

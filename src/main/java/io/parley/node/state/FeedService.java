@@ -13,7 +13,9 @@ import io.parley.replica.Store;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.retention.CutCursors;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The log for consumers; see {@link Feed}. Thread-safe. */
@@ -101,6 +103,25 @@ public final class FeedService {
   /** The origin of a fork whose given-up writes of any kind the cursor may cover. */
   public Optional<Origin> givenUpWrites(VersionVector cursor) {
     return Feed.moved(store, writer.state(), cursor).givenUpWrites(cursor);
+  }
+
+  /**
+   * The cursor without the writes that no node has any more, as after a restore. Finding them takes
+   * some gossip rounds from the first call, and needs every peer.
+   */
+  public VersionVector surviving(VersionVector cursor) {
+    VersionVector here = writer.state().version();
+    // The other side of a fork is missing here, but not lost.
+    if (here.covers(cursor) || writer.forked().isPresent()) {
+      return cursor;
+    }
+    Map<Origin, Long> versions = new HashMap<>(cursor.asMap());
+    for (Origin origin : cursor.above(here).keySet()) {
+      if (writer.lostWrites().isLost(origin, here.get(origin), cursor.get(origin))) {
+        versions.put(origin, here.get(origin));
+      }
+    }
+    return VersionVector.of(versions);
   }
 
   /** Whether a reported fork keeps this cursor from going on. */

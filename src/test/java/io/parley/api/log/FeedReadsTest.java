@@ -10,6 +10,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.EventSource.Event;
 import io.parley.api.stream.EventSource.EventPage;
+import io.parley.api.stream.FeedCursor;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
@@ -18,6 +19,7 @@ import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
@@ -126,6 +128,40 @@ class FeedReadsTest {
     assertEquals(Optional.empty(), feed.oldest(next, ORDERS));
     append(a, "orders", "later", "2");
     assertEquals(List.of("later"), texts(events.next()));
+  }
+
+  @Test
+  void aCursorThatCoversLostWritesGoesOnAndIsToldOfThem() {
+    append(b, "orders", "kept", null);
+    network.settle();
+    network.cutOff("b");
+    append(b, "orders", "lost", null);
+    VersionVector kept = a.state().version();
+    VersionVector cursor = b.state().version();
+    append(a, "orders", "new", "1");
+    LogEvents events = new LogEvents(feed, cursor, ORDERS);
+    for (int i = 0; i < 10; i++) {
+      assertEquals(cursor, feed.surviving(cursor), "b may still bring it");
+      assertEquals(List.of(), texts(events.next()));
+      network.round();
+    }
+
+    network.join("b");
+    heal();
+    for (int i = 0; i < 10; i++) {
+      network.round();
+    }
+    assertEquals(kept, feed.surviving(cursor));
+    assertEquals(List.of("new", "lost"), texts(events.next()));
+    assertEquals(List.of(), texts(events.next()));
+    Feed page = FeedPages.read(feed, cursor, ORDERS, 10);
+    assertEquals(1, page.entries().size());
+    assertTrue(page.next().covers(cursor));
+    String lost =
+        "\"lost\":{\"writes\":1,\"next\":\"%s\"}".formatted(FeedCursor.encode(a.state().version()));
+    String json = new String(FeedPages.json(feed, page), UTF_8);
+    assertTrue(json.contains(lost), json);
+    assertEquals(Optional.empty(), FeedPages.loss(feed, a.state().version()));
   }
 
   @Test

@@ -270,6 +270,9 @@ class StreamReadIT extends ApiTest {
             () -> api.get(feed + "&after=" + next),
             response -> response.status() != 503);
     assertEquals("b", texts(page));
+    assertEquals(1, page.json().getJsonObject("lost").getInt("writes"));
+    Answer session = api.call("GET", feed, null, "Parley-Cursor", new Origin("lost", 1) + "=1");
+    assertTrue(session.is(503).json().getString("detail").contains("no node has 1"));
     assertEquals(List.of(JSON), page.headers().get("content-type"));
   }
 

@@ -1,0 +1,25 @@
+package io.parley.client;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Logs that a cursor of the feed covers writes that no node has any more. Thread-safe. */
+final class LossWarnings {
+  private static final System.Logger LOG = System.getLogger(LogView.class.getName());
+
+  /** Every later page reports the loss again, so only a greater one is news. */
+  private final AtomicLong reported = new AtomicLong();
+
+  /** Looks at a page of the feed, and returns it. */
+  JsonObject check(JsonObject page) {
+    if (page.has("lost")) {
+      long writes = page.object("lost").number("writes");
+      if (writes > reported.getAndAccumulate(writes, Math::max)) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "The log has lost {0} writes that a cursor had passed, as after a restore. Entries that were read before may be gone. No later entry is skipped",
+            writes);
+      }
+    }
+    return page;
+  }
+}
