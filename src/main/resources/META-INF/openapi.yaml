@@ -646,6 +646,7 @@ paths:
       responses:
         '200':
           description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out.
+            The event `lost` has no id, and comes once if the cursor has passed lost writes. Its data is as the field of that name in the feed.
             The events `cursor-expired` and `cursor-forked` have the cursor to continue with as `first`, and end the stream. So does `archive-unavailable`, with a `detail`; reconnect. A comment
             about every 15 s keeps the stream alive.'
           content:
@@ -7453,6 +7454,14 @@ components:
           type: string
           description: How long ago the first of them was written, an ISO 8601 duration
         estimated: {type: boolean, description: 'True if both figures include an estimate for archived entries. The archive is not read, so they are taken to be evenly spread, or with `key` counted as one'}
+        lost: {$ref: '#/components/schemas/LostWrites'}
+    LostWrites:
+      type: object
+      description: The cursor has passed writes that no node has any more, as after a restore. It stays valid. This appears a few seconds after the cursor's first use, once every peer has responded
+      required: [writes, next]
+      properties:
+        writes: {type: integer, format: int64, description: How many there are of all kinds and streams}
+        next: {type: string, description: 'The same position without them, which ends these reports'}
     History:
       type: object
       required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused, refusedByReason]
@@ -8225,6 +8234,7 @@ components:
         more:
           type: boolean
           description: Whether this node has more entries after `next` now
+        lost: {$ref: '#/components/schemas/LostWrites'}
       required:
       - items
       - next
