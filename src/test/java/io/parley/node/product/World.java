@@ -207,7 +207,10 @@ final class World implements AutoCloseable {
 
   private void eraseFound(Server node) {
     List<JsonObject> found =
-        company.hasView(node) && node.gossip.writable() ? new Answers(node).search() : List.of();
+        company.hasView(node)
+                && node.views.get(Company.VIEW).reach(node.state().version()).isPresent()
+            ? new Answers(node).search()
+            : List.of();
     if (!found.isEmpty()) {
       JsonObject entry = any(found);
       int number = Integer.parseInt(entry.getJsonObject("fields").getString("sale"));
