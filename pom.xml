@@ -31,6 +31,8 @@
     <hazelcast.version>5.7.0</hazelcast.version>
     <flyway.version>13.13.0</flyway.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- Lucene 10 needs Java 21. -->
+    <lucene.version>9.12.3</lucene.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.0</micrometer.version>
     <awssdk.version>2.59.7</awssdk.version>
@@ -80,7 +82,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
-    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
+    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-core|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
     <classes.index>${project.build.directory}/index/classes</classes.index>
     <outside.war>cli|client|local|run|verify</outside.war>
@@ -226,6 +228,11 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
     </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>
@@ -1157,6 +1164,7 @@
                 <indexed jar="${org.apache.httpcomponents.client5:httpclient5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5-h2:jar}"/>
+                <indexed jar="${org.apache.lucene:lucene-core:jar}"/>
                 <indexed jar="${io.micrometer:micrometer-core:jar}"/>
                 <indexed jar="${com.nimbusds:nimbus-jose-jwt:jar}"/>
                 <indexed jar="${com.google.protobuf:protobuf-java:jar}"/>

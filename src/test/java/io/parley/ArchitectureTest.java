@@ -59,7 +59,7 @@ class ArchitectureTest {
           List.of("access", "wire"),
           List.of("sink", "site", "statement"),
           List.of("archive", "view"),
-          List.of("identity", "concurrent", "outbound"),
+          List.of("identity", "concurrent", "outbound", "segment"),
           List.of("export", "retention"),
           List.of("checkpoint", "gossip", "group"),
           List.of("head"),
@@ -117,7 +117,7 @@ class ArchitectureTest {
       List.of(
           List.of("persistence.schema", "persistence.wipe"),
           List.of("persistence.head", "persistence.index"),
-          List.of("persistence.cell"),
+          List.of("persistence.cell", "persistence.segment"),
           List.of(
               "persistence.admin",
               "persistence.chunk",

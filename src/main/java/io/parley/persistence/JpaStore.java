@@ -14,6 +14,7 @@ import io.parley.persistence.index.JpaLogIndex;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.log.RecentSummaries;
 import io.parley.persistence.schema.Migration;
+import io.parley.persistence.segment.StoredPages;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.Reads;
@@ -39,6 +40,7 @@ import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.replica.Truncation;
 import io.parley.replica.internal.StreamNames;
+import io.parley.segment.Segments;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
@@ -70,6 +72,7 @@ public final class JpaStore implements Store, StreamNames {
   private final PurgedTombstones purgedTombstones = new PurgedTombstones();
   private final AtomicLong loads = new AtomicLong();
   private final DatabaseHealth health;
+  private final Segments segments;
   private final StoredVersions versions;
   private final VisibleOrigins visible = new VisibleOrigins(this);
 
@@ -96,6 +99,7 @@ public final class JpaStore implements Store, StreamNames {
     this.reads = new Reads(factory, counter, suspects::add, commits::prunings, commits.deferred());
     this.cellReads = reads.withoutEntries();
     this.answers = new IdempotentAnswers(cellReads, this.commits);
+    this.segments = new Segments(new StoredPages(reads, transactions));
     this.index =
         new JpaLogIndex(
             this, reads, origins, indexWriter, commits::run, versions::require, loads::get);
@@ -104,6 +108,11 @@ public final class JpaStore implements Store, StreamNames {
   /** Finds entries by stream, key, time and identity. */
   public JpaLogIndex index() {
     return index;
+  }
+
+  /** The Lucene indexes in this database. */
+  public Segments segments() {
+    return segments;
   }
 
   IndexWriter indexWriter() {
@@ -334,6 +343,7 @@ public final class JpaStore implements Store, StreamNames {
 
   /** Empties the redo log. Call it after the last write. */
   public void end() {
+    segments.close();
     commits.end();
   }
 

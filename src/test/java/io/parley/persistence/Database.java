@@ -8,9 +8,11 @@ import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
+import io.parley.persistence.segment.StoredPages;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.segment.Pages;
 import jakarta.persistence.EntityManagerFactory;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -43,7 +45,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** A new, empty database of the PostgreSQL server that tests share. */
-  static Database postgres() throws SQLException {
+  public static Database postgres() throws SQLException {
     return at(Address.postgres());
   }
 
@@ -79,6 +81,10 @@ public final class Database implements AutoCloseable {
   public JpaHeadStore heads(DatabaseHealth health) {
     return new JpaHeadStore(
         new Reads(factory), transactions, ((H2Transactions) transactions)::force, health);
+  }
+
+  public Pages pages() {
+    return new StoredPages(new Reads(factory), transactions);
   }
 
   public JpaChunkStore chunks() {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,6 +47,9 @@ public final class H2Transactions implements Transactions {
 
   /** Whether the file may have a transaction that is neither on disk nor in the redo log. */
   private final AtomicBoolean unforced = new AtomicBoolean(true);
+
+  /** The bytes that have bypassed the redo log since the last compaction. */
+  final AtomicLong unlogged = new AtomicLong();
 
   private volatile @Nullable RedoFiles redo;
 
@@ -188,6 +192,25 @@ public final class H2Transactions implements Transactions {
   /** Runs a transaction that H2 may keep in memory until the next {@link #store}. */
   public void runInMemory(Consumer<EntityManager> work) {
     exclusively(() -> transactions.run(work));
+  }
+
+  /**
+   * Runs a transaction that the redo log does not get. Unless it is stored, a crash may lose it.
+   */
+  public void runUnlogged(Consumer<EntityManager> work, boolean stored) {
+    if (stored) {
+      run(work);
+    } else {
+      requireRoom();
+      runInMemory(work);
+    }
+  }
+
+  /**
+   * Makes {@link Compaction} keep up with bytes that were written or deleted without the redo log.
+   */
+  public void countUnlogged(long bytes) {
+    unlogged.addAndGet(bytes);
   }
 
   /**

@@ -299,7 +299,8 @@ public final class RedoLog implements Durability, Deferred {
           .warn("redo", files.path() + " was deleted while in use, and has been replaced");
     }
     boolean open = files.isOpen();
-    if (open && files.isEmpty() && !Compaction.hasFailed(database.health())) {
+    long unlogged = database.unlogged.get();
+    if (open && files.isEmpty() && unlogged == 0 && !Compaction.hasFailed(database.health())) {
       return;
     }
     if (open && !database.forced()) {
@@ -309,7 +310,7 @@ public final class RedoLog implements Durability, Deferred {
         throw failure(e);
       }
     }
-    long bytes = files.bytes();
+    long bytes = files.bytes() + unlogged;
     if (open && (bytes > SHORTEN_BYTES || database.nanoTime() - shortened > SHORTEN_NANOS)) {
       shorten();
     } else if (bytes - stored > STORE_BYTES) {
@@ -335,7 +336,7 @@ public final class RedoLog implements Durability, Deferred {
 
   private synchronized void shorten() {
     try {
-      long written = files.bytes();
+      long written = files.bytes() + database.unlogged.getAndSet(0);
       files.turn();
       database.storeCompacted(counter::check, written);
       files.dropOlder();

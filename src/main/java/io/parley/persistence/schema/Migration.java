@@ -47,7 +47,8 @@ public final class Migration {
           "V18__expiry.sql",
           "V20__cut_identities.sql",
           "V21__producers.sql",
-          "V22__views.sql");
+          "V22__views.sql",
+          "V23__segments.sql");
 
   private static final String FOLDER = "db/migration/";
 

@@ -1,0 +1,5 @@
+/** Stores the pages of indexes. */
+@NullMarked
+package io.parley.persistence.segment;
+
+import org.jspecify.annotations.NullMarked;

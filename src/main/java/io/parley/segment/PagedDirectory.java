@@ -1,0 +1,288 @@
+package io.parley.segment;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.store.BaseDirectory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
+import org.apache.lucene.store.IndexOutput;
+import org.apache.lucene.store.NoLockFactory;
+import org.apache.lucene.store.OutputStreamIndexOutput;
+
+/**
+ * The files of one index. New pages stay in memory until there are many or {@link #publish} needs
+ * them, so short-lived files never reach the database. Only one thread at a time may write files.
+ */
+final class PagedDirectory extends BaseDirectory {
+  /** A transaction writes or deletes about this many pages, because H2's writer waits for it. */
+  private static final int PAGES_AT_ONCE = 128;
+
+  private static final int BUFFER_BYTES = 4096;
+
+  private final String index;
+  private final Pages pages;
+  private final PageCache cache;
+  private final Map<String, PagedFile> files = new TreeMap<>();
+
+  /** The number of pages of each deleted file that the database still has. */
+  private final Map<Long, Integer> garbage = new HashMap<>();
+
+  /** The files that may hold erased data, and that an open reader may keep alive. */
+  private final Set<PagedFile> erased = new HashSet<>();
+
+  private Catalog published;
+  private long lastNumber;
+  private long unstoredBytes;
+  private volatile boolean damaged;
+
+  /**
+   * Reads the last commit.
+   *
+   * @param empty whether to ignore what is stored
+   */
+  PagedDirectory(String index, Pages pages, PageCache cache, boolean empty) throws IOException {
+    super(NoLockFactory.INSTANCE);
+    this.index = index;
+    this.pages = pages;
+    this.cache = cache;
+    garbage.putAll(pages.files(index));
+    lastNumber = garbage.keySet().stream().reduce(Catalog.FILE, Math::max);
+    garbage.remove(Catalog.FILE);
+    published =
+        empty
+            ? Catalog.EMPTY
+            : Catalog.decode(index, pages.read(index, Catalog.FILE, 0, Integer.MAX_VALUE));
+    for (Map.Entry<String, Catalog.Listed> listed : published.files().entrySet()) {
+      PagedFile file = new PagedFile(listed.getValue().number());
+      file.length = listed.getValue().length();
+      file.stored = true;
+
+      files.put(listed.getKey(), file);
+      lastNumber = Math.max(lastNumber, file.number);
+      if (Objects.requireNonNullElse(garbage.remove(file.number), 0)
+          != PageFormat.pagesOf(file.length)) {
+        throw new CorruptIndexException(listed.getKey() + " lacks pages", index);
+      }
+    }
+  }
+
+  /** Whether a read has met a damaged or missing page. */
+  boolean isDamaged() {
+    return damaged;
+  }
+
+  synchronized long bytes() {
+    return files.values().stream().mapToLong(file -> file.length).sum();
+  }
+
+  /** A page with its checksum. A miss also fetches the following ones, up to {@code count}. */
+  byte[] page(PagedFile file, int number, int count) throws IOException {
+    ensureOpen();
+    Pages.Page unstored = file.unstored.get(number);
+    byte[] content = unstored == null ? cache.get(file, number) : unstored.content();
+    if (content != null) {
+      return content;
+    }
+    List<Pages.Page> found = pages.read(index, file.number, number, count);
+    // The directory's successor may have deleted the file, and used its number again.
+    ensureOpen();
+    if (found.isEmpty()
+        || found.get(0).number() != number
+        || !found.stream().allMatch(PageFormat::isIntact)) {
+      damaged = true;
+      throw new CorruptIndexException(
+          "page %s of file %s is damaged or missing".formatted(number, file.number), index);
+    }
+    found.forEach(page -> cache.put(file, page.number(), page.content()));
+    return found.get(0).content();
+  }
+
+  synchronized void append(PagedFile file, Pages.Page page) {
+    ensureOpen();
+    file.unstored.put(page.number(), page);
+    file.length += page.content().length - PageFormat.CHECKSUM;
+    unstoredBytes += page.content().length;
+    if (unstoredBytes > PAGES_AT_ONCE * PageFormat.SIZE) {
+      store(files.values(), Set.of(), List.of(), Pages.Mode.LAZY);
+    }
+  }
+
+  /** Writes the new pages of some files, with other changes in the same transaction. */
+  private void store(
+      Collection<PagedFile> some, Set<Long> deleted, List<Pages.Page> more, Pages.Mode mode) {
+    List<Pages.Page> added = new ArrayList<>(more);
+    for (PagedFile file : some) {
+      file.stored |= !file.unstored.isEmpty();
+      added.addAll(new TreeMap<>(file.unstored).values());
+    }
+    pages.write(index, deleted, added, mode);
+    for (PagedFile file : some) {
+      file.unstored.forEach((number, page) -> cache.put(file, number, page.content()));
+      dropUnstored(file);
+    }
+  }
+
+  private void dropUnstored(PagedFile file) {
+    file.unstored.values().forEach(page -> unstoredBytes -= page.content().length);
+    file.unstored.clear();
+  }
+
+  /**
+   * Makes Lucene's last commit the one that a restart opens, and deletes the files that are unused.
+   *
+   * @param commit the names of its files
+   * @param erasing whether the other files may hold erased data
+   */
+  synchronized void publish(Collection<String> commit, boolean erasing) throws IOException {
+    ensureOpen();
+    Map<String, Catalog.Listed> listed = new TreeMap<>();
+    List<PagedFile> needed = new ArrayList<>();
+    for (String name : commit) {
+      PagedFile file = get(name);
+      listed.put(name, new Catalog.Listed(file.number, file.length));
+      needed.add(file);
+    }
+    if (erasing) {
+      files.values().stream().filter(file -> !needed.contains(file)).forEach(erased::add);
+    }
+    Catalog next = new Catalog(listed, erasing || published.erasing());
+    if (!next.equals(published) || listed.isEmpty()) {
+      store(needed, Set.of(Catalog.FILE), next.encode(), Pages.Mode.DURABLE);
+      published = next;
+    }
+    sweep();
+  }
+
+  /** Deletes unused files from the database. Returns whether it holds no erased data any more. */
+  synchronized boolean sweep() throws IOException {
+    ensureOpen();
+    Set<Long> listed =
+        published.files().values().stream().map(Catalog.Listed::number).collect(Collectors.toSet());
+    Set<Long> due = new HashSet<>();
+    int count = 0;
+    for (Map.Entry<Long, Integer> file : Map.copyOf(garbage).entrySet()) {
+      if (!listed.contains(file.getKey())) {
+        int left = file.getValue();
+        for (; left > PAGES_AT_ONCE; left -= PAGES_AT_ONCE) {
+          pages.truncate(index, file.getKey(), left - PAGES_AT_ONCE);
+        }
+        due.add(file.getKey());
+        count += left;
+        if (count >= PAGES_AT_ONCE) {
+          delete(due);
+          count = 0;
+        }
+      }
+    }
+    delete(due);
+    if (published.erasing() && erased.stream().noneMatch(this::exists)) {
+      Catalog clean = new Catalog(published.files(), false);
+      pages.write(index, Set.of(Catalog.FILE), clean.encode(), Pages.Mode.ERASING);
+      published = clean;
+      erased.clear();
+    }
+    return !published.erasing();
+  }
+
+  private boolean exists(PagedFile file) {
+    return garbage.containsKey(file.number) || files.containsValue(file);
+  }
+
+  private void delete(Set<Long> numbers) {
+    if (!numbers.isEmpty()) {
+      pages.write(index, numbers, List.of(), Pages.Mode.LAZY);
+      garbage.keySet().removeAll(numbers);
+      numbers.clear();
+    }
+  }
+
+  private PagedFile get(String name) throws NoSuchFileException {
+    ensureOpen();
+    PagedFile file = files.get(name);
+    if (file == null) {
+      throw new NoSuchFileException(name);
+    }
+    return file;
+  }
+
+  @Override
+  public synchronized String[] listAll() {
+    return files.keySet().toArray(String[]::new);
+  }
+
+  @Override
+  public synchronized void deleteFile(String name) throws IOException {
+    PagedFile file = get(name);
+    files.remove(name);
+    // Lucene may still read a file that it has deleted, so its pages stay until the next sweep.
+    file.unstored.values().forEach(page -> unstoredBytes -= page.content().length);
+    cache.remove(file);
+    if (file.stored) {
+      garbage.put(file.number, PageFormat.pagesOf(file.length));
+    }
+  }
+
+  @Override
+  public synchronized long fileLength(String name) throws IOException {
+    return get(name).length;
+  }
+
+  @Override
+  public synchronized IndexOutput createOutput(String name, IOContext context) throws IOException {
+    ensureOpen();
+    PagedFile file = new PagedFile(++lastNumber);
+    if (files.putIfAbsent(name, file) != null) {
+      throw new FileAlreadyExistsException(name);
+    }
+    return new OutputStreamIndexOutput(name, name, new PagedOutput(this, file), BUFFER_BYTES);
+  }
+
+  @Override
+  public synchronized IndexOutput createTempOutput(String prefix, String suffix, IOContext context)
+      throws IOException {
+    return createOutput(getTempFileName(prefix, suffix, lastNumber), context);
+  }
+
+  @Override
+  public synchronized void rename(String from, String to) throws IOException {
+    files.put(to, get(from));
+    files.remove(from);
+  }
+
+  @Override
+  public synchronized IndexInput openInput(String name, IOContext context) throws IOException {
+    PagedFile file = get(name);
+    return new PagedInput(name, this, file, 0, file.length);
+  }
+
+  /** Only {@link #publish} makes anything durable. */
+  @Override
+  public void sync(Collection<String> names) {}
+
+  @Override
+  public void syncMetaData() {}
+
+  @Override
+  public Set<String> getPendingDeletions() {
+    return Set.of();
+  }
+
+  /** Afterwards it neither writes nor reads. */
+  @Override
+  public synchronized void close() {
+    isOpen = false;
+    files.values().forEach(cache::remove);
+  }
+}

@@ -1,0 +1,84 @@
+package io.parley.segment;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.index.IndexWriterConfig;
+
+/** The indexes of one node. They share one cache, and each is open at most once. Thread-safe. */
+public final class Segments {
+  private final Pages pages;
+  private final PageCache cache;
+  private final Map<String, SegmentIndex> open = new ConcurrentHashMap<>();
+
+  /** Its cache takes an eighth of the heap. */
+  public Segments(Pages pages) {
+    this(pages, Runtime.getRuntime().maxMemory() / 8);
+  }
+
+  public Segments(Pages pages, long cacheBytes) {
+    this.pages = pages;
+    this.cache = new PageCache(cacheBytes);
+  }
+
+  /**
+   * Opens an index at its last commit, after closing it if it was open. An unknown one is empty.
+   * Only one thread at a time may open, create or drop the same index.
+   *
+   * @param options changes the defaults, such as the codec or the size of the buffer
+   * @throws CorruptIndexException if it must be created anew
+   */
+  public SegmentIndex open(String name, Consumer<IndexWriterConfig> options) throws IOException {
+    close(name);
+    PagedDirectory directory = new PagedDirectory(name, pages, cache, false);
+    try {
+      SegmentIndex index = new SegmentIndex(directory, options);
+      open.put(name, index);
+      return index;
+    } catch (IOException | RuntimeException e) {
+      directory.close();
+      if (directory.isDamaged()) {
+        throw new CorruptIndexException("a page is damaged or missing", name, e);
+      }
+      throw e;
+    }
+  }
+
+  /** Replaces an index with an empty one. */
+  public SegmentIndex create(String name, Consumer<IndexWriterConfig> options) throws IOException {
+    drop(name);
+    return open(name, options);
+  }
+
+  /** Deletes an index, whatever its state. No erasure can find its data later, so that is wiped. */
+  public void drop(String name) throws IOException {
+    close(name);
+    if (!pages.files(name).isEmpty()) {
+      try (PagedDirectory directory = new PagedDirectory(name, pages, cache, true)) {
+        directory.publish(List.of(), true);
+      }
+      pages.write(name, Set.of(Catalog.FILE), List.of(), Pages.Mode.DURABLE);
+    }
+  }
+
+  private void close(String name) {
+    SegmentIndex before = open.remove(name);
+    if (before != null) {
+      before.close();
+    }
+  }
+
+  /** The stored indexes, with their sizes in bytes. It reads the database. */
+  public Map<String, Long> sizes() {
+    return pages.sizes();
+  }
+
+  /** Closes all indexes without a commit. */
+  public void close() {
+    List.copyOf(open.keySet()).forEach(this::close);
+  }
+}
