@@ -36,12 +36,14 @@ record Unseen(
     List<String> missing = last == null ? List.of() : last.missing();
     boolean open = last == null || late || opened < period.end();
     long start = Math.max(1, period.start());
+    // A node that a forced closing has left out can still bring entries from before it.
+    long since = missing.isEmpty() ? Math.max(start, opened) : start;
     Account.Builder account = new Account.Builder();
     if (open || !missing.isEmpty()) {
-      if (state.unreadErased() >= Math.max(start, opened)) {
+      if (state.unreadErased() >= since) {
         account.addAnywhere(Fates.unknown(Fate.ERASED));
       }
-      if (state.unreadExpired() >= Math.max(start, opened)) {
+      if (state.unreadExpired() >= since) {
         account.addAnywhere(
             Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
       }

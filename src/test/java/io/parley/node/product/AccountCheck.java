@@ -60,7 +60,12 @@ record AccountCheck(
         "rejected",
         sales(
             select(
-                unreadable, one -> live.contains(one) && certain.contains(one) && one.stored > 0)),
+                unreadable,
+                one ->
+                    live.contains(one)
+                        && certain.contains(one)
+                        && one.stored > 0
+                        && !hasTwinBeyond(one, copies))),
         stored(unreadable),
         copies);
     require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);
@@ -126,6 +131,14 @@ record AccountCheck(
 
   private boolean hasTwin(Copy copy) {
     return stored(select(model.copies, one -> one.sale.equals(copy.sale))) > 1;
+  }
+
+  /**
+   * An entry that repeats one of another period counts as repeated, even if both are unreadable.
+   */
+  private boolean hasTwinBeyond(Copy copy, List<Copy> period) {
+    return model.copies.stream()
+        .anyMatch(one -> one.sale.equals(copy.sale) && !period.contains(one));
   }
 
   private boolean hasRival(Copy copy) {

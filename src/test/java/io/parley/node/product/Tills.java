@@ -100,6 +100,9 @@ final class Tills {
             .findFirst()
             .orElseThrow();
     Server node = any(site.nodes());
+    if (reusesUnheardId(sale, node)) {
+      return;
+    }
     Identity identity = sale.id() == null ? null : Identity.of(sale.id());
     NewEntry entry =
         new NewEntry(
@@ -123,6 +126,17 @@ final class Tills {
       trace.accept("  a conflict");
       requireKnownId(sale);
     }
+  }
+
+  /** After a long split, the product cannot tell a reused id from a conflict, and reports one. */
+  private boolean reusesUnheardId(Sale sale, Server node) {
+    long forgotten = company.clock.now() - Clock.micros(Model.ID_RETENTION);
+    return model.copies.stream()
+        .filter(
+            one ->
+                Model.shareId(one.sale, sale) && !one.sale.equals(sale) && one.appended < forgotten)
+        .map(places::get)
+        .anyMatch(place -> node.state().of(place.origin()).log().size() <= place.sequence());
   }
 
   private void requireKnownId(Sale sale) {
