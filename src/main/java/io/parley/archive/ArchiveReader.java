@@ -163,6 +163,7 @@ public final class ArchiveReader {
       public boolean mayHaveErased(Origin origin, long after, long upTo) {
         return records
             .erasures()
+            .filter(one -> one.scope() == null)
             .map(ErasureCell::entry)
             .anyMatch(
                 one ->

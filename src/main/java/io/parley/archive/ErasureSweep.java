@@ -119,7 +119,7 @@ final class ErasureSweep {
     began = run.input.now();
     damage = null;
     applying = waiting.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
-    if (waiting.stream().anyMatch(one -> one.entry() == null)) {
+    if (waiting.stream().anyMatch(one -> one.entry() == null && one.scope() == null)) {
       for (Origin origin : logs) {
         long end =
             RemovalRecords.of(run.tallies, origin).stream()

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance.Scope;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param entry null for a key
  * @param original the timestamp of the record that this one is a copy of; otherwise 0
  * @param narrowed whether it replaces an imported record that would reach locked streams
+ * @param scope for Parley's server. A record that has one covers no entry of the log
  */
 public record ErasureCell(
     Stamp stamp,
@@ -30,7 +32,8 @@ public record ErasureCell(
     List<String> except,
     @Nullable EntryRef entry,
     long original,
-    boolean narrowed)
+    boolean narrowed,
+    @Nullable Scope scope)
     implements NamedCell {
   private static final int NARROWED_SINCE = 15;
 
@@ -53,7 +56,8 @@ public record ErasureCell(
                   in.texts(ErasureCell.MAX_EXCEPT),
                   in.flag() ? EntryRef.read(in) : null,
                   in.natural(),
-                  in.flag()));
+                  in.flag(),
+                  readScope(in)));
 
   static final KindBehavior<ErasureCell> BEHAVIOR =
       new RetentionBehavior<>(KIND, "erasure") {
@@ -91,11 +95,29 @@ public record ErasureCell(
     Checks.text("reason", reason, Absence.MAX_REASON_CHARS);
     EntryAttributes.check("by", by);
     Checks.atLeast("original", original, 0);
+    if (scope != null) {
+      EntryAttributes.check("site", scope.site());
+      Checks.atLeast("time", Math.min(scope.time(), Math.min(scope.from(), scope.to())), 0);
+    }
     if (stream != null) {
       StreamPattern.requireName(stream);
     }
     except = Records.ascending("streams that forbid erasure", except, one -> one, MAX_EXCEPT);
     except.forEach(StreamPattern::new);
+  }
+
+  /** A record without a scope. */
+  public ErasureCell(
+      Stamp stamp,
+      String reason,
+      @Nullable String by,
+      Hash target,
+      @Nullable String stream,
+      List<String> except,
+      @Nullable EntryRef entry,
+      long original,
+      boolean narrowed) {
+    this(stamp, reason, by, target, stream, except, entry, original, narrowed, null);
   }
 
   /** A record that replaces none. */
@@ -123,16 +145,23 @@ public record ErasureCell(
     this(stamp, reason, by, target, stream, except, entry, 0);
   }
 
+  private static @Nullable Scope readScope(FieldReader in) {
+    String site = in.text();
+    return site == null
+        ? null
+        : new Scope(site, in.flag(), in.natural(), in.natural(), in.natural());
+  }
+
   /** A copy that erases no entries which were written since. */
   ErasureCell copy(Stamp at) {
-    return new ErasureCell(at, reason, by, target, stream, except, entry, time(), narrowed);
+    return new ErasureCell(at, reason, by, target, stream, except, entry, time(), narrowed, scope);
   }
 
   /** A record that replaces this one, and leaves further streams alone. */
   public ErasureCell sparing(Collection<String> streams, Stamp at) {
     List<String> more =
         Stream.concat(except.stream(), streams.stream()).distinct().sorted().toList();
-    return new ErasureCell(at, reason, by, target, stream, more, entry, requested(), true);
+    return new ErasureCell(at, reason, by, target, stream, more, entry, requested(), true, scope);
   }
 
   /** The time that a record shares with all that replace it. */
@@ -182,7 +211,7 @@ public record ErasureCell(
 
   /** Whether it erases an entry, provided that the entry has the key, if this record names one. */
   public boolean coversHeader(Entry candidate) {
-    if (Patterns.anyCovers(except, candidate.stream())) {
+    if (scope != null || Patterns.anyCovers(except, candidate.stream())) {
       return false;
     }
     if (entry != null) {
@@ -214,13 +243,20 @@ public record ErasureCell(
     if (entry != null) {
       entry.write(to);
     }
-    if (original > 0 || narrowed) {
+    if (original > 0 || narrowed || scope != null) {
       to.number(original).flag(narrowed);
+    }
+    if (scope != null) {
+      to.text(scope.site()).flag(scope.ofEntry());
+      to.number(scope.time()).number(scope.from()).number(scope.to());
     }
   }
 
   @Override
   public int since() {
+    if (scope != null) {
+      return Scope.SINCE;
+    }
     if (except.stream().anyMatch(Patterns::hasWildcard)) {
       return Patterns.SINCE;
     }
@@ -235,6 +271,7 @@ public record ErasureCell(
         && target.equals(rival.target)
         && Objects.equals(stream, rival.stream)
         && Objects.equals(entry, rival.entry)
+        && Objects.equals(scope, rival.scope)
         && except.size() > rival.except.size()
         && except.containsAll(rival.except);
   }

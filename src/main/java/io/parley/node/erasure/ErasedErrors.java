@@ -22,6 +22,7 @@ import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.KindTraits;
 import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.Provenance;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +94,15 @@ public final class ErasedErrors {
   private Stream<ErasureCell> erasures(Entry entry) {
     return Stream.of(EntryRef.of(entry).toString(), ErasureCell.nameOf(entry.header().partition()))
         .flatMap(name -> store.named(ErasureCell.KIND, name).stream())
-        .filter(one -> entry.hasBody() ? one.covers(entry) : one.coversHeader(entry));
+        .filter(one -> entry.hasBody() ? one.covers(entry) : mayCover(one, entry));
+  }
+
+  /** A header does not say which site a copy is from, but every copy has an identity. */
+  private static boolean mayCover(ErasureCell erasure, Entry header) {
+    Provenance.Scope scope = erasure.scope();
+    return scope == null
+        ? erasure.coversHeader(header)
+        : !scope.ofEntry() && header.header().identity() != null && header.timestamp() < scope.to();
   }
 
   /** Removes the errors of the entries whose bodies this batch has erased. */

@@ -23,6 +23,20 @@ public record Provenance(
   /** What a site calls its headquarters. */
   public static final String HQ = "hq";
 
+  /**
+   * Limits an erasure to what has outlived one sender's copies, such as a table's rows. Without its
+   * body, nothing in the log says where a copy is from.
+   *
+   * @param ofEntry whether the erasure's target is the hash of a copy's identity, and not of a key
+   * @param time by the sender's clock: when it wrote that entry, or erased that key
+   * @param from the least timestamp of such a copy
+   * @param to the copies' timestamps are below this
+   */
+  public record Scope(String site, boolean ofEntry, long time, long from, long to) {
+    /** The first protocol version that knows such erasures. */
+    public static final int SINCE = 17;
+  }
+
   /** The {@link #time} by the receiver's clock, with which its erasures compare. */
   public long localTime() {
     return Math.max(0, time - skew);
