@@ -8090,7 +8090,7 @@ components:
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
     Erasure:
       type: object
-      description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), or of a key (`keyHash`, optionally `stream`)
+      description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), of a key (`keyHash`, optionally `stream`), or of a site's entry whose copy is no longer in the log (`site` and `stream`)
       required: [time, reason, node]
       properties:
         by: {type: string, description: The administrator}
@@ -8099,6 +8099,7 @@ components:
         sequence: {type: integer, format: int64}
         ref: {type: string, description: Opaque}
         keyHash: {$ref: '#/components/schemas/Hash'}
+        site: {type: string, description: 'The erasure reaches only what has outlived the copies from this site, such as the rows of a table'}
         skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: 'Of an imported erasure: the streams that it leaves alone because they forbid erasure'}
         skippedPatterns: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: The same for patterns}
         stream: {$ref: '#/components/schemas/StreamName'}

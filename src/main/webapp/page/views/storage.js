@@ -19,7 +19,7 @@ import {editPolicy, limitsText, patternsIn, policyButton, policySource} from './
 /** @typedef {Policy & Totals & {archived?: Totals, heldBy: {kind: string}[]}} Stream */
 /** @typedef {{origin: string, firstSequence: number}} LogStart */
 /** @typedef {{heldBy: Hold[], logs: LogStart[], pendingErasures: number, missingBodies: number, reconciling: boolean, wipePending: boolean}} Status */
-/** @typedef {{time: string, reason: string, by?: string, origin?: string, sequence?: number, keyHash?: string, stream?: string}} Erasure */
+/** @typedef {{time: string, reason: string, by?: string, origin?: string, sequence?: number, keyHash?: string, stream?: string, site?: string}} Erasure */
 
 const PAGE_SIZE = 20;
 
@@ -169,10 +169,13 @@ const logTable = logs =>
   });
 
 /** @param {Erasure} erasure */
-const subjectOf = ({origin, sequence, keyHash, stream}) =>
+const subjectOf = ({origin, sequence, keyHash, stream, site}) =>
   origin
     ? [sequence === undefined ? 'A cut entry of ' : `Entry ${number(sequence)} of `, originName(origin)]
-    : ['Key with SHA-256 ', el('code', {title: keyHash}, `${keyHash?.slice(0, 8)}…`), ` in ${stream ?? 'all streams'}`];
+    : [
+        ...(keyHash ? ['Key with SHA-256 ', el('code', {title: keyHash}, `${keyHash.slice(0, 8)}…`)] : ['An entry']),
+        `${site ? ` from ${site}` : ''} in ${stream ?? 'all streams'}`,
+      ];
 
 /** @type {(erasures: Erasure[], erasing?: Progress) => HTMLElement} */
 const erasureTable = (erasures, erasing) =>

@@ -40,7 +40,12 @@ public record Message(Entry entry, boolean conflict) {
   /** As {@link #id}, but also shared by copies that differ, because a view counts only one. */
   public String idInView() {
     Hash identity = entry.header().identity();
-    return identity == null ? id() : hash(identity.bytes(), text(entry.stream()));
+    return identity == null ? id() : idInView(identity, entry.stream());
+  }
+
+  /** The same, from the hash of an identity. */
+  public static String idInView(Hash identity, String stream) {
+    return hash(identity.bytes(), text(stream));
   }
 
   /** The entry itself, unless it was written again. */

@@ -25,6 +25,8 @@ public record SinkDefinition(
     @Nullable String view,
     @Nullable ViewDefinition reads,
     Destination destination) {
+  /** The kind under which it is stored. */
+  public static final String KIND = "sink";
 
   public sealed interface Destination permits Webhook, Sql {}
 

@@ -1,12 +1,17 @@
 package io.parley.statement;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Provenance;
 import io.parley.view.index.Cell;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.index.Trace;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Finds the groups of a statement's lines whose entries were erased after they had been billed. */
 public final class ErasedGroups {
@@ -20,6 +25,9 @@ public final class ErasedGroups {
    * Whether entries may have been erased that have left no trace here, and that no key explains.
    */
   private final boolean untraced;
+
+  /** The sites of whose entries the same holds. */
+  private final Set<String> untracedSites = new HashSet<>();
 
   public ErasedGroups(Statement statement, Chain chain, PeriodRows rows, Erasures erasures) {
     Summary summary = statement.summary();
@@ -38,24 +46,37 @@ public final class ErasedGroups {
                             && !one.ref().isCoveredBy(after))
                 .forEach(one -> counts.merge(one.group(), 1L, Long::sum)));
     boolean ownKeys = summary.heading().definition().key() == null;
-    this.untraced =
+    boolean unread =
         Math.max(rows.state().unreadErased(), rows.state().unreadExpired())
-                >= summary.figures().earliest()
-            && erasures.all().stream()
-                .anyMatch(
-                    one -> one.absence().time() >= opened && (one.entry() != null || !ownKeys));
+            >= summary.figures().earliest();
+    List<ErasureCell> later =
+        unread
+            ? erasures.all().stream().filter(one -> one.absence().time() >= opened).toList()
+            : List.of();
+    this.untraced =
+        later.stream().anyMatch(one -> one.scope() == null && (one.entry() != null || !ownKeys));
+    for (ErasureCell one : later) {
+      Provenance.Scope scope = one.scope();
+      if (scope != null
+          && scope.to() > summary.figures().earliest()
+          && (scope.ofEntry() || !ownKeys || scope.to() < opened)) {
+        untracedSites.add(scope.site());
+      }
+    }
   }
 
   /** Whether all entries of a group were erased. */
   public boolean hasAll(Cell group) {
     String key = group.key();
-    return (key != null && erasures.coversKey(key, group.stream(), opened))
+    return (key != null && erasures.coversKey(key, group.stream(), group.site(), opened))
         || count(group) >= group.sums().count();
   }
 
   /** Whether the group's figures may include an erased entry. */
   public boolean mayHaveSome(Line line, Cell group) {
-    return untraced || (line.detail() == Line.Detail.FIELDS ? count(group) > 0 : !counts.isEmpty());
+    return untraced
+        || untracedSites.contains(group.site())
+        || (line.detail() == Line.Detail.FIELDS ? count(group) > 0 : !counts.isEmpty());
   }
 
   private long count(Cell group) {

@@ -14,6 +14,7 @@ import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.Erasures;
 import io.parley.retention.Hold;
@@ -183,6 +184,13 @@ public final class RetentionJson {
     Optional.ofNullable(cell.stream()).ifPresent(stream -> json.add("stream", stream));
     if (cell.narrowed()) {
       json.addAll(skipped(cell.except()));
+    }
+    Provenance.Scope scope = cell.scope();
+    if (scope != null) {
+      json.add("site", scope.site());
+      if (scope.ofEntry()) {
+        return json;
+      }
     }
     EntryRef ref = cell.entry();
     if (ref == null) {

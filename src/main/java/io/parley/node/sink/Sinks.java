@@ -43,7 +43,7 @@ import java.util.function.LongSupplier;
 /** The sinks of one node. Thread-safe. */
 public final class Sinks {
   /** The kind of a sink's {@link Definition}. */
-  public static final String KIND = "sink";
+  public static final String KIND = SinkDefinition.KIND;
 
   private static final int MAX = 32;
 

@@ -41,7 +41,7 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   /** What ties a row to its entry. */
   record Mark(long version, @Nullable String digest) {}
 
-  private String target() {
+  String target() {
     return session.qualified(name);
   }
 

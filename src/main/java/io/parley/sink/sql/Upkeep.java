@@ -71,7 +71,11 @@ final class Upkeep {
             .limit(ERASURES_AT_ONCE)
             .toList();
     for (ErasureCell erasure : due) {
-      table.erase(erasure);
+      if (erasure.scope() == null) {
+        table.erase(erasure);
+      } else {
+        new SiteRows(table, erasure, erasure.scope()).delete();
+      }
       eraseDetached(erasure, past, table, log);
     }
     positions.put(

@@ -9,6 +9,7 @@ import io.parley.replica.ExpiryCell;
 import io.parley.replica.Removals;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.view.ViewDefinition;
 import io.parley.view.rows.Bytes;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that remove entries from views. A view follows these and not the dropping of bodies,
@@ -72,8 +74,12 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
       return candidates(entry).stream().anyMatch(one -> one.covers(entry));
     }
 
-    /** Whether a key was erased in a stream at this time or later. */
-    public boolean coversKey(String key, String stream, long since) {
+    /**
+     * Whether a key was erased in a stream at this time or later.
+     *
+     * @param site where the entries are from; null for this cluster's own
+     */
+    public boolean coversKey(String key, String stream, @Nullable String site, long since) {
       if (latest < since) {
         return false;
       }
@@ -83,9 +89,16 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
           .anyMatch(
               one ->
                   one.target().equals(target)
-                      && one.absence().time() >= since
+                      && reaches(one, site, since)
                       && (one.stream() == null || stream.equals(one.stream()))
                       && !Patterns.anyCovers(one.except(), stream));
+    }
+
+    private static boolean reaches(ErasureCell erasure, @Nullable String site, long since) {
+      Provenance.Scope scope = erasure.scope();
+      return scope == null
+          ? erasure.absence().time() >= since
+          : !scope.ofEntry() && scope.site().equals(site) && scope.to() >= since;
     }
 
     public boolean has(ErasureCell erasure) {
