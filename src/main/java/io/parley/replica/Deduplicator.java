@@ -195,11 +195,12 @@ public final class Deduplicator {
    * For Parley's erasures: the entries that an entry repeats or conflicts with, and the reverse.
    * Any thread may call it.
    *
+   * @param before entries with a lower timestamp count however far they are from this one
    * @param pair takes the entry and one such other, which has its body if the index can read that
    */
-  public void repeats(ReplicaState state, Entry entry, CopyPairs<Entry> pair) {
+  public void repeats(ReplicaState state, Entry entry, long before, CopyPairs<Entry> pair) {
     new FeedDuplicates(index, state, EntryFilter.ALL, LostWrites.NONE)
-        .repeats(entry)
+        .repeats(entry, before)
         .forEach(other -> pair.accept(entry, other));
   }
 

@@ -90,11 +90,13 @@ final class FeedDuplicates {
   }
 
   /** The entries that repeat this one or that it repeats, whatever their content and stream. */
-  List<Entry> repeats(Entry entry) {
+  List<Entry> repeats(Entry entry, long before) {
     Hash identity = entry.header().identity();
     return identity == null
         ? List.of()
-        : others(entry, identity).stream().filter(other -> rule.areCopies(entry, other)).toList();
+        : others(entry, identity).stream()
+            .filter(other -> other.timestamp() < before || rule.areCopies(entry, other))
+            .toList();
   }
 
   /** The other entries with the identity: stored, archived or cut. */

@@ -1,17 +1,21 @@
 package io.parley.retention;
 
+import io.parley.merkle.Hash;
 import io.parley.replica.Absence;
 import io.parley.replica.BodyChange;
+import io.parley.replica.CanonicalWriter;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Identity;
 import io.parley.replica.Pruner;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.ArchivedContents;
 import io.parley.replica.internal.StatementStreams;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * forbids it.
  */
 public final class Erasures {
+  private static final int CONTENT_TAG = 1;
 
   /**
    * What an erasure did in its own commit.
@@ -109,6 +114,26 @@ public final class Erasures {
     return write(
         batch,
         stamp -> new ErasureCell(stamp, reason, by, ErasureCell.hashOf(key), stream, except, null));
+  }
+
+  /**
+   * What an entry shares with its equal copies; empty without an identity or a body. The id is
+   * erased with the body, so the hash cannot confirm a guessed payload without it.
+   */
+  public static Optional<Hash> contentOf(Entry entry) {
+    EntryAttributes its = entry.attributes();
+    Identity identity = its.identity();
+    if (!entry.hasBody() || identity == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Hash.sha256(
+            new CanonicalWriter(CONTENT_TAG)
+                .text(identity.id())
+                .text(identity.source())
+                .text(its.fingerprint() == null ? entry.mediaType() : null)
+                .hash(ArchivedContents.hash(its.key(), its.fingerprint(), entry.payload()))
+                .toByteArray()));
   }
 
   private static void requireErasable(WriteBatch batch, String stream) {

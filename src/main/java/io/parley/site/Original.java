@@ -149,7 +149,7 @@ public final class Original {
                 entry.origin(),
                 entry.sequence(),
                 entry.timestamp(),
-                Math.max(0, firstWritten(entry).timestamp()),
+                time(entry),
                 skew,
                 proof)));
   }
@@ -175,6 +175,11 @@ public final class Original {
             .number(first.sequence())
             .number(first.timestamp())
             .toByteArray());
+  }
+
+  /** When an entry was first written, which is the {@link Provenance#time} of its copies. */
+  public static long time(Entry entry) {
+    return Math.max(0, firstWritten(entry).timestamp());
   }
 
   private static CopyNote firstWritten(Entry entry) {

@@ -23,7 +23,7 @@ final class Downlink {
   Downlink(Link link) {
     this.link = link;
     this.host = link.host;
-    this.receiver = new Receiver(host, origin -> List.of());
+    this.receiver = new Receiver(host, origin -> List.of(), source -> entry -> false);
   }
 
   Direction.Step step() {

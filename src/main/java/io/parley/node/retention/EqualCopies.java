@@ -9,19 +9,17 @@ import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.Identity;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.ArchivedContents;
 import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.RecordKind;
+import io.parley.retention.Erasures;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,42 +52,31 @@ final class EqualCopies {
 
   /** Empty for an entry without an identity or a body. */
   static Optional<Trace> traceOf(Entry entry) {
-    return contentOf(entry).map(content -> new Trace(entry, content));
-  }
-
-  /** The id is erased with the body, so the hash cannot confirm a guessed payload without it. */
-  private static Optional<Hash> contentOf(Entry entry) {
-    EntryAttributes its = entry.attributes();
-    Identity identity = its.identity();
-    if (!entry.hasBody() || identity == null) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Hash.sha256(
-            new CanonicalWriter(TAG)
-                .text(identity.id())
-                .text(identity.source())
-                .text(its.fingerprint() == null ? entry.mediaType() : null)
-                .hash(ArchivedContents.hash(its.key(), its.fingerprint(), entry.payload()))
-                .toByteArray()));
+    return Erasures.contentOf(entry).map(content -> new Trace(entry, content));
   }
 
   /** The entries with a body that may be copies of this one. It may read the archive. */
-  List<Entry> candidates(Entry entry) {
+  List<Entry> candidates(Entry entry, long before) {
     List<Entry> found = new ArrayList<>();
     new Deduplicator(whole.index())
-        .repeats(writer.state(), entry, (same, other) -> found.add(other));
+        .repeats(writer.state(), entry, before, (same, other) -> found.add(other));
     found.removeIf(other -> !other.hasBody() || !other.stream().equals(entry.stream()));
     return found;
   }
 
-  /** The equal copies, and theirs in turn. It may read the archive. */
-  List<Entry> of(Trace trace) {
+  /**
+   * The equal copies, and theirs in turn. It may read the archive.
+   *
+   * @param before the erasure's time. An earlier copy counts even beyond the id retention, as it
+   *     does in a view
+   */
+  List<Entry> of(Trace trace, long before) {
     List<Entry> all = new ArrayList<>(List.of(trace.entry()));
     Set<EntryRef> seen = new HashSet<>(Set.of(EntryRef.of(trace.entry())));
     for (int i = 0; i < all.size(); i++) {
-      for (Entry other : candidates(all.get(i))) {
-        if (contentOf(other).equals(Optional.of(trace.content())) && seen.add(EntryRef.of(other))) {
+      for (Entry other : candidates(all.get(i), before)) {
+        if (Erasures.contentOf(other).equals(Optional.of(trace.content()))
+            && seen.add(EntryRef.of(other))) {
           all.add(other);
         }
       }

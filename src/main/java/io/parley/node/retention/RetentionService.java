@@ -155,7 +155,7 @@ public final class RetentionService {
     // An archived entry is stable, so all its copies are here. Without any, its body is not needed.
     if (header.header().identity() == null
         || !mayHaveBody(header)
-        || (header.isArchived() && copies.candidates(header).isEmpty())) {
+        || (header.isArchived() && copies.candidates(header, Long.MAX_VALUE).isEmpty())) {
       return List.of(alone(header));
     }
     return whole
@@ -163,7 +163,7 @@ public final class RetentionService {
         .flatMap(EqualCopies::traceOf)
         .map(
             trace ->
-                Stream.concat(Stream.of(trace.entry()), copies.of(trace).stream())
+                Stream.concat(Stream.of(trace.entry()), copies.of(trace, Long.MAX_VALUE).stream())
                     .map(this::traced)
                     .toList())
         .orElseGet(() -> List.of(alone(header)));
@@ -263,7 +263,8 @@ public final class RetentionService {
       return true;
     }
     boolean last = erasure.version() <= stable.get(erasure.origin());
-    List<Found> late = copies.of(trace).stream().map(this::traced).toList();
+    List<Found> late =
+        copies.of(trace, erasure.absence().time()).stream().map(this::traced).toList();
     if (late.isEmpty() && !last) {
       return false;
     }

@@ -75,7 +75,7 @@ public final class Hub {
     this.host = sites.host;
     this.workers = workers;
     this.sender = new Sender(host);
-    this.receiver = new Receiver(host, sites.senders::of);
+    this.receiver = new Receiver(host, sites.senders::of, sites.contents::covering);
     this.locks = new Locks(host);
     this.registers = new RegisterSender(host, index);
     this.polls = new Polls(workers, host.time());
@@ -311,6 +311,7 @@ public final class Hub {
 
   /** Takes note of a commit, without blocking. */
   public void committed(Changes changes) {
+    sites.contents.committed(changes);
     polls.committed(changes);
   }
 
@@ -319,6 +320,7 @@ public final class Hub {
     polls.tick();
     if (!sites.isEmpty()) {
       sites.contacts.share(name -> sites.directory.find(name).isPresent());
+      sites.contents.forget(sites::unconfirmed);
     }
   }
 

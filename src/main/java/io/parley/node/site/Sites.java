@@ -14,6 +14,7 @@ import io.parley.site.Original;
 import io.parley.site.RefusedEntry;
 import io.parley.site.Secret;
 import io.parley.site.SiteDefinition;
+import io.parley.site.exchange.ErasedContents;
 import io.parley.site.exchange.ErasureSender;
 import io.parley.site.exchange.Received;
 import io.parley.site.exchange.Senders;
@@ -49,6 +50,7 @@ public final class Sites implements SiteReports {
   final PinnedKeys keys;
   final Contacts contacts;
   final ErasureSender erasures;
+  final ErasedContents contents;
   final Senders senders;
   final Completeness completeness;
   private final DefinitionService definitions;
@@ -65,6 +67,7 @@ public final class Sites implements SiteReports {
     this.keys = new PinnedKeys(host.records());
     this.contacts = new Contacts(host);
     this.erasures = erasures;
+    this.contents = new ErasedContents(host);
     this.senders = senders;
     this.completeness = new Completeness(host, directory, credentials, contacts, senders);
     this.random = random;
@@ -225,6 +228,13 @@ public final class Sites implements SiteReports {
   /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
   public SiteStatus status(String name) {
     return status(directory.get(name), new HashMap<>(), takenBack());
+  }
+
+  /** The erasures that a site has yet to confirm; none if it is deleted. */
+  List<ErasureCell> unconfirmed(String name) {
+    return directory.find(name).isEmpty()
+        ? List.of()
+        : erasures.after(contacts.last(name).contact().getReport().getErased());
   }
 
   /** By writer, the single entries that were erased. A site's erasure is one of each copy. */

@@ -25,6 +25,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.sink.SinkDefinition;
 import io.parley.site.exchange.ExchangeHost;
 import io.parley.site.exchange.SharedRecords;
 import io.parley.view.index.RemovalSet;
@@ -158,6 +159,11 @@ public record Host(
   @Override
   public RemovalSet removals() {
     return views.removals();
+  }
+
+  @Override
+  public boolean hasSinks() {
+    return !views.definitions().all(SinkDefinition.KIND).isEmpty();
   }
 
   @Override

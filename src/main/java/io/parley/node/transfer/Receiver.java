@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Checks a page, and commits its copies together with the new position (I27). Thread-safe. */
 public final class Receiver {
@@ -47,13 +48,19 @@ public final class Receiver {
 
   private final Host host;
   private final Function<Origin, List<String>> senders;
+  private final Function<Source, Predicate<Entry>> erased;
 
   /**
    * @param senders gives the names under which a log was sent
+   * @param erased selects a sender's entries that equal a copy which was erased here
    */
-  public Receiver(Host host, Function<Origin, List<String>> senders) {
+  public Receiver(
+      Host host,
+      Function<Origin, List<String>> senders,
+      Function<Source, Predicate<Entry>> erased) {
     this.host = host;
     this.senders = senders;
+    this.erased = erased;
   }
 
   /**
@@ -160,13 +167,14 @@ public final class Receiver {
     }
     RemovalSet.Erasures erasures = host.views().removals().erasures();
     List<Missed> dropped = new ArrayList<>(arrivals.unverifiedRanges());
+    Predicate<Entry> repeatsErased = erased.apply(source);
     List<Arrival> kept = new ArrayList<>();
     for (Arrival one : arrivals.all) {
       Entry original = one.original();
       used += original.header().size() + original.salt().length;
       if (isAside(original, present.progress())) {
         dropped.add(Shortfalls.single(original, false));
-      } else if (isErased(one, erasures)) {
+      } else if (isErased(one, erasures) || repeatsErased.test(original)) {
         dropped.add(Shortfalls.single(original, true));
       } else {
         kept.add(one);

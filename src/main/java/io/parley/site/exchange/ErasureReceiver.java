@@ -15,6 +15,7 @@ import io.parley.site.Original;
 import io.parley.site.Position;
 import io.parley.site.Wire;
 import io.parley.site.proto.EntryErasure;
+import io.parley.site.proto.ErasedContent;
 import io.parley.site.proto.ErasureBatch;
 import io.parley.site.proto.ErasureMark;
 import io.parley.site.proto.KeyErasure;
@@ -87,11 +88,15 @@ public record ErasureReceiver(ExchangeHost host) {
       found.addAll(copiesWithKeys(source, erasures.getKeysList(), patterns, search));
     } else {
       erasures.getEntriesList().forEach(one -> original(one, search).ifPresent(found::add));
+      found.addAll(equalToOriginals(source, erasures.getEntriesList(), search));
       spared = eraseKeys(source, erasures.getKeysList(), reason, search);
     }
+    Remains remains = new Remains(host, source, reason, erasures, patterns);
+    found.addAll(remains.headers());
     if (keepsCopies) {
       return (int) found.stream().map(EntryRef::of).distinct().count();
     }
+    remains.record();
     return spared + search.erase(found, reason, Original.writer(source.name()));
   }
 
@@ -102,6 +107,21 @@ public record ErasureReceiver(ExchangeHost host) {
             .withBody(new EntryRef(Origin.parse(ref.getOrigin()), ref.getVersion()))
             .filter(entry -> Wire.bytes(entry.digest()).equals(erasure.getOriginalDigest()))
         : Optional.empty();
+  }
+
+  /** Headquarters cannot name those that this site has yet to send. */
+  private static List<Entry> equalToOriginals(
+      Source source, List<EntryErasure> erasures, Search search) {
+    List<EntryErasure> described = erasures.stream().filter(EntryErasure::hasContent).toList();
+    List<ErasedContent> contents = described.stream().map(EntryErasure::getContent).toList();
+    return search
+        .withIdentities(
+            contents.stream().map(one -> Wire.hash(one.getIdentity())).collect(Collectors.toSet()),
+            described.stream().map(EntryErasure::getStream).collect(Collectors.toSet()))
+        .stream()
+        .flatMap(ref -> search.withBody(ref).stream())
+        .filter(ErasedContents.covering(contents, -source.skew()))
+        .toList();
   }
 
   private static boolean isFrom(Source source, Entry entry) {
@@ -213,7 +233,8 @@ public record ErasureReceiver(ExchangeHost host) {
         batch.named(ErasureCell.KIND, next.name()).stream()
             .anyMatch(
                 one ->
-                    one.target().equals(next.target())
+                    one.scope() == null
+                        && one.target().equals(next.target())
                         && Objects.equals(one.stream(), next.stream())
                         && one.original() >= next.original()
                         && except.containsAll(one.except()));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Has each sender send all its erasures once more. Releases before protocol version 17 did not
- * apply them to the copies that they had archived and cut. Thread-safe.
+ * apply them to the copies that they had archived and cut, or that had expired. Thread-safe.
  */
 public record ErasureRepeat(ExchangeHost host) {
   private static final int SINCE = 17;
@@ -21,13 +21,16 @@ public record ErasureRepeat(ExchangeHost host) {
    * @param sites gives the names of this cluster's sites
    */
   public void request(Supplier<List<String>> sites) {
-    if (host.state().cuts().size() == 0 || host.archivedStreams().isEmpty()) {
+    Stream<String> senders;
+    if (host.state().cuts().size() > 0 && !host.archivedStreams().isEmpty()) {
+      senders = Stream.concat(Stream.of(Provenance.HQ), sites.get().stream());
+    } else if (!sites.get().isEmpty() && Remains.hasExpiries(host)) {
+      senders = sites.get().stream();
+    } else {
       return;
     }
     List<String> due =
-        Stream.concat(Stream.of(Provenance.HQ), sites.get().stream())
-            .filter(sender -> isDue(Received.from(host.records(), sender).progress()))
-            .toList();
+        senders.filter(sender -> isDue(Received.from(host.records(), sender).progress())).toList();
     if (!due.isEmpty() && host.isWritable()) {
       host.commit(batch -> request(batch, due));
     }

@@ -59,7 +59,8 @@ public final class ErasureSender {
             .setStream(entry.stream())
             .setDigest(Wire.bytes(entry.digest()))
             .setSubject(Wire.bytes(Original.subject(entry)))
-            .setHasIdentity(entry.header().identity() != null);
+            .setHasIdentity(entry.header().identity() != null)
+            .setWritten(ExpiredCopies.describe(entry, host.localIndex()));
     Original.of(entry)
         .map(Original::entry)
         .ifPresent(
@@ -68,7 +69,9 @@ public final class ErasureSender {
                     .setSite(Objects.requireNonNull(entry.attributes().from()).site())
                     .setOriginal(Wire.ref(original.origin(), original.version()))
                     .setOriginalDigest(Wire.bytes(original.digest())));
-    return batch -> SharedRecords.write(batch, record(EntryRef.of(entry)), notice.build());
+    Consumer<WriteBatch> content = ErasedContents.describing(entry);
+    return content.andThen(
+        batch -> SharedRecords.write(batch, record(EntryRef.of(entry)), notice.build()));
   }
 
   private Sorted sorted() {
@@ -141,7 +144,8 @@ public final class ErasureSender {
     for (ErasureCell one : due) {
       String stream = one.stream();
       EntryRef entry = one.entry();
-      if (Original.writer(receiver).equals(one.by())
+      if (one.scope() != null
+          || Original.writer(receiver).equals(one.by())
           || (stream != null && !Patterns.anyCovers(shared, stream))) {
         continue;
       }
@@ -161,7 +165,7 @@ public final class ErasureSender {
                 notice ->
                     !notice.getSite().equals(Provenance.HQ)
                         && Patterns.anyCovers(shared, notice.getStream()))
-            .map(notice -> forReceiver(notice, sender, receiver))
+            .map(notice -> forReceiver(entry, notice, sender, receiver))
             .ifPresent(batch::addEntries);
       }
     }
@@ -173,12 +177,15 @@ public final class ErasureSender {
   }
 
   /** A site learns nothing about another site, and cannot erase an original at headquarters. */
-  private static EntryErasure forReceiver(EntryErasure notice, String sender, String receiver) {
+  private EntryErasure forReceiver(
+      EntryRef entry, EntryErasure notice, String sender, String receiver) {
     Hash identity =
         Original.identity(sender, Wire.hash(notice.getSubject())).hash(notice.getStream());
-    EntryErasure.Builder sent =
-        notice.toBuilder().clearStream().clearSite().setSubject(Wire.bytes(identity));
-    return (notice.getSite().equals(receiver) ? sent : sent.clearOriginal().clearOriginalDigest())
-        .build();
+    EntryErasure.Builder sent = notice.toBuilder().clearSite().setSubject(Wire.bytes(identity));
+    if (!notice.getSite().equals(receiver)) {
+      return sent.clearOriginal().clearOriginalDigest().build();
+    }
+    ErasedContents.stored(host.records(), entry).ifPresent(sent::setContent);
+    return sent.build();
   }
 }

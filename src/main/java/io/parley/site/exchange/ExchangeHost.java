@@ -67,6 +67,9 @@ public interface ExchangeHost {
   /** The erasures and expiries that this node has. */
   RemovalSet removals();
 
+  /** Whether any sink is defined. */
+  boolean hasSinks();
+
   /** The writes that no peer has any more. */
   LostWrites lostWrites();
 

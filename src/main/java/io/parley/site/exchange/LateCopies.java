@@ -28,7 +28,7 @@ public record LateCopies(ExchangeHost host) {
    * @param patterns the streams that can have copies
    */
   public boolean erase(ErasureCell erasure, Collection<String> patterns) {
-    if (erasure.entry() != null || patterns.isEmpty()) {
+    if (erasure.entry() != null || erasure.scope() != null || patterns.isEmpty()) {
       return true;
     }
     if (!host.isStable(erasure.stamp())) {

@@ -101,7 +101,8 @@ record Search(ExchangeHost host) {
 
   /** Erases entries, and returns how many of them a lock has kept. */
   int erase(Collection<Entry> entries, String reason, @Nullable String by) {
-    List<Entry> all = List.copyOf(entries);
+    Set<EntryRef> seen = new HashSet<>();
+    List<Entry> all = entries.stream().filter(one -> seen.add(EntryRef.of(one))).toList();
     int spared = 0;
     for (int from = 0; from < all.size(); from += PAGE) {
       List<CompletableFuture<?>> writes = new ArrayList<>();

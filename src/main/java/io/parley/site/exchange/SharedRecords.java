@@ -97,6 +97,11 @@ public final class SharedRecords {
     return cell.kind().tag() == CELLS.kind().tag();
   }
 
+  /** Whether a record's cell holds anything but defaults. */
+  static boolean hasValue(NamedCell cell) {
+    return CELLS.value(cell).length > 0;
+  }
+
   /** Reads the cells of all records. */
   List<? extends NamedCell> cells() {
     return store.all(CELLS.kind());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.site.LinkedCluster.Member;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.ErasureForbiddenException;
@@ -96,6 +97,34 @@ class SiteErasuresTest {
     assertTrue(
         paris.node.data.retention().erasures().stream()
             .noneMatch(one -> one.reason().contains("private")));
+  }
+
+  @Test
+  void anEntrysErasureAtHeadquartersReachesTheEqualEntriesThatASiteHasYetToSend() {
+    berlin.node.append("sales.berlin", null, "a", "1");
+    company.run(8);
+    company.offline.add("berlin");
+    Entry again = berlin.node.append("sales.berlin", null, "a", "1");
+    berlin.node.append("sales.berlin", null, "a", "22");
+    company.run(8);
+    assertEquals(1, again.sequence(), "it is stored twice");
+    erase(hq, "1");
+    company.run(8);
+    assertEquals(1, keptContents());
+
+    company.offline.clear();
+    company.settle();
+    company.run(8);
+    assertEquals(List.of(List.of("22"), List.of("22"), List.of()), everywhere());
+    assertEquals(2, berlin.node.data.retention().erasures().size());
+    assertEquals(0, keptContents());
+  }
+
+  private long keptContents() {
+    var records = CellKinds.records();
+    return hq.node.store.all(records.kind()).stream()
+        .filter(one -> one.name().startsWith("content/") && records.value(one).length > 0)
+        .count();
   }
 
   @Test

@@ -1,0 +1,188 @@
+package io.parley.site.exchange;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Provenance;
+import io.parley.site.Original;
+import io.parley.site.Wire;
+import io.parley.site.proto.EntryErasure;
+import io.parley.site.proto.ErasureBatch;
+import io.parley.site.proto.KeyErasure;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the other end's erasures to what has outlived an entry's body here: the rows of tables, and
+ * the totals of closed periods. For one batch.
+ */
+final class Remains {
+  /** An erasure's record, given the streams that forbid erasure. */
+  private interface Draft {
+    ErasureCell at(Stamp stamp, List<String> locks);
+  }
+
+  private final ExchangeHost host;
+  private final Source source;
+  private final String reason;
+  private final String by;
+  private final List<Entry> headers = new ArrayList<>();
+  private final List<Draft> drafts = new ArrayList<>();
+
+  /**
+   * @param patterns the streams that the sender has sent
+   */
+  Remains(
+      ExchangeHost host,
+      Source source,
+      String reason,
+      ErasureBatch erasures,
+      Set<String> patterns) {
+    this.host = host;
+    this.source = source;
+    this.reason = reason;
+    this.by = Original.writer(source.name());
+    if (!mayExist(host)) {
+      return;
+    }
+    findCopies(erasures.getEntriesList(), patterns);
+    if (source.isSite()) {
+      erasures.getKeysList().forEach(this::addKey);
+    } else {
+      erasures.getEntriesList().stream()
+          .filter(EntryErasure::hasOriginal)
+          .forEach(this::findOriginal);
+    }
+  }
+
+  /** A table also keeps the rows of entries that a restore has taken from the log. */
+  private static boolean mayExist(ExchangeHost host) {
+    return host.hasSinks() || hasExpiries(host);
+  }
+
+  static boolean hasExpiries(ExchangeHost host) {
+    return host.removals().expiries().latest(one -> true) > 0;
+  }
+
+  /** The entries without a body that are to be erased all the same. */
+  List<Entry> headers() {
+    return headers;
+  }
+
+  private void add(Entry header) {
+    Absence absence = header.absence();
+    if (!header.hasBody() && (absence == null || absence.cause() != Absence.Cause.ERASED)) {
+      headers.add(header);
+    }
+  }
+
+  private void findCopies(List<EntryErasure> erasures, Set<String> patterns) {
+    List<EntryErasure> named =
+        erasures.stream().filter(one -> ExpiredCopies.canFind(source, one)).toList();
+    Set<Hash> identities =
+        named.stream().map(one -> Wire.hash(one.getSubject())).collect(Collectors.toSet());
+    Map<Optional<Hash>, List<Entry>> here =
+        new Search(host)
+            .withIdentities(identities, patterns).stream()
+                .flatMap(ref -> host.entry(ref, EntryFilter.ALL).stream())
+                .collect(
+                    Collectors.groupingBy(one -> Optional.ofNullable(one.header().identity())));
+    for (EntryErasure one : named) {
+      Hash identity = Wire.hash(one.getSubject());
+      ExpiredCopies copies =
+          new ExpiredCopies(source, one, here.getOrDefault(Optional.of(identity), List.of()));
+      if (!copies.hasBody()) {
+        copies
+            .header()
+            .ifPresentOrElse(
+                this::add,
+                () -> addScoped(identity, one.getStream(), List.of(), copies.scope(host.now())));
+      }
+    }
+  }
+
+  /** What the site writes after the erasure arrives after it, whatever the clocks say. */
+  private void addKey(KeyErasure erasure) {
+    long time = Math.max(0, erasure.getTime());
+    long to = Math.max(0, Math.min(host.now(), time - source.skew()));
+    addScoped(
+        Wire.hash(erasure.getKeyHash()),
+        erasure.getStream().isEmpty() ? null : erasure.getStream(),
+        erasure.getExceptList(),
+        new Provenance.Scope(source.name(), false, time, 0, to));
+  }
+
+  private void addScoped(
+      Hash target, @Nullable String stream, List<String> except, Provenance.Scope scope) {
+    drafts.add(
+        (stamp, locks) ->
+            new ErasureCell(
+                stamp, reason, by, target, stream, union(except, locks), null, 0, false, scope));
+  }
+
+  private static List<String> union(Collection<String> some, Collection<String> others) {
+    return Stream.concat(some.stream(), others.stream()).distinct().sorted().toList();
+  }
+
+  private void findOriginal(EntryErasure erasure) {
+    Origin origin = Origin.parse(erasure.getOriginal().getOrigin());
+    EntryRef ref = new EntryRef(origin, erasure.getOriginal().getVersion());
+    Hash digest = Wire.hash(erasure.getOriginalDigest());
+    Optional<Entry> header = host.entry(ref, EntryFilter.ALL);
+    header.filter(one -> one.digest().equals(digest)).ifPresent(this::add);
+    if (header.isEmpty() && ref.isCoveredBy(host.state().cuts())) {
+      drafts.add((stamp, locks) -> new ErasureCell(stamp, reason, by, digest, null, locks, ref));
+    }
+  }
+
+  /** Writes the erasures for which the log has no entry to name, and waits for that. */
+  void record() {
+    if (!drafts.isEmpty()) {
+      host.commit(this::stage);
+    }
+  }
+
+  private boolean stage(WriteBatch batch) {
+    try {
+      batch.require(Provenance.Scope.SINCE);
+    } catch (UnknownKindException e) {
+      // The sender repeats its erasures after the upgrade.
+      return false;
+    }
+    List<String> locks =
+        union(CellKinds.locks(host.store(), batch.changes().put()).locks(), List.of());
+    for (Draft draft : drafts) {
+      ErasureCell next = draft.at(new Stamp(batch.current(), 1, 0), locks);
+      if (batch.named(ErasureCell.KIND, next.name()).stream()
+          .noneMatch(one -> request(one).equals(request(next)))) {
+        batch.write(stamp -> draft.at(stamp, locks));
+      }
+    }
+    return true;
+  }
+
+  /** Is the same each time that one erasure is applied. */
+  private static List<?> request(ErasureCell erasure) {
+    Provenance.Scope scope = erasure.scope();
+    return List.of(
+        erasure.target(),
+        Objects.toString(erasure.stream(), ""),
+        scope == null ? List.of() : List.of(scope.site(), scope.time()));
+  }
+}
