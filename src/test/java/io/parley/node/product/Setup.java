@@ -30,16 +30,15 @@ record Setup(
   /** The product's known faults. {@code parley.sim.together=true} shows them. */
   private static final List<Apart> APART =
       List.of(
-          // A shop's erasure misses the table's row once the copy at headquarters has expired.
-          new Apart(
-              Set.of(Step.Kind.SHOP_ERASES_KEY, Step.Kind.SHOP_ERASES_ENTRY),
-              Set.of(Step.Kind.EXPIRE, Step.Kind.HARD_LIMIT)),
           // The table gets both rivals of a conflict if a hard limit takes one before they meet.
           new Apart(Set.of(Step.Kind.REUSE), Set.of(Step.Kind.HARD_LIMIT)),
           // The table does not notice that a restore has taken a whole origin from the log.
-          new Apart(Set.of(Step.Kind.RESTORE), Set.of(Step.Kind.RESTORE_NODE)),
-          // An entry's erasure at headquarters misses an equal copy that a shop has yet to send.
-          new Apart(Set.of(Step.Kind.RETRY), Set.of(Step.Kind.ERASE_ENTRY)));
+          new Apart(Set.of(Step.Kind.RESTORE), Set.of(Step.Kind.RESTORE_NODE)));
+
+  /** An entry's erasure misses the table's row of an equal copy that has expired before. */
+  private static final Apart APART_WITH_EXPIRY =
+      new Apart(
+          Set.of(Step.Kind.RETRY), Set.of(Step.Kind.ERASE_ENTRY, Step.Kind.SHOP_ERASES_ENTRY));
 
   /** A seed takes only some kinds of step, so that those meet each other often. */
   static Setup of(long seed, Set<Step.Kind> without) {
@@ -50,6 +49,9 @@ record Setup(
     kinds.removeAll(without);
     if (!Boolean.getBoolean("parley.sim.together")) {
       APART.forEach(pair -> pair.separate(kinds, seed / 2 % 2 == 0));
+      if (kinds.contains(Step.Kind.EXPIRE) || kinds.contains(Step.Kind.HARD_LIMIT)) {
+        APART_WITH_EXPIRY.separate(kinds, seed / 2 % 2 == 0);
+      }
     }
     return new Setup(
         seed,
