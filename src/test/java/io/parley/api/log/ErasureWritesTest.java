@@ -79,7 +79,7 @@ class ErasureWritesTest {
   }
 
   @Test
-  void equalCopiesGoButNeitherAConflictNorALaterUseOfTheId() {
+  void equalCopiesGoEvenBeyondTheIdRetentionButAConflictStays() {
 
     a.data
         .wholeLog()
@@ -91,10 +91,9 @@ class ErasureWritesTest {
     a.append("s", null, "id", "1");
     a.append("s", null, "id", "2");
     network.advanceTo(network.time() + TimeUnit.HOURS.toMicros(1));
-    Entry reuse = a.append("s", null, "id", "1");
-    assertEquals(2, erase(first).getInt("entries"));
-    assertEquals(List.of("1", "2"), payloads(a));
-    assertEquals(1, erase(reuse).getInt("entries"));
+    a.append("s", null, "id", "1");
+    assertEquals(3, erase(first).getInt("entries"));
+    assertEquals(List.of("2"), payloads(a));
   }
 
   @Test
