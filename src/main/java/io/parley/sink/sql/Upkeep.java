@@ -73,7 +73,11 @@ final class Upkeep {
             .toList();
     Successors successors = new Successors(log);
     for (ErasureCell erasure : due) {
-      table.erase(erasure, ofView ? successors::add : null);
+      if (erasure.scope() == null) {
+        table.erase(erasure, ofView ? successors::add : null);
+      } else {
+        new SiteRows(table, erasure, erasure.scope()).delete();
+      }
       eraseDetached(erasure, past, table, log);
       EntryRef entry = erasure.entry();
       if (ofView && entry != null) {
