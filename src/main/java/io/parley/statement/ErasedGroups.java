@@ -16,6 +16,9 @@ public final class ErasedGroups {
   /** By {@link Trace#group}. */
   private final Map<Integer, Long> counts = new HashMap<>();
 
+  /** The same, without the groups of the lines that were seen. */
+  private final Map<Integer, Long> outside;
+
   /**
    * Whether entries may have been erased that have left no trace here, and that no key explains.
    */
@@ -37,6 +40,7 @@ public final class ErasedGroups {
                             && one.ref().isCoveredBy(upTo)
                             && !one.ref().isCoveredBy(after))
                 .forEach(one -> counts.merge(one.group(), 1L, Long::sum)));
+    this.outside = new HashMap<>(counts);
     boolean ownKeys = summary.heading().definition().key() == null;
     this.untraced =
         Math.max(rows.state().unreadErased(), rows.state().unreadExpired())
@@ -56,6 +60,24 @@ public final class ErasedGroups {
   /** Whether the group's figures may include an erased entry. */
   public boolean mayHaveSome(Line line, Cell group) {
     return untraced || (line.detail() == Line.Detail.FIELDS ? count(group) > 0 : !counts.isEmpty());
+  }
+
+  /** Takes note of a line that still exists. */
+  public void see(Line line) {
+    if (counts.isEmpty()) {
+      return;
+    }
+    if (line.detail() == Line.Detail.FIELDS) {
+      line.groups().forEach(group -> outside.remove(Trace.groupOf(group)));
+    } else {
+      // Any erased entry may be one of this line.
+      outside.clear();
+    }
+  }
+
+  /** How many billed entries were certainly erased and are in none of the lines seen. */
+  public long outsideLines() {
+    return outside.values().stream().mapToLong(Long::longValue).sum();
   }
 
   private long count(Cell group) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -73,13 +74,35 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
   /** The rows of a key that a statement has billed, the newest first. */
   public void forEachBilled(
       PeriodRows rows, Statement statement, String key, Consumer<ViewRow> action) {
-    Chunks chunks = each -> rows.forEach(statement.period(), key, each);
+    forEachBilled(
+        rows,
+        statement,
+        each -> rows.forEach(statement.period(), key, each),
+        row -> key.equals(row.reading().key()),
+        action);
+  }
+
+  /** Those of the wanted rows that a statement has billed, whatever their keys. */
+  public void forEachBilledAmong(
+      PeriodRows rows, Statement statement, Predicate<ViewRow> wanted, Consumer<ViewRow> action) {
+    Chunks all = after(rows, statement.period(), chain.cursorBefore(statement));
+    forEachBilled(rows, statement, all, wanted, action);
+  }
+
+  private void forEachBilled(
+      PeriodRows rows,
+      Statement statement,
+      Chunks all,
+      Predicate<ViewRow> wanted,
+      Consumer<ViewRow> action) {
+    Chunks chunks =
+        each -> all.forEach(chunk -> each.accept(chunk.stream().filter(wanted).toList()));
     Billing billing = billing(chunks, statement.summary().cursor());
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> copies = rows.copies(chunk);
           chunk.stream()
-              .filter(row -> key.equals(row.reading().key()) && billing.isReadBy(statement, row))
+              .filter(row -> billing.isReadBy(statement, row))
               .filter(
                   row ->
                       billing.judge(row, copies.getOrDefault(row.identity(), List.of())).status()

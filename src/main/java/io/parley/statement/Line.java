@@ -79,6 +79,15 @@ public record Line(
     return positions.isEmpty() ? json : json.add("order", positions);
   }
 
+  /**
+   * The streams that a line bills; none if it has no groups. Call it within {@link Records#read}.
+   */
+  public static List<String> streams(JsonObject json) {
+    return Records.member(json, "groups")
+        .asJsonArray()
+        .getValuesAs((JsonObject group) -> Records.name(group, "stream"));
+  }
+
   /** Call it within {@link Records#read}. */
   public static Line parse(ViewDefinition view, JsonObject json) {
     String key = Records.text(json, "key");

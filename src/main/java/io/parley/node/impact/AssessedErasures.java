@@ -14,11 +14,11 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import io.parley.view.index.ViewRow;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +75,7 @@ public record AssessedErasures(
   public Assessed ofKey(KeyRequest request, String reason, @Nullable String by) {
     EntryAttributes.check("key", request.key());
     Search search = new Search(request.mentions() ? TO_ERASE : TO_REPORT);
-    Policies<?, ?> policies = retention.policies().all();
-    Mentions mentions = new Mentions(request, stream -> policies.lock(stream) == null, search);
+    Mentions mentions = new Mentions(request, retention.policies().all(), log, search);
     Map<View, UnbilledRows> billing = findInViews(request, mentions, search);
     List<Entry> withKey =
         billing.isEmpty()
@@ -84,7 +83,11 @@ public record AssessedErasures(
             ? List.of()
             : retention.stored(request.key(), MAX_LISTED);
     findInStatements(billing.keySet(), withKey, mentions, search);
-    List<Target> targets = mentions.chosen.stream().map(retention::target).toList();
+    List<Target> targets =
+        mentions.chosen.stream()
+            .filter(one -> !mentions.afterKey.contains(one))
+            .map(retention::target)
+            .toList();
 
     Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
     billing.forEach(
@@ -109,9 +112,33 @@ public record AssessedErasures(
                   unbilled.putAll(
                       rows.count(statements.books(view).chain(), entries, lastArchived(unseen))));
         });
+    Write<Erasures.Result> write =
+        retention.erasingKey(request.key(), request.stream(), targets, reason, by);
+    List<Write<Erasures.Result>> later =
+        mentions.afterKey.stream()
+            .map(line -> retention.erasing(retention.target(line), reason, by))
+            .toList();
     return new Assessed(
-        retention.erasingKey(request.key(), request.stream(), targets, reason, by),
+        later.isEmpty() ? write : followed(write, later),
         new Impact(unbilled, mentions.remaining, search.incomplete));
+  }
+
+  private static Write<Erasures.Result> followed(
+      Write<Erasures.Result> first, List<Write<Erasures.Result>> later) {
+    return new Write<>(
+        batch -> {
+          List<Erasures.Result> results = new ArrayList<>();
+          batch.together(
+              () -> {
+                results.add(first.operation().stage(batch));
+                later.forEach(one -> results.add(one.operation().stage(batch)));
+              });
+          Erasures.Result result = results.get(0);
+          int entries = results.stream().mapToInt(Erasures.Result::entries).sum();
+          return new Erasures.Result(
+              result.absence(), entries, result.more(), result.skippedStreams());
+        },
+        first.bytes());
   }
 
   /** Returns the views that have periods, with the rows that were seen to be taken from them. */

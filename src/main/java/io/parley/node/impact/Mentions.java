@@ -2,13 +2,19 @@ package io.parley.node.impact;
 
 import io.parley.node.impact.Impact.Holder;
 import io.parley.node.impact.Impact.Place;
+import io.parley.node.state.WholeLog;
 import io.parley.node.statement.Books;
 import io.parley.node.statement.StatementReader;
 import io.parley.node.view.View;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
+import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.Line;
+import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewRow;
@@ -21,7 +27,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,26 +40,35 @@ final class Mentions {
   /** Those that the request erases too. */
   final Set<EntryRef> chosen = new LinkedHashSet<>();
 
+  /**
+   * The chosen lines of other keys that share the erased key's partition. Totals take a line of
+   * that partition for the key's own if it was erased just before the key, so these must follow it.
+   */
+  final Set<EntryRef> afterKey = new HashSet<>();
+
   final Map<Place, Long> remaining = new LinkedHashMap<>();
 
   private final KeyRequest request;
-  private final Predicate<String> erasable;
+  private final Policies<?, ?> policies;
+  private final WholeLog log;
   private final Search search;
   private final Set<EntryRef> linesOfKey = new HashSet<>();
 
-  /**
-   * @param erasable whether a stream allows erasure
-   */
-  Mentions(KeyRequest request, Predicate<String> erasable, Search search) {
+  Mentions(KeyRequest request, Policies<?, ?> policies, WholeLog log, Search search) {
     this.request = request;
-    this.erasable = erasable;
+    this.policies = policies;
+    this.log = log;
     this.search = search;
+  }
+
+  private boolean isErasable(String stream) {
+    return policies.lock(stream) == null;
   }
 
   /** Whether the erasure of the key itself covers the entries of a stream. */
   boolean reaches(String stream) {
     return request.stream() == null
-        ? erasable.test(stream) && !StatementStreams.includes(stream)
+        ? isErasable(stream) && !StatementStreams.includes(stream)
         : stream.equals(request.stream());
   }
 
@@ -106,7 +120,7 @@ final class Mentions {
 
   private void found(View view, ViewRow row, @Nullable String field) {
     if (!(request.key().equals(row.entryKey()) && reaches(row.stream()))) {
-      Place place = new Place(view.name(), Holder.ENTRIES, field, erasable.test(row.stream()));
+      Place place = new Place(view.name(), Holder.ENTRIES, field, isErasable(row.stream()));
       found(row.ref(), row.stream(), place);
     }
   }
@@ -148,9 +162,35 @@ final class Mentions {
     String stream = line.stream();
     // A line without a key cannot be told from the entries that a statement must keep.
     boolean allowed =
-        erasable.test(stream) && line.header().partition() != EntryHeader.NO_PARTITION;
+        isErasable(stream)
+            && line.header().partition() != EntryHeader.NO_PARTITION
+            && !billsLockedStream(line);
     String view = stream.substring(StatementStreams.PREFIX.length());
     found(EntryRef.of(line), stream, new Place(view, Holder.STATEMENTS, field, allowed));
+    if (field != null
+        && chosen.contains(EntryRef.of(line))
+        && line.header().partition()
+            == new EntryAttributes(request.key(), null, null).partition()) {
+      afterKey.add(EntryRef.of(line));
+    }
+  }
+
+  /** It reads the line alone, because its view may have been deleted. */
+  private boolean billsLockedStream(Entry line) {
+    if (policies.locks().stream().allMatch(StatementStreams::includes)) {
+      return false;
+    }
+    Entry whole =
+        line.hasBody()
+            ? line
+            : log.entry(EntryRef.of(line), EntryFilter.ALL).map(log::resolve).orElse(line);
+    // An earlier release let users append to the stream.
+    if (!whole.hasBody() || !StatementStreams.WRITER.equals(whole.attributes().writer())) {
+      return false;
+    }
+    List<String> streams = Records.read(whole.payload(), Line::streams);
+    // A line without groups may bill any stream.
+    return streams.isEmpty() || !streams.stream().allMatch(this::isErasable);
   }
 
   private void found(EntryRef entry, String stream, Place place) {

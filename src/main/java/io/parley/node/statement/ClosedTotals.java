@@ -13,6 +13,7 @@ import io.parley.view.Period;
 import io.parley.view.Window;
 import io.parley.view.index.Cell;
 import io.parley.view.index.PeriodRows;
+import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
@@ -21,6 +22,7 @@ import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -104,7 +106,7 @@ public final class ClosedTotals {
     return rows.totals(
         query,
         new ViewReader.ClosedPeriods(
-            served, (start, cells, unbilled) -> readPeriod(rows, start, cells, unbilled)),
+            served, (start, cells, single) -> readPeriod(rows, start, cells, single)),
         after,
         limit);
   }
@@ -136,22 +138,54 @@ public final class ClosedTotals {
   }
 
   private void readPeriod(
-      ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> unbilled) {
+      ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> single) {
     Period period = ledger.definition().periodAt(start);
-    String key = selection.key();
     for (Statement statement : chain.of(period)) {
-      ErasedGroups erased =
-          new ErasedGroups(
-              statement, chain, new PeriodRows(rows), ledger.views.removals().erasures());
-      if (key == null) {
-        reader.forEachLine(statement, line -> add(line, erased, cells));
-      } else {
-        reader.line(statement, key).ifPresent(one -> add(one.line(), erased, cells));
-      }
+      readStatement(new PeriodRows(rows), statement, cells, single);
     }
     ledger
         .unbilled(rows, chain, period, ledger.view.cursor())
-        .forEach((row, rules) -> unbilled.accept(row));
+        .forEach((row, rules) -> single.accept(row));
+  }
+
+  /** The rows that still exist take the place of a line that is gone. */
+  private void readStatement(
+      PeriodRows rows, Statement statement, Consumer<Cell> cells, Consumer<ViewRow> single) {
+    RemovalSet removals = ledger.views.removals();
+    ErasedGroups erased = new ErasedGroups(statement, chain, rows, removals.erasures());
+    MissingLines missing = new MissingLines(statement, removals);
+    String key = selection.key();
+    if (key != null) {
+      Optional<StatementReader.StoredLine> own = reader.line(statement, key);
+      own.ifPresent(one -> add(one.line(), erased, cells));
+      if (own.isPresent() || !missing.arePossible()) {
+        return;
+      }
+    }
+    reader.forEachLine(
+        statement,
+        line -> {
+          missing.see(line);
+          erased.see(line);
+          if (key == null || key.equals(line.key())) {
+            add(line, erased, cells);
+          }
+        },
+        missing::seeRemoved);
+    if (missing.areNeeded(key)) {
+      long[] found = {0};
+      ledger
+          .history(chain)
+          .forEachBilledAmong(
+              rows,
+              statement,
+              missing::had,
+              row -> {
+                found[0]++;
+                single.accept(row);
+              });
+      partial |= found[0] + erased.outsideLines() < missing.entries();
+    }
   }
 
   private void add(Line line, ErasedGroups erased, Consumer<Cell> cells) {

@@ -81,12 +81,19 @@ public final class StatementReader implements History.Source {
         lines, removed[0], reached < end ? OptionalLong.of(reached) : OptionalLong.empty());
   }
 
-  void forEachLine(Statement statement, Consumer<Line> action) {
-    for (OptionalLong after = OptionalLong.of(0); after.isPresent(); ) {
-      Lines page = lines(statement, after.getAsLong(), PAGE);
-      page.items().forEach(one -> action.accept(one.line()));
-      after = page.next();
-    }
+  /** The entries that were erased or have expired go to {@code removed}. */
+  void forEachLine(Statement statement, Consumer<Line> action, Consumer<Entry> removed) {
+    read(
+        statement,
+        statement.summary().place().linesAfter(),
+        statement.stamp().version() - 1,
+        entry -> {
+          if (!entry.hasBody()) {
+            removed.accept(entry);
+          }
+          line(statement, entry).ifPresent(one -> action.accept(one.line()));
+          return true;
+        });
   }
 
   /**

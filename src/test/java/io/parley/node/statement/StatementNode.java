@@ -79,7 +79,7 @@ final class StatementNode {
 
   List<Line> lines(Statement statement) {
     List<Line> lines = new ArrayList<>();
-    books().reader().forEachLine(statement, lines::add);
+    books().reader().forEachLine(statement, lines::add, removed -> {});
     return lines;
   }
 
