@@ -48,13 +48,15 @@ export function accountTable(account) {
 }
 
 /**
- * The conflicting, erased and lost entries in a few words. It is empty if none are known.
+ * The conflicting, erased and lost entries in a few words. It is empty if nothing points to any.
  * @param {Account} [account]
  */
-export const lossesOf = (account = {}) =>
-  LOSSES.filter(name => account[name])
-    .map(name => `${number(account[name] ?? 0)} ${name === 'conflicts' ? 'conflicting' : name}`)
-    .join(', ');
+export function lossesOf(account = {}) {
+  const known = LOSSES.filter(name => account[name]).map(name => `${number(account[name] ?? 0)} ${name === 'conflicts' ? 'conflicting' : name}`);
+  // A statement of an earlier release knows none of the counts, which points to no erasure.
+  const mayHaveErased = account.erased === null && account.repeated !== null;
+  return [...known, ...(mayHaveErased ? ['an unknown number erased'] : [])].join(', ');
+}
 
 /**
  * Whether a closed period has entries that a supplement would bill or record.
@@ -63,7 +65,8 @@ export const lossesOf = (account = {}) =>
 export function needsSupplement({unbilled, rejected, partial, account, statements}) {
   const recorded = (/** @type {Count} */ name) => statements.reduce((sum, one) => sum + (one.account?.[name] ?? 0), 0);
   const isNewlyPartial = partial && !statements.some(one => one.partial);
-  return unbilled > 0 || Boolean(account && (isNewlyPartial || rejected > (statements.at(-1)?.rejected ?? 0) || LOSSES.some(name => (account[name] ?? 0) > recorded(name))));
+  const isNewlyUnknown = account?.erased === null && !statements.some(one => one.account?.erased === null);
+  return unbilled > 0 || Boolean(account && (isNewlyPartial || isNewlyUnknown || rejected > (statements.at(-1)?.rejected ?? 0) || LOSSES.some(name => (account[name] ?? 0) > recorded(name))));
 }
 
 /**
@@ -86,13 +89,34 @@ export async function readAccount(view, listed, signal) {
   return {period, content: [describe(period, period.account ?? {}, totals?.omitted?.rejected ?? 0), unchecked]};
 }
 
+/**
+ * Where a count is unknown, those of single sites may still be known.
+ * @type {(account: Account, name: typeof LOSSES[number]) => string[]}
+ */
+function lossWarnings(account, name) {
+  const total = account[name];
+  if (total !== null) {
+    return total ? [`The period has ${entries(total)} ${MEANINGS[name]}.`] : [];
+  }
+  const sites = account.sites ?? [];
+  const source = (/** @type {{site: string | null}} */ {site}) => (site === null ? 'this cluster' : `site ${site}`);
+  const known = sites.filter(one => one[name]).map(one => `The period has ${entries(one[name] ?? 0)} from ${source(one)} ${MEANINGS[name]}.`);
+  // An unknown loss makes the period partial, and a statement of an earlier release counts only what it has billed.
+  if (name === 'lost' || (sites.length === 0 && account.billed)) {
+    return known;
+  }
+  const unknown = sites.filter(one => one[name] === null);
+  const from = unknown.length > 0 && unknown.length < sites.length ? ` from ${unknown.map(source).join(', ')}` : '';
+  return [...known, `The period may have an unknown number of entries${from} ${MEANINGS[name]}.`];
+}
+
 /** @type {(period: Period, account: Account, rejectedInTotals: number) => unknown[]} */
 const describe = ({rejected, partial}, account, rejectedInTotals) => [
   accountTable(account),
   warning('Not every entry is billed', [
     rejected > 0 && `The period has ${entries(rejected)} ${MEANINGS.rejected}.`,
     rejectedInTotals > rejected && `It may lack ${entries(rejectedInTotals - rejected)} that the view rejected, perhaps for an unreadable time.`,
-    ...LOSSES.map(name => Boolean(account[name]) && `The period has ${entries(account[name] ?? 0)} ${MEANINGS[name]}.`),
+    ...LOSSES.flatMap(name => lossWarnings(account, name)),
     partial && !account.lost && 'An unknown number of its entries may have been lost to a hard limit or a gap.',
   ]),
 ];

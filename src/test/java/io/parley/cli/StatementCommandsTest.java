@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpHandler;
 import io.parley.client.testing.LoopbackCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -134,6 +135,46 @@ class StatementCommandsTest extends CommandFixture {
         "2020-01 unknown 1 2 unknown 3 unknown unknown unknown",
         rows(parley("close usage 2020-01 --dry-run")).get(1));
     parley("close usage 2020-01").expect(0, "cannot be shown", "Closed as statement 1");
+  }
+
+  @Test
+  void anUnknownCountIsWarnedOfWithThoseThatAreKnown() {
+    String period = "{'period':'2020-01','start':'2020-01-01','end':'2020-02-01','account':%s}";
+    cluster.next(
+        "/views/usage/periods/2020-01",
+        json(
+            200,
+            period.formatted(
+                "{'erased':null,'sites':[{'site':null,'erased':1},{'site':'york','erased':null}]}")),
+        json(200, period.formatted("{'billed':4,'erased':null,'conflicts':null,'sites':[]}")));
+    parley("close usage 2020-01 --dry-run")
+        .expect(
+            0,
+            "has 1 entry from this cluster that an erasure took",
+            "may have an unknown number of entries from site york that an erasure took");
+    assertEquals("", parley("close usage 2020-01 --dry-run").expect(0).err());
+  }
+
+  @Test
+  void everyFormOfAStatementWarnsOfErasedLines() {
+    parley("close usage 2020-01").expect(0);
+    parley("erase --key zeta --reason asked --mentions").expect(0);
+    String warning = "lost 1 of its lines";
+    assertTrue(parley("statement usage 2020-01 --key zeta").expect(0).err().contains(warning));
+    assertFalse(parley("statement usage 2020-01 --key acme").expect(0).err().contains(warning));
+    String header = "period;number;status;key\r\n";
+    String quoted = "2020-01;1;final;\"a\n2020-01;1;erased;\"\r\n";
+    cluster.next(STATEMENTS + "/1", csv(header + quoted + "2020-01;1;erased;\r\n"), csv(header));
+    assertTrue(parley("statement usage 2020-01 --csv").expect(0).err().contains(warning));
+    assertTrue(
+        parley("statement usage 2020-01 --csv --key zeta").expect(0).err().contains(warning));
+  }
+
+  private static HttpHandler csv(String text) {
+    return exchange -> {
+      exchange.getResponseHeaders().add("Content-Type", "text/csv");
+      LoopbackCluster.send(exchange, 200, text.getBytes(UTF_8));
+    };
   }
 
   @Test

@@ -93,29 +93,71 @@ final class Accounts {
               .formatted(Units.entries(rejectedInTotals - rejected), view));
     }
     Fields account = period.object("account");
-    losses(view, account).forEach(loss -> warnings.add("has " + loss));
+    warnings.addAll(losses(view, account, "has", "may have"));
     if (period.flag("partial") && account.number("lost") == 0) {
       warnings.add("may have lost an unknown number of entries to a hard limit or a gap");
     }
     return warnings.stream().map(one -> "warning: " + period.text("period") + " " + one).toList();
   }
 
-  /** A phrase each for the conflicting, the erased and the lost entries, if there are any. */
-  static List<String> losses(String view, Fields account) {
+  /**
+   * The warnings about conflicting, erased and lost entries.
+   *
+   * @param certain begins a warning about a known number
+   * @param possible begins one about an unknown number
+   */
+  static List<String> losses(String view, Fields account, String certain, String possible) {
     List<String> losses = new ArrayList<>();
-    if (account.number("conflicts") > 0) {
-      losses.add(
-          "%s in conflict with a counted one; see parley views rejected %s"
-              .formatted(Units.entries(account.number("conflicts")), view));
-    }
-    if (account.number("erased") > 0) {
-      losses.add(Units.entries(account.number("erased")) + " that an erasure took before billing");
-    }
-    if (account.number("lost") > 0) {
-      losses.add(
-          Units.entries(account.number("lost"))
-              + " that a hard limit or a gap took before billing");
+    List<Fields> sites = account.objects("sites");
+    for (String count : List.of("conflicts", "erased", "lost")) {
+      String fate = fate(view, count);
+      if (account.number(count) > 0) {
+        losses.add("%s %s %s".formatted(certain, Units.entries(account.number(count)), fate));
+      } else if (account.json().has(count) && !account.has(count)) {
+        sites.stream()
+            .filter(site -> site.number(count) > 0)
+            .forEach(
+                site ->
+                    losses.add(
+                        "%s %s from %s %s"
+                            .formatted(
+                                certain, Units.entries(site.number(count)), source(site), fate)));
+        // An unknown loss makes a period or a statement partial, which has its own warning.
+        if (!count.equals("lost") && !isOfEarlierRelease(account)) {
+          losses.add(
+              "%s an unknown number of entries%s %s"
+                  .formatted(possible, unknownAt(sites, count), fate));
+        }
+      }
     }
     return losses;
+  }
+
+  private static String fate(String view, String count) {
+    return switch (count) {
+      case "conflicts" -> "in conflict with a counted one; see parley views rejected " + view;
+      case "erased" -> "that an erasure took before billing";
+      default -> "that a hard limit or a gap took before billing";
+    };
+  }
+
+  private static String source(Fields site) {
+    return site.has("site") ? "site " + site.text("site") : "this cluster";
+  }
+
+  /** If no site's count is known, the entries may be from anywhere. */
+  private static String unknownAt(List<Fields> sites, String count) {
+    List<String> unknown =
+        sites.stream().filter(site -> !site.has(count)).map(Accounts::source).toList();
+    return unknown.isEmpty() || unknown.size() == sites.size()
+        ? ""
+        : " from " + String.join(", ", unknown);
+  }
+
+  /** Its statements count only what they have billed, so an unknown count points to no loss. */
+  private static boolean isOfEarlierRelease(Fields account) {
+    return account.has("sites")
+        && account.objects("sites").isEmpty()
+        && account.number("billed") > 0;
   }
 }

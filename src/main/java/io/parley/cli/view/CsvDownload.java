@@ -11,6 +11,7 @@ import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Terminal;
 import java.net.http.HttpResponse;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class CsvDownload {
   private final @Nullable Filling filling;
   private final String path;
   private String omitted = "";
+  private @Nullable StatementRows rows;
 
   /** {@code path} has the query. */
   public CsvDownload(Api api, String path) {
@@ -33,6 +35,13 @@ public final class CsvDownload {
     this.api = api;
     this.filling = filling;
     this.path = path;
+  }
+
+  /** Runs a transfer of this download, which must be of a statement, and counts its rows. */
+  StatementRows counting(Consumer<CsvDownload> transfer) {
+    rows = new StatementRows();
+    transfer.accept(this);
+    return Objects.requireNonNull(rows);
   }
 
   /** Starts again after a broken transfer. */
@@ -69,7 +78,12 @@ public final class CsvDownload {
   }
 
   private HttpResponse<Void> transfer(Consumer<byte[]> sink) {
-    HttpResponse<Void> response = api.stream(api.request(path).header("Accept", CSV), sink);
+    StatementRows counted = rows == null ? null : new StatementRows();
+    rows = counted;
+    HttpResponse<Void> response =
+        api.stream(
+            api.request(path).header("Accept", CSV),
+            counted == null ? sink : sink.andThen(counted::add));
     String type = response.headers().firstValue("Content-Type").orElse("no media type");
     if (!type.toLowerCase(Locale.ROOT).startsWith(CSV)) {
       throw new CommandException(
@@ -88,5 +102,43 @@ public final class CsvDownload {
     }
     Fields all = new Fields(items);
     return Fields.of("omitted", all, "includesErased", all.flag("includes-erased"));
+  }
+
+  /** Counts the rows of a statement's CSV as it arrives, whatever its separator. For one thread. */
+  static final class StatementRows {
+    /** The cells before it are a period and a number, which contain no separator. */
+    private static final int STATUS_COLUMN = 2;
+
+    private final StringBuilder status = new StringBuilder();
+    private boolean quoted;
+    private int column;
+    private long rows;
+    private long erased;
+
+    void add(byte[] bytes) {
+      for (byte next : bytes) {
+        if (next == '"') {
+          quoted = !quoted;
+        } else if (!quoted && next == '\n') {
+          rows++;
+          erased += "erased".contentEquals(status) ? 1 : 0;
+          status.setLength(0);
+          column = 0;
+        } else if (!quoted && (next == ',' || next == ';' || next == '\t')) {
+          column++;
+        } else if (column == STATUS_COLUMN) {
+          status.append((char) next);
+        }
+      }
+    }
+
+    boolean hasOnlyHeader() {
+      return rows == 1;
+    }
+
+    /** The rows that stand for lines which are gone. */
+    long erased() {
+      return erased;
+    }
   }
 }

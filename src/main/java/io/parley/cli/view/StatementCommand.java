@@ -207,9 +207,20 @@ public final class StatementCommand extends OnePeriod {
             terminal().print(StatementTables.title(statement) + "; " + identity(statement));
             printContent(statement);
           });
-      StatementTables.warnings(statement).forEach(terminal()::error);
+      boolean lacksKey = key != null && statement.objects("items").isEmpty();
+      warn(statement, lacksKey ? erasedLines(named.get(i)) : statement.number("erased"));
     }
     noteUnbilled(status);
+  }
+
+  private void warn(Fields statement, long erasedLines) {
+    statement.json().addProperty("erased", erasedLines);
+    StatementTables.warnings(statement).forEach(terminal()::error);
+  }
+
+  /** The response for one key does not count them, although that key's line may be among them. */
+  private long erasedLines(Fields statement) {
+    return Pages.all(this::get, pathOf(statement), new Query(), PAGE).number("erased");
   }
 
   private Fields read(String path) {
@@ -270,18 +281,22 @@ public final class StatementCommand extends OnePeriod {
   private void download() {
     Optional<OutputFile> file = output.file();
     if (unbilled) {
-      download(periodPath() + "/unbilled", file);
+      transfer(csvOf(periodPath() + "/unbilled"), file);
       return;
     }
     Fields status = get(periodPath());
     Fields statement = selectOne(status);
-    download(pathOf(statement), file);
-    StatementTables.warnings(statement).forEach(terminal()::error);
+    CsvDownload.StatementRows rows =
+        csvOf(pathOf(statement)).counting(download -> transfer(download, file));
+    warn(statement, key != null && rows.hasOnlyHeader() ? erasedLines(statement) : rows.erased());
     noteUnbilled(status);
   }
 
-  private void download(String path, Optional<OutputFile> file) {
-    CsvDownload download = new CsvDownload(api(), filling(), path + "?" + query());
+  private CsvDownload csvOf(String path) {
+    return new CsvDownload(api(), filling(), path + "?" + query());
+  }
+
+  private void transfer(CsvDownload download, Optional<OutputFile> file) {
     if (file.isEmpty()) {
       download.print(terminal());
       return;

@@ -85,8 +85,9 @@ final class StatementTables {
           "leaves out %s of its period that the view rejected; see parley views rejected %s"
               .formatted(Units.entries(statement.number("rejected")), statement.text("view")));
     }
-    Accounts.losses(statement.text("view"), statement.object("account"))
-        .forEach(loss -> warnings.add("leaves out " + loss));
+    warnings.addAll(
+        Accounts.losses(
+            statement.text("view"), statement.object("account"), "leaves out", "may leave out"));
     if (statement.number("erased") > 0) {
       warnings.add(
           "has lost %s of its lines to an erasure or to expiry"

@@ -111,6 +111,25 @@ class StatementPageTest {
   }
 
   @Test
+  void anUnknownCountIsWarnedOfWithThoseThatAreKnown() throws IOException {
+    String period =
+        """
+        {'period':'2027-01','start':'2027-01-01','end':'2027-02-01','state':'waiting','billed':0,
+         'unbilled':4,'rejected':0,'partial':false,'missing':[],'statements':[],
+         'account':{'repeated':0,'erased':null%s}}""";
+    respond("periods", "{'items':[" + period.formatted("") + "]}");
+    respond(
+        "2027-01",
+        period.formatted(",'sites':[{'site':null,'erased':1},{'site':'york','erased':null}]"));
+    respond("totals", "{'items':[]}");
+    logIn("&show=periods");
+    page.see(keyed("2027-01"), "Not billed: an unknown number erased");
+    page.press(keyed("2027-01"), "Close");
+    page.seeMatch(
+        "dialog", ".*1 entry from this cluster.*unknown number of entries from site york.*");
+  }
+
+  @Test
   void aStatementPrintsAllItsLinesAndMarks() throws IOException {
     respond("2", statement(lines(0, 60), ",'next':'60'"));
     reply("GET " + STATEMENTS + "/2?limit=10000&after=60", 200, statement(lines(60, 120), ""));
