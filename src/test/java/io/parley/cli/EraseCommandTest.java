@@ -54,6 +54,10 @@ class EraseCommandTest extends CommandFixture {
     piped("{\"k\":\"ann\"}\n".repeat(1001), "append a").expect(0);
     parley("erase --key ann --reason r")
         .expect(0, "view v still has the name as its key in 1,001 entries", "--mentions");
+    for (String mentions : List.of("", " --mentions")) {
+      parley("erase --key ann --reason r --stream b" + mentions)
+          .expect(0, "repeat this with --mentions and without --stream");
+    }
     parley("erase --key ann --reason r --mentions")
         .expect(0, "Erased 1,001 entries", "takes 1,001 entries from period");
     assertEquals("", payloads());

@@ -183,7 +183,7 @@ public final class EraseCommand extends NodeCommand {
     if (!skipped.isEmpty()) {
       terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
     }
-    ErasureImpact.warnings(result, mentions).forEach(terminal()::error);
+    ErasureImpact.warnings(result, mentions, stream != null).forEach(terminal()::error);
   }
 
   private Fields progress() {

@@ -44,8 +44,9 @@ final class ErasureImpact {
    * The lines to show.
    *
    * @param mentions whether the request has asked to erase those too
+   * @param oneStream whether the request was limited to a stream
    */
-  static List<String> warnings(Fields result, boolean mentions) {
+  static List<String> warnings(Fields result, boolean mentions, boolean oneStream) {
     List<String> lines = new ArrayList<>();
     for (Fields count : result.objects("unbilled")) {
       lines.add(
@@ -56,8 +57,10 @@ final class ErasureImpact {
                   count.text("view")));
     }
     result.objects("remaining").forEach(place -> lines.add("warning: " + remaining(place)));
-    if (!mentions && erasable(result) > 0) {
-      lines.add("note: to erase those too, repeat this with --mentions");
+    if ((!mentions || oneStream) && erasable(result) > 0) {
+      lines.add(
+          "note: to erase those too, repeat this with --mentions"
+              + (oneStream ? " and without --stream" : ""));
     }
     List<String> incomplete = result.texts("incompleteViews");
     if (!incomplete.isEmpty()) {
