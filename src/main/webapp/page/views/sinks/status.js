@@ -95,6 +95,9 @@ export function notices({state, error, problem, overrun, stoppedAt, skipped, los
   ];
 }
 
+/** A sink that its receiver has stopped is due again only in a century. */
+const LONGEST_WAIT_MS = 3650 * 86_400_000;
+
 /** @type {(failure: Failure, isPaused: boolean) => HTMLElement} */
 const outage = ({message, node, time, since, tries = 1, retry}, isPaused) =>
   note('/error', isPaused ? 'warning' : 'bad', isPaused ? 'Delivery was failing before the pause' : 'Delivery is failing', message, [
@@ -103,5 +106,5 @@ const outage = ({message, node, time, since, tries = 1, retry}, isPaused) =>
     `, most recently on ${node} at `,
     timestamp(time),
     '. The entries wait in the log.',
-    !isPaused && retry && [' The next try is due at ', timestamp(retry), '.'],
+    !isPaused && retry && (Date.parse(retry) - Date.parse(time) > LONGEST_WAIT_MS ? ' The sink waits to be resumed.' : [' The next try is due at ', timestamp(retry), '.']),
   ]);

@@ -89,6 +89,14 @@ class SinksCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void aSinkThatItsReceiverHasStoppedHasNoNextTry() {
+    cluster.next(SINK, is(FAILING.replace("'retry':'2027", "'retry':'2126")));
+    assertEquals(
+        "next try|none; the sink waits to be resumed (see sinks resume)",
+        rows(parley("sinks show crm")).get(11));
+  }
+
+  @Test
   void aShownDefinitionCanBeDefinedAgain() {
     cluster.next(
         SINK, is(""), is(""), recorded(is("")), is(",'definition':null,'problem':'newer'"));

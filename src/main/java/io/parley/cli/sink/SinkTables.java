@@ -5,11 +5,15 @@ import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Sinks as people read them. */
 final class SinkTables {
+  private static final Duration LONGEST_WAIT = Duration.ofDays(3650);
+
   private SinkTables() {}
 
   static Table list(Fields sinks) {
@@ -75,8 +79,19 @@ final class SinkTables {
       facts.row(
           "tries",
           Units.number(error.number("tries")) + " since " + Units.time(error.text("since")));
-      facts.row("next try", Units.time(error.text("retry")));
+      facts.row("next try", nextTry(error));
     }
+  }
+
+  /** A sink that its receiver has stopped is due again only in a century. */
+  private static String nextTry(Fields error) {
+    return error.has("retry")
+            && Duration.between(
+                        Instant.parse(error.text("time")), Instant.parse(error.text("retry")))
+                    .compareTo(LONGEST_WAIT)
+                > 0
+        ? "none; the sink waits to be resumed (see sinks resume)"
+        : Units.time(error.text("retry"));
   }
 
   private static String source(Fields definition) {
