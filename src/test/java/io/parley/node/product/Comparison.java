@@ -285,7 +285,7 @@ final class Comparison {
   }
 
   /** The copies that may count now. Once one is billed, its rivals never do. */
-  private List<Copy> candidates(List<Copy> event) {
+  List<Copy> candidates(List<Copy> event) {
     return counted(event, billed, "a statement").map(sale -> copiesOf(event, sale)).orElse(event);
   }
 
@@ -368,8 +368,10 @@ final class Comparison {
     boolean isBilled = counted(event, billed, "a statement").isPresent();
     List<Copy> copies = copiesOf(candidates(event), sale);
     unless(!copies.isEmpty(), "totals count the rival that was billed", sale, "of", event);
+    // Nothing ties an entry to its line once it has expired, so a later erasure goes unmarked.
     unless(
-        (isBilled && includesErased) || copies.stream().anyMatch(one -> one.state != State.ERASED),
+        (isBilled && (includesErased || copies.stream().anyMatch(one -> one.erasedAfterExpiry)))
+            || copies.stream().anyMatch(one -> one.state != State.ERASED),
         "totals have no erased sale",
         event);
     Optional<Copy> first =

@@ -62,7 +62,7 @@ final class TableCheck {
             "the table has no erased sale",
             event);
       } else if (comparison.mustCount(event)) {
-        if (event.stream().anyMatch(present::contains)) {
+        if (comparison.candidates(event).stream().anyMatch(present::contains)) {
           skipped.add(event);
         } else {
           unless(

@@ -225,6 +225,7 @@ final class World implements AutoCloseable {
     if (!own.isEmpty()) {
       Copy copy = any(own);
       Appended place = tills.places.get(copy);
+      copy.erasedAfterExpiry = copy.stored > 0 && !comparison.withBodies(hq).contains(copy);
       say("erase an entry of sale %d at %s", copy.sale.number(), shop.name);
       eraseEntry(shop.first(), place.origin(), place.sequence(), copy.sale.number());
     }
