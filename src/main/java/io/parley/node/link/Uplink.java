@@ -61,6 +61,9 @@ final class Uplink {
   /** The time for which the barrier was written. */
   private long asked;
 
+  /** What this node had when the barrier became stable. Later entries delay no confirmation. */
+  private Sender.@Nullable Complete complete;
+
   Uplink(Link link) {
     this.link = link;
     this.host = link.host;
@@ -147,13 +150,13 @@ final class Uplink {
   /**
    * The time that headquarters waits for, once this node has all that was written before it asked.
    */
-  private long complete(UpResponse known) {
+  private Sender.@Nullable Complete complete(UpResponse known) {
     long wanted = Math.max(known.getWanted(), link.wanted);
     List<String> patterns = known.getRules().getUpList();
     if (wanted <= Position.of(known.getProgress().getLanesList()).complete(patterns)
         || host.now() < wanted) {
       barrier = null;
-      return 0;
+      return null;
     }
     Stamp written = barrier;
     if (written == null
@@ -162,8 +165,14 @@ final class Uplink {
       written = link.records.barrier();
       barrier = written;
       asked = wanted;
+      complete = null;
     }
-    return host.reports().isStable(written) ? wanted : 0;
+    if (!host.reports().isStable(written)) {
+      complete = null;
+    } else if (complete == null) {
+      complete = new Sender.Complete(wanted, host.state().version());
+    }
+    return complete;
   }
 
   private boolean hasNews() {

@@ -292,7 +292,7 @@ public final class Hub {
                 .addAllAside(received.progress().getAsideList())
                 .build(),
             new Sender.Order(
-                site.name(), rules.getDownList(), enrolled, true, Position.NONE, 0, bytes));
+                site.name(), rules.getDownList(), enrolled, true, Position.NONE, null, bytes));
     Optional.ofNullable(reading.page()).ifPresent(response::setPage);
     if (request.hasRegisters() && rules.getRegistersCount() > 0) {
       // A listing from a node that lags would delete prices.

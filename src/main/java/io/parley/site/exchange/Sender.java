@@ -46,7 +46,7 @@ public final class Sender {
    * @param since entries that expired before this time are no gap
    * @param resync whether a forked log is sent again
    * @param fallback see {@link Marks#check}
-   * @param complete a time before which this node has all of its cluster's entries; or 0
+   * @param complete what the receiver waits for; or null
    */
   public record Order(
       String receiver,
@@ -54,8 +54,15 @@ public final class Sender {
       long since,
       boolean resync,
       Position fallback,
-      long complete,
+      @Nullable Complete complete,
       int bytes) {}
+
+  /**
+   * A time before which this node has all of its cluster's entries.
+   *
+   * @param versions cover those entries
+   */
+  public record Complete(long time, VersionVector versions) {}
 
   /**
    * The result of a read.
@@ -99,8 +106,14 @@ public final class Sender {
     Slice slice = new Slice(host, heads, state, filter, from, order.bytes());
     List<Mark> reached = reached(slice, from, state, heads);
     boolean all = !slice.more && !checked.undecided();
-    Position next = start.advance(order.patterns(), reached, all ? order.complete() : 0);
+    Position next = start.advance(order.patterns(), reached, 0);
     VersionVector to = next.cursor(order.patterns()).minimum(state.version());
+    Complete complete = order.complete();
+    // A site that keeps selling always has entries that wait for their signature.
+    if (complete != null
+        && (all || (!checked.undecided() && hasPassed(filter, to, complete.versions(), state)))) {
+      next = next.advance(order.patterns(), List.of(), complete.time());
+    }
     long gap = gap(slice, isGap(start, from, to, order));
     boolean needed =
         checked.restarted()
@@ -129,6 +142,20 @@ public final class Sender {
     }
     page.addAllLanes(next.lanes()).setGap(gap).setRestarted(checked.restarted());
     return new Reading(page.build(), from, !all);
+  }
+
+  /** Whether no selected entry lies between a cursor and an end, not even one that was cut. */
+  private boolean hasPassed(
+      EntryFilter filter, VersionVector cursor, VersionVector end, ReplicaState state) {
+    for (Map.Entry<Origin, Long> rest : end.above(cursor).entrySet()) {
+      Origin origin = rest.getKey();
+      long after = cursor.get(origin);
+      if (after < state.of(origin).pruning().cutVersion()
+          || !host.localIndex().headers(filter, origin, after, end.get(origin), 1).isEmpty()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** No mark passes an entry that is not signed, because a crash can take that back. */

@@ -68,11 +68,15 @@ final class LinkedCluster {
   /** Changes the nodes' keys. */
   int keys;
 
+  /** Signs the logs, once in each second. */
+  Runnable signing;
+
   private final Random random;
 
   LinkedCluster(String name, long start, long seed) {
     this.name = name;
     this.network = new LocalNetwork(start, seed);
+    this.signing = network::sign;
     this.random = new Random(seed);
   }
 
@@ -312,7 +316,7 @@ final class LinkedCluster {
   /** A second passes, in which every node signs and ticks. */
   void second() {
     network.round();
-    network.sign();
+    signing.run();
     members.forEach(one -> one.transfers.supervise());
     network.round();
   }

@@ -109,6 +109,28 @@ class SiteAccountTest {
   }
 
   @Test
+  void aShopThatKeepsSellingAnswersAClosingOnceItsEarlierSalesAreSent() {
+    Member shop = company.open("berlin");
+    hq.node.define("v", "{'streams':'sales.*','time':'/t','period':'day'}");
+    company.advance(Duration.ofDays(1));
+    company.run(10);
+    LinkedCluster cluster = company.shops.get(0);
+    cluster.signing = () -> {};
+    sell(shop, "{'t':'2027-01-15T12:00:00Z'}");
+    assertEquals(
+        List.of("site:berlin"),
+        assertThrows(ClosingRefusedException.class, () -> company.close(DAY, false)).missing());
+
+    // The newest sale is never signed when the link looks.
+    cluster.signing =
+        () -> {
+          cluster.network.sign();
+          sell(shop, "{'t':'2027-01-16T12:00:00Z'}");
+        };
+    assertEquals(1, company.close(DAY, false).statement().summary().figures().entries());
+  }
+
+  @Test
   void whatIsErasedBeforeItArrivesIsCountedAndOutlastsTheSite() {
     Member shop = offlineShop();
     Entry first = sell(shop, "1");
