@@ -214,6 +214,20 @@ public final class PostgresServer implements Closeable {
     return name;
   }
 
+  /** Creates a role and its database with the administrators' script, under the given name. */
+  public void createAsInstalled(String name, String password) throws IOException, SQLException {
+    String script =
+        Files.readString(Path.of("server-config", "postgresql", "parley.sql"))
+            .replaceAll("--.*", "")
+            .replaceAll("\\bparley\\b", name);
+    for (String statement : script.split(";", -1)) {
+      if (!statement.isBlank()) {
+        execute(statement);
+      }
+    }
+    execute("ALTER ROLE " + name + " PASSWORD '" + password + "'");
+  }
+
   /** Runs SQL in the database that every server has, as the superuser. */
   public void execute(String sql) throws SQLException {
     try (Connection connection = connect("postgres");

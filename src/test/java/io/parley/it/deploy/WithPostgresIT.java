@@ -17,8 +17,6 @@ import io.parley.postgres.PostgresServer;
 import jakarta.json.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +67,7 @@ class WithPostgresIT {
   private Server server(String name, String product) throws IOException, SQLException {
     PostgresServer database = opened(PostgresServer.create());
     DATABASES.put(name, database);
-    makeDatabase(database, name);
+    database.createAsInstalled(name, PASSWORD);
     String url = database.url(name);
     if (!name.equals("n1")) {
       PostgresProxy proxy = opened(new PostgresProxy(database));
@@ -82,21 +80,6 @@ class WithPostgresIT {
   private static <T extends Closeable> T opened(T resource) {
     OPENED.add(resource);
     return resource;
-  }
-
-  /** Creates the database as the script does, under another name. */
-  private static void makeDatabase(PostgresServer server, String name)
-      throws IOException, SQLException {
-    String script =
-        Files.readString(Path.of("server-config", "postgresql", "parley.sql"))
-            .replaceAll("--.*", "")
-            .replaceAll("\\bparley\\b", name);
-    for (String statement : script.split(";", -1)) {
-      if (!statement.isBlank()) {
-        server.execute(statement);
-      }
-    }
-    server.execute("ALTER ROLE " + name + " PASSWORD '" + PASSWORD + "'");
   }
 
   @AfterAll

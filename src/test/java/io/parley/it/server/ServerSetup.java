@@ -47,6 +47,11 @@ public record ServerSetup(String product, Installation installation, Map<String,
         Map.of("parley.db.url", url, "parley.db.user", user, "parley.db.password", password));
   }
 
+  /** The same with the data sources for sinks. */
+  public ServerSetup withSinks() {
+    return new ServerSetup(product, installation.withSinks(SinkScripts.folder()), settings);
+  }
+
   /**
    * Returns this setup with only the changes Parley needs. The server keeps its features for other
    * applications.

@@ -20,13 +20,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Headquarters and a shop, each a cluster of one node. Their H2 folders are empty at first. */
 @NullMarked
-final class LinkedServers implements AutoCloseable {
-  final Server hq;
-  final Server shop;
-  final Path tokenFile;
+public final class LinkedServers implements AutoCloseable {
+  public final Server hq;
+  public final Server shop;
+  public final Path tokenFile;
 
   /** Each node gets its secret, and the shop its token, in the {@code scratch} folder. */
-  LinkedServers(
+  public LinkedServers(
       ContainerController containers, ServerSetup headquarters, SavedSites files, Path scratch)
       throws IOException {
     Cluster.stopShared();
@@ -48,12 +48,9 @@ final class LinkedServers implements AutoCloseable {
 
   /** Unlike {@link ServerSetup#onPostgres}, this keeps the data sources for sinks. */
   static ServerSetup onPostgres(PostgresServer postgres, String database) {
-    ServerSetup h2 = ServerSetup.of("wildfly");
-    ServerSetup setup = h2.onPostgres(postgres.url(database), postgres.user(), postgres.password());
-    return new ServerSetup(
-        setup.product(),
-        setup.installation().withSinks(h2.installation().sinks().orElseThrow()),
-        setup.settings());
+    return ServerSetup.of("wildfly")
+        .onPostgres(postgres.url(database), postgres.user(), postgres.password())
+        .withSinks();
   }
 
   private static ServerSetup alone(String name, ServerSetup setup, SavedFiles files, Path scratch)
@@ -68,11 +65,15 @@ final class LinkedServers implements AutoCloseable {
   }
 
   SampleSales start() {
+    startBoth();
+    return new SampleSales(hq.client(), shop.client());
+  }
+
+  public void startBoth() {
     hq.boot();
     CompletableFuture<Void> deployed = CompletableFuture.runAsync(hq::deploy);
     shop.start();
     deployed.join();
-    return new SampleSales(hq.client(), shop.client());
   }
 
   @Override
