@@ -81,7 +81,7 @@ interface HeadquartersDatabase {
       try {
         new ProcessBuilder("pg_dump", "--version").start().onExit().join();
       } catch (IOException e) {
-        throw new TestAbortedException("needs pg_dump, pg_restore and psql", e);
+        throw new TestAbortedException("needs pg_dump and pg_restore", e);
       }
       postgres.createAsInstalled(NAME, PASSWORD);
       return ServerSetup.of("wildfly").onPostgres(postgres.url(NAME), NAME, PASSWORD).withSinks();
@@ -97,13 +97,6 @@ interface HeadquartersDatabase {
     @Override
     public void restore(Server hq, Path backup) throws IOException {
       run("pg_restore", "--clean", "--if-exists", "--create", "-d", "postgres", backup.toString());
-      String tellTheNode =
-          """
-          insert into parley_setting (name, content)
-          values ('restored', (extract(epoch from now()) * 1e6)::bigint::text)
-          on conflict (name) do update set content = excluded.content
-          """;
-      run("psql", "-X", NAME, "-c", tellTheNode);
     }
 
     private void run(String program, String... arguments) throws IOException {
