@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.IdWindow;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
 import java.util.Optional;
@@ -29,6 +30,9 @@ public interface NodeLog {
 
   /** An entry above the cut, perhaps without its body. */
   Optional<Entry> header(EntryRef ref);
+
+  /** The id window that an entry was appended under. */
+  IdWindow windowOf(Entry entry);
 
   /** As {@link #header}, but also from the archive. */
   Optional<Entry> anyHeader(EntryRef ref);

@@ -1,6 +1,7 @@
 package io.parley.node.group;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Partition;
@@ -16,6 +17,7 @@ import io.parley.replica.Feed;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.GroupEpoch;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LostWrites;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.PartitionFeed;
 import io.parley.replica.Partitions;
@@ -99,6 +101,13 @@ public final class PollService {
       List<Integer> targets,
       List<Integer> free,
       Set<Stamp> replayRequests) {}
+
+  private record ForEveryCopy(LostWrites lost) implements LostWrites, EveryCopy {
+    @Override
+    public boolean isLost(Origin origin, long after, long upTo) {
+      return lost.isLost(origin, after, upTo);
+    }
+  }
 
   private final Writes writer;
   private final Store store;
@@ -249,7 +258,7 @@ public final class PollService {
             cursors,
             partitions,
             filter,
-            everyCopy ? new EveryCopy(writer.lostWrites()) : writer.lostWrites(),
+            everyCopy ? new ForEveryCopy(writer.lostWrites()) : writer.lostWrites(),
             max - items.size(),
             bytes);
     if (ends.stopBefore(state.version())) {

@@ -1,10 +1,12 @@
 package io.parley.node.sink;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.IdWindow;
 import io.parley.sink.NodeLog;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
@@ -74,6 +76,11 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
             .stream()
             .findFirst()
         : header(ref);
+  }
+
+  @Override
+  public IdWindow windowOf(Entry entry) {
+    return new Deduplicator(parts.groups().log().index()).windows().apply(entry);
   }
 
   private Optional<Entry> first(EntryFilter filter, Origin origin, long after, long upTo) {

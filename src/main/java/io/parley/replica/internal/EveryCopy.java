@@ -1,12 +1,7 @@
 package io.parley.replica.internal;
 
-import io.parley.crdt.Origin;
-import io.parley.replica.LostWrites;
-
-/** Makes a feed deliver every copy of an identity, for a consumer that decides which one counts. */
-public record EveryCopy(LostWrites lost) implements LostWrites {
-  @Override
-  public boolean isLost(Origin origin, long after, long upTo) {
-    return lost.isLost(origin, after, upTo);
-  }
-}
+/**
+ * Marks a feed's {@code LostWrites} as that of a consumer that decides itself which entry with an
+ * identity counts. The feed then delivers every copy.
+ */
+public interface EveryCopy {}

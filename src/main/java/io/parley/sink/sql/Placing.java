@@ -2,6 +2,7 @@ package io.parley.sink.sql;
 
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
+import io.parley.sink.NodeLog;
 import io.parley.view.Sighting;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Identified;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Placing {
   private final Table table;
   private final Rows rows;
+  private final NodeLog log;
   private final Map<Key, List<ViewRow>> copies;
   private final VersionVector cursor;
 
@@ -41,9 +43,11 @@ final class Placing {
    * @param copies the view's rows with the identities of the entries
    * @param cursor the table's position after the write
    */
-  Placing(Table table, Rows rows, Map<Key, List<ViewRow>> copies, VersionVector cursor) {
+  Placing(
+      Table table, Rows rows, NodeLog log, Map<Key, List<ViewRow>> copies, VersionVector cursor) {
     this.table = table;
     this.rows = rows;
+    this.log = log;
     this.copies = copies;
     this.cursor = cursor;
   }
@@ -130,7 +134,8 @@ final class Placing {
       put(source.withId(mine.get().id()));
       return;
     }
-    Identified identified = own == null ? null : own.identified();
+    Identified identified =
+        own == null ? rows.identified(source, log.windowOf(source.entry())) : own.identified();
     String taken = null;
     for (Stored row : found) {
       Status status = statusOf(row, inView);

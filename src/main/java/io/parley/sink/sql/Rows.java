@@ -6,6 +6,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Identity;
+import io.parley.replica.internal.IdWindow;
 import io.parley.sink.Message;
 import io.parley.view.DefinitionJson;
 import io.parley.view.EntryReader;
@@ -15,6 +16,7 @@ import io.parley.view.Reading;
 import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewRow;
+import io.parley.view.index.ViewRow.Identified;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -182,6 +184,13 @@ final class Rows {
   /** Whether other entries can decide if the view counts this one. */
   boolean hasRivals(Source source) {
     return view != null && source.entry().header().identity() != null;
+  }
+
+  /** What the view had of an entry that has left it. */
+  @Nullable Identified identified(Source source, IdWindow window) {
+    return ViewRow.of(Objects.requireNonNull(view), source.entry(), source.reading())
+        .within(window)
+        .identified();
   }
 
   /** The id of an event whose identity's own id is taken by another event. It must never change. */

@@ -269,7 +269,7 @@ public final class SqlTarget implements Target {
     boolean careful = overlaps || !uniqueIds || all.stream().anyMatch(rows::hasRivals);
     try {
       if (careful) {
-        Placing placing = new Placing(table, rows, copies, next.reached());
+        Placing placing = new Placing(table, rows, log, copies, next.reached());
         overlaps = placing.write(all);
         // The row that has kept an entry out may be one that an erasure is about to delete.
         if (placing.hasOverruledView()
