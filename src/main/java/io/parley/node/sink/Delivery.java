@@ -105,7 +105,8 @@ final class Delivery {
    * @param storeIdle whether to store a cursor that has passed nothing to deliver
    */
   boolean run(boolean storeIdle) throws TargetException {
-    Optional.ofNullable(notes.lateSkips()).ifPresent(late -> late.count(parts, sink, group));
+    Optional.ofNullable(notes.lateSkips())
+        .ifPresent(late -> late.count(parts, sink, group, notes.rewinds()));
     Target.Past past = parts.past();
     moved = past.moved();
     VersionVector acknowledged = moved.correct(partition.latest().cursor());

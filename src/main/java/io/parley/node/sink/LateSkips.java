@@ -25,11 +25,18 @@ record LateSkips(long from, VersionVector counted) {
   }
 
   /** Does nothing before the rewind is stable. */
-  void count(Sinks.Parts parts, String sink, Group group) {
+  void count(Sinks.Parts parts, String sink, Group group, Rewinds rewinds) {
     if (!new Reports(parts.writer().status(), () -> 1).isStable(group.cell().stamp())) {
       return;
     }
-    Skipped late = parts.lag().before(group, from, counted);
+    // A concurrent rewind that has lost may have replaced the count of the one that has won.
+    Skipped late =
+        parts
+            .lag()
+            .before(
+                group,
+                from,
+                rewinds.skipped().entries() == 0 ? counted.minimum(rewinds.delivered()) : counted);
     long start = group.definition().from();
     parts.commit(
         batch -> {

@@ -4,14 +4,17 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.sink.NodeLog;
 import io.parley.view.Sighting;
+import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Identified;
 import io.parley.view.index.ViewRow.Status;
 import io.parley.view.rows.Key;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +57,15 @@ final class Placing {
 
   /** Returns whether an id was taken. */
   boolean write(List<Rows.Source> all) throws SQLException {
-    List<List<String>> ids = all.stream().map(this::ids).toList();
+    RemovalSet.Expiries expiries = log.removals().expiries();
+    Map<String, Long> latest = new HashMap<>();
+    List<List<String>> ids = new ArrayList<>();
+    for (Rows.Source source : all) {
+      long expired =
+          latest.computeIfAbsent(
+              source.entry().stream(), stream -> expiries.latest(one -> one.name().equals(stream)));
+      ids.add(expired > 0 && mayLackRivals(source, expired) ? allIds(source, all) : ids(source));
+    }
     table
         .find(ids.stream().flatMap(List::stream).distinct().toList())
         .forEach(row -> present.put(row.id(), row));
@@ -101,6 +112,27 @@ final class Placing {
             .filter(reading -> reading.rejection() == null)
             .map(reading -> rows.furtherId(source.id(), reading));
     return Stream.concat(Stream.of(source.id()), further).distinct().toList();
+  }
+
+  /** Whether a rival may have expired, so that the view no longer names its row. */
+  private boolean mayLackRivals(Rows.Source source, long expired) {
+    if (!rows.hasRivals(source)) {
+      return false;
+    }
+    long retention =
+        copiesOf(source).stream()
+            .flatMap(row -> Stream.ofNullable(row.identified()))
+            .mapToLong(one -> one.window().retention())
+            .max()
+            .orElse(Long.MAX_VALUE);
+    return source.entry().timestamp() - expired <= retention;
+  }
+
+  /** As {@link #ids}, with those of all events of the identity in the table and in this write. */
+  private List<String> allIds(Rows.Source source, List<Rows.Source> all) throws SQLException {
+    Set<String> ids = new LinkedHashSet<>(table.idsBeginning(source.id()));
+    all.stream().filter(one -> one.id().equals(source.id())).forEach(one -> ids.addAll(ids(one)));
+    return List.copyOf(ids);
   }
 
   private List<Stored> rowsAt(List<String> ids) {

@@ -123,6 +123,17 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     return selectIn("", List.of(), Rows.ID, List.copyOf(ids));
   }
 
+  /** The ids of all events of an identity. */
+  List<String> idsBeginning(String idInView) throws SQLException {
+    return session.query(
+        "SELECT %1$s FROM %2$s WHERE %1$s BETWEEN ? AND ? AND %1$s LIKE ?"
+            .formatted(quoted(Rows.ID), target()),
+        row -> row.getString(1),
+        idInView,
+        idInView + "g",
+        idInView + "%");
+  }
+
   /** The rows of these entries. */
   List<Stored> find(Origin origin, List<Long> versions) throws SQLException {
     return selectIn(

@@ -76,7 +76,9 @@ record AccountCheck(
 
   private boolean isReportedWhereAppended(Copy copy, JsonObject period) {
     return Comparison.inPlaceOf(period, copy, periods)
-        .filter(other -> other.getJsonObject("account").isNull("received"))
+        .filter(
+            other ->
+                other.getJsonObject("account").isNull("received") || Comparison.isClosed(other))
         .isPresent();
   }
 

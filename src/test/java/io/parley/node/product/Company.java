@@ -263,6 +263,14 @@ final class Company implements AutoCloseable {
     return rows;
   }
 
+  boolean hasTable() {
+    try (ResultSet found = connection.getMetaData().getTables(null, null, "SALES", null)) {
+      return found.next();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   void dropTable() {
     try (Statement statement = connection.createStatement()) {
       statement.execute("DROP TABLE IF EXISTS SALES");

@@ -285,8 +285,16 @@ final class Comparison {
   }
 
   /** The copies that may count now. Once one is billed, its rivals never do. */
-  List<Copy> candidates(List<Copy> event) {
+  private List<Copy> candidates(List<Copy> event) {
     return counted(event, billed, "a statement").map(sale -> copiesOf(event, sale)).orElse(event);
+  }
+
+  /** Whether the log still has a copy that counts. A billed copy may be the one that is gone. */
+  boolean isDeliverable(List<Copy> event) {
+    List<Copy> stored = candidates(event).stream().filter(one -> one.stored > 0).toList();
+    return counted(event, billed, "a statement").isPresent()
+        ? present.containsAll(stored)
+        : stored.stream().anyMatch(present::contains);
   }
 
   /** A repeat of a billed event need not take the place of its erased copy. */
@@ -305,7 +313,9 @@ final class Comparison {
     for (Copy copy : event) {
       JsonObject own = periodAt(model.time(copy), periods);
       if (isPartial(own)
-          || inPlaceOf(own, copy, periods).filter(Comparison::isPartial).isPresent()) {
+          || inPlaceOf(own, copy, periods)
+              .filter(other -> isPartial(other) || isClosed(other))
+              .isPresent()) {
         return true;
       }
     }
@@ -323,6 +333,11 @@ final class Comparison {
         .findFirst()
         .filter(first -> Clock.micros(first.getString("opened")) < copy.appended)
         .map(first -> periodAt(copy.appended, periods));
+  }
+
+  /** A closed period cannot report an entry that a view has lost since. Only the totals do. */
+  static boolean isClosed(JsonObject period) {
+    return !Answers.list(period, "statements").isEmpty();
   }
 
   private static JsonObject periodAt(long time, List<JsonObject> periods) {

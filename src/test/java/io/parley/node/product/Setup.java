@@ -32,6 +32,10 @@ record Setup(
       new Apart(
           Set.of(Step.Kind.RETRY), Set.of(Step.Kind.ERASE_ENTRY, Step.Kind.SHOP_ERASES_ENTRY));
 
+  /** A key's erasure misses the row of a shop's copy that a hard limit takes during a split. */
+  private static final Apart APART_WITH_HARD_LIMIT =
+      new Apart(Set.of(Step.Kind.ERASE_KEY), Set.of(Step.Kind.SPLIT));
+
   /** A seed takes only some kinds of step, so that those meet each other often. */
   static Setup of(long seed, Set<Step.Kind> without) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -39,9 +43,13 @@ record Setup(
     int percent = 20 + 20 * random.nextInt(3);
     Stream.of(Step.Kind.values()).filter(kind -> random.nextInt(100) < percent).forEach(kinds::add);
     kinds.removeAll(without);
-    if (!Boolean.getBoolean("parley.sim.together")
-        && (kinds.contains(Step.Kind.EXPIRE) || kinds.contains(Step.Kind.HARD_LIMIT))) {
-      APART_WITH_EXPIRY.separate(kinds, seed / 2 % 2 == 0);
+    if (!Boolean.getBoolean("parley.sim.together")) {
+      if (kinds.contains(Step.Kind.EXPIRE) || kinds.contains(Step.Kind.HARD_LIMIT)) {
+        APART_WITH_EXPIRY.separate(kinds, seed / 2 % 2 == 0);
+      }
+      if (kinds.contains(Step.Kind.HARD_LIMIT)) {
+        APART_WITH_HARD_LIMIT.separate(kinds, seed / 2 % 2 == 0);
+      }
     }
     return new Setup(
         seed,

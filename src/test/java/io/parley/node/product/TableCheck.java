@@ -39,6 +39,12 @@ final class TableCheck {
     }
   }
 
+  /** Whoever fills a dropped table anew expects only what the log still has. */
+  void rewinding() {
+    noteReports();
+    hasReportedGap |= !company.hasTable();
+  }
+
   void restoring() {
     noteReports();
     restoredGap |= hasReportedGap;
@@ -62,7 +68,7 @@ final class TableCheck {
             "the table has no erased sale",
             event);
       } else if (comparison.mustCount(event)) {
-        if (comparison.candidates(event).stream().anyMatch(present::contains)) {
+        if (comparison.isDeliverable(event)) {
           skipped.add(event);
         } else {
           unless(

@@ -289,7 +289,7 @@ final class World implements AutoCloseable {
 
   private void rewind(Server node, long from) {
     say("rewind the sink at %s to %s", node.id, from == 0 ? "the beginning" : Clock.instant(from));
-    comparison.table.noteReports();
+    comparison.table.rewinding();
     String body = "{\"start\":\"%s\"}".formatted(from == 0 ? "beginning" : Clock.instant(from));
     GroupFields.Body fields = GroupFields.body(body.getBytes(UTF_8));
     Host.await(
