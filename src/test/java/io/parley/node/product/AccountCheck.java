@@ -110,7 +110,7 @@ record AccountCheck(
     JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
     List<Copy> unreadable = select(List.copyOf(present), one -> !model.isReadable(one.sale));
     unless(
-        omitted.getInt("rejected", 0) == sales(unreadable),
+        counts(omitted.getInt("rejected", 0), unreadable),
         "totals count what is rejected",
         unreadable,
         totals);
@@ -128,7 +128,15 @@ record AccountCheck(
                       && !winner.equals(Optional.of(one.sale))));
     }
     unless(
-        omitted.getInt("conflicts", 0) == sales(beaten), "totals count conflicts", beaten, totals);
+        counts(omitted.getInt("conflicts", 0), beaten), "totals count conflicts", beaten, totals);
+  }
+
+  /** A copy may still count as a repeat after the first one has gone. */
+  private boolean counts(int reported, List<Copy> copies) {
+    List<Copy> gone = select(model.copies, one -> one.stored > 0 && !present.contains(one));
+    List<Copy> whole =
+        select(copies, one -> gone.stream().noneMatch(other -> other.sale.equals(one.sale)));
+    return sales(whole) <= reported && reported <= sales(copies);
   }
 
   private boolean hasTwin(Copy copy) {
