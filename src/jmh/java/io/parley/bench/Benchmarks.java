@@ -1,5 +1,7 @@
 package io.parley.bench;
 
+import io.parley.bench.metering.Metering;
+import io.parley.bench.metering.Upgrade;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -51,6 +53,8 @@ public final class Benchmarks {
     ALL.put("login", LoginBenchmark::measure);
     ALL.put("bootstrap", new Bootstrap());
     ALL.put("export", ExportBenchmark::measure);
+    ALL.put("metering", Metering::measure);
+    ALL.put("upgrade", Upgrade::measure);
     ALL.put("views", ViewBenchmark::measure);
     ALL.put("statements", StatementBenchmark::measure);
     ALL.put("sinks", SinkBenchmark::measure);

@@ -3,19 +3,19 @@ package io.parley.bench;
 import java.time.Duration;
 
 /** A time limit for waiting. */
-final class Deadline {
+public final class Deadline {
   private final String what;
   private final Duration duration;
   private final long end;
 
-  Deadline(String what, Duration duration) {
+  public Deadline(String what, Duration duration) {
     this.what = what;
     this.duration = duration;
     this.end = System.nanoTime() + duration.toNanos();
   }
 
   /** Pauses before the next check. Fails after the deadline. */
-  void pause(Duration little) throws InterruptedException {
+  public void pause(Duration little) throws InterruptedException {
     if (System.nanoTime() > end) {
       throw new AssertionError(what + ": not there after " + duration);
     }

@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /** Ports on loopback that are free at the moment. */
 final class Ports {
@@ -21,6 +23,25 @@ final class Ports {
       for (ServerSocket socket : held) {
         socket.close();
       }
+    }
+  }
+
+  /** The first of some ports in a row. They are below the range that outgoing connections use. */
+  static int consecutive(int count) throws IOException {
+    for (int attempt = 0; attempt < 100; attempt++) {
+      int first = ThreadLocalRandom.current().nextInt(12_000, 15_000);
+      if (IntStream.range(first, first + count).allMatch(Ports::isFree)) {
+        return first;
+      }
+    }
+    throw new IOException("ports: got no " + count + " free ones in a row, want them");
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
     }
   }
 }

@@ -7,23 +7,23 @@ import java.util.Locale;
  *
  * @param met null if the row is only for comparison
  */
-record Row(String line, String ours, String baseline, String ratio, String target, Boolean met) {
+public record Row(String line, String ours, String baseline, String ratio, String target, Boolean met) {
 
-  static Row atLeast(String line, String ours, String baseline, double ratio, double target) {
+  public static Row atLeast(String line, String ours, String baseline, double ratio, double target) {
     return new Row(line, ours, baseline, number(ratio), "≥ " + plain(target), ratio >= target);
   }
 
-  static Row atMost(String line, String ours, String baseline, double ratio, double target) {
+  public static Row atMost(String line, String ours, String baseline, double ratio, double target) {
     return new Row(line, ours, baseline, number(ratio), "≤ " + plain(target), ratio <= target);
   }
 
   /** Returns a row without a target. */
-  static Row toCompare(String line, String ours, String baseline, String ratio) {
+  public static Row toCompare(String line, String ours, String baseline, String ratio) {
     return new Row(line, ours, baseline, ratio, "", null);
   }
 
   /** Returns the row for a failed measurement. */
-  static Row failed(String line, Throwable failure) {
+  public static Row failed(String line, Throwable failure) {
     return new Row(line, "failed: " + failure, "", "", "", false);
   }
 
@@ -32,7 +32,7 @@ record Row(String line, String ours, String baseline, String ratio, String targe
   }
 
   /** Rounds to the precision of a noisy measurement. */
-  static String number(double value) {
+  public static String number(double value) {
     double size = Math.abs(value);
     String format = size >= 100 ? "%,.0f" : size >= 10 ? "%.1f" : size >= 0.1 ? "%.2f" : "%.4f";
     return String.format(Locale.ROOT, format, value);

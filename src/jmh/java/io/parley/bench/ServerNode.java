@@ -20,47 +20,68 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A cluster of one node on WildFly and H2, started by the run command. Thread-safe. */
-final class ServerNode implements AutoCloseable {
+/**
+ * A cluster on WildFly, started by the run command. Unless the settings say otherwise, it is one
+ * node on H2. Methods that name no node use the first. Thread-safe.
+ */
+public final class ServerNode implements AutoCloseable {
+  /** The WAR of this checkout. */
+  public static final Path WAR = Path.of("target/parley.war");
+
   private static final String WILDFLY = "parley.bench.wildfly";
+  private static final String NODES = "parley.run.nodes";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /** An upgrade of a large database may take this long. */
+  private static final Duration START_TIMEOUT = Duration.ofHours(1);
+
+  private static final Pattern PROCESS = Pattern.compile("n1 .*\\(process (\\d+)");
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Process launcher;
-  private final ProcessHandle server;
+  private final Path folder;
   private final int port;
-  private final String authorization;
+  private volatile String authorization = "";
 
-  private ServerNode(Process launcher, int port, String password) {
+  private ServerNode(Process launcher, Path folder, int port) {
     this.launcher = launcher;
-    this.server = launcher.children().findFirst().orElseThrow();
+    this.folder = folder;
     this.port = port;
-    this.authorization =
-        "Basic " + Base64.getEncoder().encodeToString(("admin:" + password).getBytes(UTF_8));
   }
 
   /** Returns once it is ready. The working directory must be the project's. */
   static ServerNode start(Path folder, Map<String, String> settings)
       throws IOException, InterruptedException {
+    return launch(folder, WAR, settings).awaitReady();
+  }
+
+  /** Returns at once. The nodes keep the data that an earlier cluster has left in the folder. */
+  public static ServerNode launch(Path folder, Path war, Map<String, String> settings)
+      throws IOException {
     String home = System.getProperty(WILDFLY, "");
     if (home.isEmpty() || !Files.isDirectory(Path.of(home))) {
       throw new IllegalArgumentException(WILDFLY + ": got \"" + home + "\", want a WildFly's home");
     }
-    List<Integer> ports = Ports.free(3);
+    int nodes = Integer.parseInt(settings.getOrDefault(NODES, "1"));
+    int port = Ports.consecutive(3 * nodes);
     List<String> command =
         new ArrayList<>(
             List.of(
                 tool("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Dparley.run.nodes=1",
-                "-Dparley.run.http.port=" + ports.get(0),
-                "-Dparley.run.management.port=" + ports.get(1),
-                "-Dparley.run.hazelcast.port=" + ports.get(2)));
+                "-D" + NODES + "=" + nodes,
+                "-Dparley.run.deadline=" + START_TIMEOUT,
+                "-Dparley.run.port.step=1",
+                "-Dparley.run.http.port=" + port,
+                "-Dparley.run.management.port=" + (port + nodes),
+                "-Dparley.run.hazelcast.port=" + (port + 2 * nodes)));
     settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
     command.addAll(
         List.of(
@@ -69,30 +90,57 @@ final class ServerNode implements AutoCloseable {
             ParentWatchdog.class.getName(),
             Long.toString(ProcessHandle.current().pid()),
             Cluster.class.getName()));
-    for (Path path :
-        List.of(
-            Path.of(home),
-            Path.of("server-config/wildfly"),
-            Path.of("target/parley.war"),
-            folder)) {
+    for (Path path : List.of(Path.of(home), Path.of("server-config/wildfly"), war, folder)) {
       command.add(path.toAbsolutePath().toString());
     }
     Path log = Files.createDirectories(folder).resolve("run.log");
     Process launcher =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    return new ServerNode(launcher, folder, port);
+  }
+
+  /** Returns this cluster once it is ready, and ends it if it fails to start. */
+  public ServerNode awaitReady() throws IOException, InterruptedException {
     try {
-      Deadline deadline = new Deadline("the node in " + folder, TIMEOUT);
-      while (!read(log).contains("\nStop:")) {
-        if (!launcher.isAlive()) {
-          throw new AssertionError("The run command has ended:\n" + read(log));
-        }
-        deadline.pause(Duration.ofMillis(250));
+      Deadline deadline = new Deadline("the node in " + folder, START_TIMEOUT);
+      while (!isReady()) {
+        deadline.pause(Duration.ofMillis(100));
       }
-      return new ServerNode(launcher, ports.get(0), read(folder.resolve("admin-password")).strip());
+      String login = "admin:" + read(folder.resolve("admin-password")).strip();
+      authorization = "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+      return this;
     } catch (IOException | InterruptedException | RuntimeException | AssertionError e) {
-      launcher.destroy();
+      close();
       throw e;
     }
+  }
+
+  /** Fails if the run command has ended. */
+  public boolean isReady() throws IOException {
+    if (!launcher.isAlive()) {
+      throw new AssertionError("The run command has ended:\n" + output());
+    }
+    return output().contains("\nStop:");
+  }
+
+  /** What the run command has printed. */
+  public String output() throws IOException {
+    return read(folder.resolve("run.log"));
+  }
+
+  /** The first node's process, once it is ready. */
+  public ProcessHandle server() throws IOException {
+    long pid = Long.parseLong(PROCESS.matcher(output()).results().findFirst().orElseThrow().group(1));
+    return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("The node has ended"));
+  }
+
+  /** Kills the nodes, but not their PostgreSQL servers, and ends the run command. */
+  public void kill() {
+    launcher
+        .children()
+        .filter(child -> child.info().command().orElse("").endsWith("java"))
+        .forEach(ProcessHandle::destroyForcibly);
+    close();
   }
 
   private static String read(Path file) throws IOException {
@@ -116,7 +164,7 @@ final class ServerNode implements AutoCloseable {
     return json(send(request(path)));
   }
 
-  JsonObject put(String path, String json) throws IOException, InterruptedException {
+  public JsonObject put(String path, String json) throws IOException, InterruptedException {
     return json(
         send(
             request(path)
@@ -137,21 +185,40 @@ final class ServerNode implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(url(port) + "/api/v1" + path))
+    return request(0, path);
+  }
+
+  /** A request to a path of the API, for a node that is counted from 0. */
+  public HttpRequest.Builder request(int node, String path) {
+    return HttpRequest.newBuilder(URI.create(url(port + node) + "/api/v1" + path))
         .timeout(TIMEOUT)
         .header("Authorization", authorization);
   }
 
+  /** Repeats a request while the node is busy, behind or still working on it. */
+  public String sendUntilDone(HttpRequest.Builder request) throws IOException, InterruptedException {
+    Deadline deadline = new Deadline("a response to " + request.build(), START_TIMEOUT);
+    while (true) {
+      HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      if (!Set.of(202, 429, 503).contains(response.statusCode())) {
+        return body(response);
+      }
+      deadline.pause(Duration.ofMillis(50));
+    }
+  }
+
   private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
-    HttpResponse<String> response =
-        http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return body(http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
+  }
+
+  private static String body(HttpResponse<String> response) throws IOException {
     if (response.statusCode() / 100 != 2) {
       throw new IOException(response + ": " + response.body());
     }
     return response.body();
   }
 
-  private static JsonObject json(String text) {
+  public static JsonObject json(String text) {
     try (JsonReader reader = Json.createReader(new StringReader(text))) {
       return reader.readObject();
     }
@@ -166,19 +233,19 @@ final class ServerNode implements AutoCloseable {
 
   /** Needs Linux. */
   long threads() throws IOException {
-    try (Stream<Path> tasks = Files.list(Path.of("/proc/" + server.pid() + "/task"))) {
+    try (Stream<Path> tasks = Files.list(Path.of("/proc/" + server().pid() + "/task"))) {
       return tasks.count();
     }
   }
 
-  Duration processorTime() {
-    return server.info().totalCpuDuration().orElseThrow();
+  public Duration processorTime() throws IOException {
+    return server().info().totalCpuDuration().orElseThrow();
   }
 
   /** The bytes that survive a full collection, which stops the node for a moment. */
-  long liveHeap() throws IOException, InterruptedException {
+  public long liveHeap() throws IOException, InterruptedException {
     Process jcmd =
-        new ProcessBuilder(tool("jcmd"), Long.toString(server.pid()), "GC.class_histogram")
+        new ProcessBuilder(tool("jcmd"), Long.toString(server().pid()), "GC.class_histogram")
             .redirectErrorStream(true)
             .start();
     String output = new String(jcmd.getInputStream().readAllBytes(), UTF_8).strip();

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.condition.OS;
 
 /** Builds the WAR of a released commit from the Git history, unless it is in the user's cache. */
-final class ReleasedWar {
+public final class ReleasedWar {
   private static final String WAR = "parley.war";
   private static final List<String> JARS = List.of("parley-cli.jar", "parley-client.jar");
 
   private ReleasedWar() {}
 
-  static Path of(Released release) throws IOException, InterruptedException {
+  public static Path of(Released release) throws IOException, InterruptedException {
     return file(release, WAR);
   }
 

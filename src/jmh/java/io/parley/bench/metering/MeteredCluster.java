@@ -1,0 +1,144 @@
+package io.parley.bench.metering;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.bench.ServerNode;
+import io.parley.bench.metering.UsageEvents.Total;
+import io.parley.run.Database;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Parley with the view {@code usage}. Events and queries go to the first node. */
+record MeteredCluster(ServerNode server, Path folder, Database database, int nodes)
+    implements Target, AutoCloseable {
+  private static final String VIEW = "/views/usage";
+  private static final Pattern JDBC_URL = Pattern.compile("jdbc:postgresql:\\S+");
+
+  /** Returns before the nodes are ready. */
+  static MeteredCluster launch(Path folder, Path war, Database database, int nodes)
+      throws IOException {
+    Map<String, String> settings =
+        Map.of(
+            "parley.run.database", database.name().toLowerCase(Locale.ROOT),
+            "parley.run.nodes", Integer.toString(nodes));
+    return new MeteredCluster(ServerNode.launch(folder, war, settings), folder, database, nodes);
+  }
+
+  static String label(Database database) {
+    return database == Database.H2 ? "H2" : "PostgreSQL";
+  }
+
+  /** Returns once every node has the view. */
+  void defineView() throws IOException, InterruptedException {
+    server.sendUntilDone(
+        server
+            .request(0, VIEW)
+            .header("Content-Type", "application/json")
+            .header("Parley-Nodes", Integer.toString(nodes))
+            .PUT(BodyPublishers.ofString(UsageEvents.VIEW)));
+  }
+
+  @Override
+  public int send(int connection, byte[] batch) throws IOException, InterruptedException {
+    String response =
+        server.sendUntilDone(
+            server
+                .request(0, "/streams/usage/events")
+                .header("Content-Type", "application/cloudevents-batch+json")
+                .POST(BodyPublishers.ofByteArray(batch)));
+    // Parsing the items before the count would take processor time from the node.
+    return ServerNode.json("{" + response.substring(response.lastIndexOf("\"count\"")))
+        .getInt("count");
+  }
+
+  JsonObject view(int node) throws IOException, InterruptedException {
+    return get(node, VIEW);
+  }
+
+  /** The count of the node that is furthest behind. */
+  @Override
+  public long counted() throws IOException, InterruptedException {
+    long least = Long.MAX_VALUE;
+    for (int node = 0; node < nodes; node++) {
+      JsonObject view = view(node);
+      if (view.getInt("rejected") + view.getInt("conflicts") + view.getInt("duplicates") > 0) {
+        throw new AssertionError("The view has left events out: " + view);
+      }
+      least = Math.min(least, view.getJsonNumber("entries").longValue());
+    }
+    return least;
+  }
+
+  /** The number of events in the view's totals, which wait until the view has read the log. */
+  long calls() throws IOException, InterruptedException {
+    return value(get(0, VIEW + "/totals?values=calls").getJsonArray("items").getJsonObject(0), "calls");
+  }
+
+  @Override
+  public Map<String, Total> totals() throws IOException, InterruptedException {
+    Map<String, Total> totals = new HashMap<>();
+    for (String after = ""; ; ) {
+      JsonObject page = get(0, VIEW + "/totals?window=month&by=key&limit=1000" + after);
+      for (JsonObject item : page.getJsonArray("items").getValuesAs(JsonObject.class)) {
+        Total total = new Total(value(item, "calls"), value(item, "tokens"), value(item, "users"));
+        if (totals.put(item.getString("key"), total) != null) {
+          throw new AssertionError("A key has two totals: " + item);
+        }
+      }
+      if (!page.getBoolean("more")) {
+        return totals;
+      }
+      after = "&after=" + URLEncoder.encode(page.getString("next"), UTF_8);
+    }
+  }
+
+  private static long value(JsonObject total, String name) {
+    return Long.parseLong(total.getJsonObject("values").getString(name));
+  }
+
+  /** Returns once the month has a statement with this many events. */
+  void closeMonth(long events) throws IOException, InterruptedException {
+    String path = VIEW + "/periods/" + UsageEvents.MONTH + "/statements";
+    JsonObject statement =
+        ServerNode.json(server.sendUntilDone(server.request(0, path).POST(BodyPublishers.noBody())));
+    if (statement.getJsonNumber("entries").longValue() != events) {
+      throw new AssertionError("statement: got %s, want %d entries".formatted(statement, events));
+    }
+  }
+
+  private JsonObject get(int node, String path) throws IOException, InterruptedException {
+    return ServerNode.json(server.sendUntilDone(server.request(node, path)));
+  }
+
+  /** The first node's files of H2 with the redo log, or its tables in PostgreSQL. */
+  @Override
+  public long bytes() throws IOException, SQLException {
+    if (database == Database.H2) {
+      try (Stream<Path> files = Files.list(folder.resolve("n1/data"))) {
+        return files.mapToLong(file -> file.toFile().length()).sum();
+      }
+    }
+    String url = JDBC_URL.matcher(server.output()).results().findFirst().orElseThrow().group();
+    String password = Files.readString(folder.resolve("postgresql-password")).strip();
+    try (Connection connection = DriverManager.getConnection(url, "parley", password)) {
+      return PlainTable.bytesOfTables(connection);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}
