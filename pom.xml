@@ -1755,9 +1755,14 @@
         <parley.bench/>
         <!-- For retention and expiry: entries kept, appends at the first and the second reading, registers. -->
         <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
-        <!-- For views: the number of events. -->
+        <!-- For metering, upgrade, views and statements: the number of events. -->
         <parley.bench.events>1000000</parley.bench.events>
         <parley.bench.databases>H2,PostgreSQL</parley.bench.databases>
+        <!-- For metering and upgrade; see src/docs/benchmarks.md. -->
+        <parley.bench.nodes>1</parley.bench.nodes>
+        <parley.bench.other/>
+        <parley.bench.close>false</parley.bench.close>
+        <parley.bench.kill>false</parley.bench.kill>
       </properties>
       <build>
         <plugins>
@@ -1789,6 +1794,11 @@
                     <argument>-Dparley.bench.sizes=${parley.bench.sizes}</argument>
                     <argument>-Dparley.bench.events=${parley.bench.events}</argument>
                     <argument>-Dparley.bench.databases=${parley.bench.databases}</argument>
+                    <argument>-Dparley.bench.nodes=${parley.bench.nodes}</argument>
+                    <argument>-Dparley.bench.other=${parley.bench.other}</argument>
+                    <argument>-Dparley.bench.close=${parley.bench.close}</argument>
+                    <argument>-Dparley.bench.kill=${parley.bench.kill}</argument>
+                    <argument>-Dit.maven.home=${maven.home}</argument>
                     <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
