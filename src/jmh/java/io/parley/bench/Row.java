@@ -7,9 +7,11 @@ import java.util.Locale;
  *
  * @param met null if the row is only for comparison
  */
-public record Row(String line, String ours, String baseline, String ratio, String target, Boolean met) {
+public record Row(
+    String line, String ours, String baseline, String ratio, String target, Boolean met) {
 
-  public static Row atLeast(String line, String ours, String baseline, double ratio, double target) {
+  public static Row atLeast(
+      String line, String ours, String baseline, double ratio, double target) {
     return new Row(line, ours, baseline, number(ratio), "≥ " + plain(target), ratio >= target);
   }
 

@@ -130,7 +130,8 @@ public final class ServerNode implements AutoCloseable {
 
   /** The first node's process, once it is ready. */
   public ProcessHandle server() throws IOException {
-    long pid = Long.parseLong(PROCESS.matcher(output()).results().findFirst().orElseThrow().group(1));
+    long pid =
+        Long.parseLong(PROCESS.matcher(output()).results().findFirst().orElseThrow().group(1));
     return ProcessHandle.of(pid).orElseThrow(() -> new AssertionError("The node has ended"));
   }
 
@@ -196,10 +197,12 @@ public final class ServerNode implements AutoCloseable {
   }
 
   /** Repeats a request while the node is busy, behind or still working on it. */
-  public String sendUntilDone(HttpRequest.Builder request) throws IOException, InterruptedException {
+  public String sendUntilDone(HttpRequest.Builder request)
+      throws IOException, InterruptedException {
     Deadline deadline = new Deadline("a response to " + request.build(), START_TIMEOUT);
     while (true) {
-      HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response =
+          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
       if (!Set.of(202, 429, 503).contains(response.statusCode())) {
         return body(response);
       }

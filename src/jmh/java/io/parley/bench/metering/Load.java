@@ -118,7 +118,8 @@ final class Load {
   private static double secondsAt(NavigableMap<Long, Double> samples, long count) {
     Map.Entry<Long, Double> before = Objects.requireNonNull(samples.floorEntry(count));
     Map.Entry<Long, Double> after = Objects.requireNonNull(samples.ceilingEntry(count));
-    double share = (double) (count - before.getKey()) / Math.max(1, after.getKey() - before.getKey());
+    double share =
+        (double) (count - before.getKey()) / Math.max(1, after.getKey() - before.getKey());
     return before.getValue() + share * (after.getValue() - before.getValue());
   }
 

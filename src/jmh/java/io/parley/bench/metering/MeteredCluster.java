@@ -83,7 +83,8 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
 
   /** The number of events in the view's totals, which wait until the view has read the log. */
   long calls() throws IOException, InterruptedException {
-    return value(get(0, VIEW + "/totals?values=calls").getJsonArray("items").getJsonObject(0), "calls");
+    return value(
+        get(0, VIEW + "/totals?values=calls").getJsonArray("items").getJsonObject(0), "calls");
   }
 
   @Override
@@ -112,7 +113,8 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
   void closeMonth(long events) throws IOException, InterruptedException {
     String path = VIEW + "/periods/" + UsageEvents.MONTH + "/statements";
     JsonObject statement =
-        ServerNode.json(server.sendUntilDone(server.request(0, path).POST(BodyPublishers.noBody())));
+        ServerNode.json(
+            server.sendUntilDone(server.request(0, path).POST(BodyPublishers.noBody())));
     if (statement.getJsonNumber("entries").longValue() != events) {
       throw new AssertionError("statement: got %s, want %d entries".formatted(statement, events));
     }

@@ -112,8 +112,14 @@ public final class Metering {
       if (load.isLong()) {
         long last = events.count() - Load.MILLION;
         compare("the first million", load.rateOfMillion(0), table.load().rateOfMillion(0), "/s");
-        compare("the last million", load.rateOfMillion(last), table.load().rateOfMillion(last), "/s");
-        atLeast("the last million beside the first", load.rateOfMillion(last), load.rateOfMillion(0), "/s", 0.7);
+        compare(
+            "the last million", load.rateOfMillion(last), table.load().rateOfMillion(last), "/s");
+        atLeast(
+            "the last million beside the first",
+            load.rateOfMillion(last),
+            load.rateOfMillion(0),
+            "/s",
+            0.7);
       }
       alone("processor time of the first node's JVM for an event", micros, " µs");
       atMost("disk for an event", bytes(cluster), table.bytes(), " B", 1.5);
@@ -135,7 +141,11 @@ public final class Metering {
       try (MeteredCluster cluster = launch()) {
         cluster.server().awaitReady();
         long calls = cluster.calls();
-        compare("restart until the view answers, beside the first start", Load.secondsSince(start), emptyStart, " s");
+        compare(
+            "restart until the view answers, beside the first start",
+            Load.secondsSince(start),
+            emptyStart,
+            " s");
         if (calls != events.count()) {
           throw new AssertionError("calls: got %d, want %d".formatted(calls, events.count()));
         }

@@ -42,11 +42,13 @@ public final class Upgrade {
 
   public static List<Row> measure(Path folder) throws Exception {
     Options options = Options.read();
-    Path war = Options.war(options.other().isEmpty() ? Released.FORMAT_4.commit() : options.other());
+    Path war =
+        Options.war(options.other().isEmpty() ? Released.FORMAT_4.commit() : options.other());
     List<Row> rows = new ArrayList<>();
     for (Database database : options.databases()) {
       UsageEvents events = new UsageEvents(options.events());
-      rows.addAll(new Upgrade(events, folder.resolve(database.name()), database).run(war, options.kill()));
+      rows.addAll(
+          new Upgrade(events, folder.resolve(database.name()), database).run(war, options.kill()));
     }
     return rows;
   }
@@ -56,7 +58,9 @@ public final class Upgrade {
     try (MeteredCluster old = launch(released)) {
       old.server().awaitReady();
       old.defineView();
-      add("events counted before the upgrade", number(Load.run(events, old, () -> 0).rate()) + "/s");
+      add(
+          "events counted before the upgrade",
+          number(Load.run(events, old, () -> 0).rate()) + "/s");
       old.timeTotals(expected);
       add("disk for an event before the upgrade", bytes(old));
     }
@@ -78,7 +82,9 @@ public final class Upgrade {
       for (int batch = 0; batch < events.batches(); batch++) {
         resend(node, batch);
       }
-      add("all events again, as duplicates", number(events.count() / Load.secondsSince(resending)) + "/s");
+      add(
+          "all events again, as duplicates",
+          number(events.count() / Load.secondsSince(resending)) + "/s");
       node.timeTotals(expected);
       add("disk for an event after the upgrade", bytes(node));
     }
@@ -124,7 +130,8 @@ public final class Upgrade {
   private void resend(MeteredCluster node, int batch) throws Exception {
     int added = node.send(0, events.batch(batch));
     if (added != 0) {
-      throw new AssertionError("batch %d again: got %d new events, want none".formatted(batch, added));
+      throw new AssertionError(
+          "batch %d again: got %d new events, want none".formatted(batch, added));
     }
   }
 
