@@ -12,9 +12,22 @@ final class Decimals {
 
   private Decimals() {}
 
+  /** Most values are, and they need no regular expression. */
+  private static boolean isSmallCount(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !text.isEmpty() && text.length() <= 18;
+  }
+
   /** The number, with the decimal places that were written and without an exponent. */
   static BigDecimal parse(@Nullable Object value) throws UnreadableException {
     String text = value instanceof String written ? written.strip() : "";
+    if (isSmallCount(text)) {
+      return BigDecimal.valueOf(Long.parseLong(text));
+    }
     var form = FORM.matcher(text);
     if (!form.matches()) {
       throw UnreadableException.of(

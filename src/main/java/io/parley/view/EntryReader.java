@@ -23,12 +23,12 @@ public final class EntryReader {
   }
 
   private final ViewDefinition view;
-  private final boolean readsPayload;
+  private final Selection selection;
   private final boolean readsStatements;
 
   public EntryReader(ViewDefinition view) {
     this.view = view;
-    this.readsPayload = view.readsPayload();
+    this.selection = Selection.of(view.paths());
     this.readsStatements =
         view.streams().stream().anyMatch(pattern -> StatementStreams.includes(pattern.text()));
   }
@@ -48,9 +48,11 @@ public final class EntryReader {
     }
     long time = appended(entry);
     try {
-      Object tree = readsPayload ? tree(entry.payload()) : null;
-      if (!view.where().stream().allMatch(condition -> isMet(condition, tree))) {
-        return Optional.empty();
+      Object tree = selection.isEmpty() ? null : tree(entry.payload());
+      for (Condition condition : view.where()) {
+        if (!isMet(condition, tree)) {
+          return Optional.empty();
+        }
       }
       Pointer timePath = view.time();
       if (timePath != null) {
@@ -88,9 +90,9 @@ public final class EntryReader {
     return Math.max(EventTime.MIN, Math.min(EventTime.MAX - 1, time));
   }
 
-  private static @Nullable Object tree(byte[] payload) throws UnreadableException {
+  private @Nullable Object tree(byte[] payload) throws UnreadableException {
     try {
-      return JsonTree.parse(Utf8.decode(payload));
+      return JsonTree.parse(Utf8.decode(payload), selection);
     } catch (EncodingException e) {
       throw new UnreadableException("payload: got bytes that are not UTF-8, want JSON");
     } catch (UnreadableException e) {
@@ -165,10 +167,21 @@ public final class EntryReader {
         && text.codePointCount(0, text.length()) > ViewLimits.TEXT_CHARS) {
       throw UnreadableException.of(value, "at most " + ViewLimits.TEXT_CHARS + " characters");
     }
-    if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+    if (hasLoneSurrogate(text)) {
       throw new UnreadableException("got a lone surrogate, want well-formed text");
     }
     return List.of(text);
+  }
+
+  private static boolean hasLoneSurrogate(String text) {
+    for (int i = 0; i < text.length(); ) {
+      int point = text.codePointAt(i);
+      if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+        return true;
+      }
+      i += Character.charCount(point);
+    }
+    return false;
   }
 
   private static List<String> texts(@Nullable Object value) throws UnreadableException {

@@ -1,5 +1,6 @@
 package io.parley.view;
 
+import io.parley.text.internal.UsualTime;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.ParsePosition;
@@ -28,6 +29,8 @@ public final class EventTime {
   /** No time is as late. In every zone, it is still the year 9999. */
   public static final long MAX = micros(Instant.parse("9999-12-31T00:00:00Z"));
 
+  private static final Instant FIRST = instant(MIN);
+  private static final Instant END = instant(MAX);
   private static final int MAX_CHARS = 80;
   private static final String WANT = "a time such as 2027-01-31T09:30:00Z, or Unix time";
 
@@ -69,7 +72,7 @@ public final class EventTime {
     }
     try {
       Instant time = instant(written.strip(), zone);
-      if (time.isBefore(instant(MIN)) || !time.isBefore(instant(MAX))) {
+      if (time.isBefore(FIRST) || !time.isBefore(END)) {
         throw UnreadableException.of(value, "a time in the years 1 to 9999");
       }
       return micros(time);
@@ -85,6 +88,10 @@ public final class EventTime {
   }
 
   private static Instant instant(String text, ZoneId zone) throws UnreadableException {
+    Instant usual = UsualTime.parse(text);
+    if (usual != null) {
+      return usual;
+    }
     for (Pattern form : YEAR_FIRST) {
       Matcher parts = form.matcher(text);
       if (parts.matches()) {

@@ -26,8 +26,13 @@ final class JsonTree {
   private JsonTree() {}
 
   static @Nullable Object parse(String text) throws UnreadableException {
+    return parse(text, Selection.ALL);
+  }
+
+  /** Checks the whole text, but values outside the selection may come back as null. */
+  static @Nullable Object parse(String text, Selection wanted) throws UnreadableException {
     try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
-      Object value = value(parser, parser.next(), 0);
+      Object value = value(parser, parser.next(), 0, wanted);
       if (!parser.hasNext()) {
         return value;
       }
@@ -37,41 +42,42 @@ final class JsonTree {
     throw new UnreadableException("got text that is not JSON, want one JSON value");
   }
 
-  private static @Nullable Object value(JsonParser parser, JsonParser.Event event, int depth)
+  private static @Nullable Object value(
+      JsonParser parser, JsonParser.Event event, int depth, Selection wanted)
       throws UnreadableException {
     if (depth > MAX_DEPTH) {
       throw new UnreadableException("got more than " + MAX_DEPTH + " levels of JSON, want fewer");
     }
     return switch (event) {
-      case START_OBJECT -> object(parser, depth + 1);
-      case START_ARRAY -> array(parser, depth + 1);
+      case START_OBJECT -> object(parser, depth + 1, wanted);
+      case START_ARRAY -> array(parser, depth + 1, wanted);
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
-      default -> parser.getString();
+      default -> wanted.isEmpty() ? null : parser.getString();
     };
   }
 
-  private static Map<String, @Nullable Object> object(JsonParser parser, int depth)
-      throws UnreadableException {
+  private static Map<String, @Nullable Object> object(
+      JsonParser parser, int depth, Selection wanted) throws UnreadableException {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
     while (parser.next() == JsonParser.Event.KEY_NAME) {
       String name = parser.getString();
       if (members.containsKey(name)) {
         throw new UnreadableException("got the name " + shown(name) + " twice, want each once");
       }
-      members.put(name, value(parser, parser.next(), depth));
+      members.put(name, value(parser, parser.next(), depth, wanted.ofMember(name)));
     }
     return members;
   }
 
-  private static List<@Nullable Object> array(JsonParser parser, int depth)
+  private static List<@Nullable Object> array(JsonParser parser, int depth, Selection wanted)
       throws UnreadableException {
     List<@Nullable Object> items = new ArrayList<>();
     for (JsonParser.Event event = parser.next();
         event != JsonParser.Event.END_ARRAY;
         event = parser.next()) {
-      items.add(value(parser, event, depth));
+      items.add(value(parser, event, depth, wanted.ofItem(items.size())));
     }
     return items;
   }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,13 +156,16 @@ public record ViewDefinition(
     return withoutGrace().with(ClosedBounds.NONE);
   }
 
-  /** Whether it reads anything from payloads, which must then be JSON. */
-  boolean readsPayload() {
-    return !where.isEmpty()
-        || time != null
-        || key != null
-        || !fields.isEmpty()
-        || values.stream().anyMatch(one -> one.path() != null);
+  /** What it reads from payloads, which must be JSON unless this is empty. */
+  List<Pointer> paths() {
+    return Stream.of(
+            where.stream().map(Condition::path),
+            Stream.of(time, key),
+            fields.stream().map(Field::path),
+            values.stream().map(Measure::path))
+        .flatMap(paths -> paths)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** The form that {@link #parse} reads, with the defaults filled in. */

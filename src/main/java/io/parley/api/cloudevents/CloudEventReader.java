@@ -5,13 +5,14 @@ import io.parley.api.http.TextBody;
 import io.parley.api.problem.LocatedException;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
-import io.parley.api.text.JsonFault;
 import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonText;
 import io.parley.api.text.ParseLimit;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.NewEntry;
+import jakarta.json.JsonException;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.stream.JsonParser;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,23 +68,29 @@ public record CloudEventReader(
         List.of(event.toEntry(stream, writer, knative)), headers.warningBeside(event.attributes()));
   }
 
+  /** Validates and reads in one pass. A fault anywhere in the JSON comes before other errors. */
   private List<NewEntry> batch(byte[] body) {
     String text = TextBody.text(body);
-    Optional<JsonFault> fault = JsonText.faultOfArray(text);
-    if (fault.isPresent()) {
-      throw RequestException.serialisation("body: " + fault.get());
+    try (JsonParser parser = JsonText.parser(text)) {
+      if (parser.next() != JsonParser.Event.START_ARRAY) {
+        throw RequestException.invalid(
+            "body: got no array, want an array of events, or one event as "
+                + StructuredEvent.MEDIA_TYPE);
+      }
+      List<NewEntry> entries = new ArrayList<>();
+      // The parser's positions are imprecise, so the text of each event is found beside it.
+      JsonMembers.forEach(text, item -> entries.add(item(parser, entries.size(), item)));
+      if (parser.next() != JsonParser.Event.END_ARRAY || parser.hasNext()) {
+        throw new JsonException("no end of the array");
+      }
+      return entries;
+    } catch (RuntimeException e) {
+      TextBody.reject(JsonText.faultOfArray(text));
+      throw e;
     }
-    if (!text.stripLeading().startsWith("[")) {
-      throw RequestException.invalid(
-          "body: got no array, want an array of events, or one event as "
-              + StructuredEvent.MEDIA_TYPE);
-    }
-    List<NewEntry> entries = new ArrayList<>();
-    JsonMembers.forEach(text, item -> entries.add(item(entries.size(), item)));
-    return entries;
   }
 
-  private NewEntry item(int index, String text) {
+  private NewEntry item(JsonParser parser, int index, String text) {
     if (index == maxEvents) {
       throw RequestException.tooLarge(
           "body: got more than %d events, want at most that (parley.max-lines)"
@@ -91,7 +98,7 @@ public record CloudEventReader(
     }
     try {
       byte[] json = withinLimit(text.getBytes(StandardCharsets.UTF_8));
-      return StructuredEvent.ofJson(json, text).toEntry(stream, writer, knative);
+      return StructuredEvent.read(parser, json, text).toEntry(stream, writer, knative);
     } catch (RequestException | InvalidInputException e) {
       throw new LocatedException("event " + (index + 1), e);
     }

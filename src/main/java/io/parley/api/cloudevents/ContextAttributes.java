@@ -2,15 +2,16 @@ package io.parley.api.cloudevents;
 
 import io.parley.api.http.MediaTypes;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.JsonMembers;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Rfc3339;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for the names and values of an event's attributes, in any mode. */
@@ -28,7 +29,6 @@ final class ContextAttributes {
 
   private static final List<String> REQUIRED = List.of(SPEC_VERSION, ID, SOURCE, TYPE);
   private static final Set<String> OPTIONAL = Set.of(CONTENT_TYPE, SCHEMA, "subject", TIME);
-  private static final Pattern NAME = Pattern.compile("[a-z0-9]+");
 
   private ContextAttributes() {}
 
@@ -57,14 +57,24 @@ final class ContextAttributes {
   }
 
   static void checkName(String name, String prefix) {
-    if (!NAME.matcher(name).matches() || name.equals(EventData.DATA)) {
+    if (!isName(name) || name.equals(EventData.DATA)) {
       throw invalid("attribute name", prefix + name, "only a-z and 0-9, and not data");
     }
   }
 
+  private static boolean isName(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      char c = name.charAt(i);
+      if ((c < 'a' || c > 'z') && (c < '0' || c > '9')) {
+        return false;
+      }
+    }
+    return !name.isEmpty();
+  }
+
   /** What the value should be; null if it is valid. */
   private static @Nullable String wanted(String name, String value) {
-    if (!value.codePoints().allMatch(ContextAttributes::isAllowed)) {
+    if (!isPrintableAscii(value) && !value.codePoints().allMatch(ContextAttributes::isAllowed)) {
       return "no control characters, noncharacters or lone surrogates";
     }
     if (value.isEmpty() && (!isExtension(name) || name.equals(KEY))) {
@@ -83,6 +93,15 @@ final class ContextAttributes {
     };
   }
 
+  private static boolean isPrintableAscii(String value) {
+    for (int i = 0; i < value.length(); i++) {
+      if (value.charAt(i) < ' ' || value.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static boolean isAllowed(int c) {
     boolean noncharacter = (c >= 0xFDD0 && c <= 0xFDEF) || (c & 0xFFFE) == 0xFFFE;
     return !noncharacter
@@ -96,6 +115,11 @@ final class ContextAttributes {
     } catch (URISyntaxException e) {
       return Optional.empty();
     }
+  }
+
+  /** Shows a member of a valid JSON object as it was written. */
+  static RequestException invalidMember(String event, String name, String wanted) {
+    return invalid(name, Objects.requireNonNull(JsonMembers.byName(event).get(name)), wanted);
   }
 
   static RequestException invalid(String name, String value, String wanted) {

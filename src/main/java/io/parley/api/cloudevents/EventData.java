@@ -5,17 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
-import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonString;
-import io.parley.api.text.JsonText;
 import io.parley.api.text.StrictText;
 import jakarta.json.JsonObjectBuilder;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An event's data, in a form that does not depend on how it was sent. */
+/** An event's data, in a form that does not depend on how it was sent. JSON is canonical. */
 record EventData(Form form, String value) {
   static final String DATA = "data";
   static final String BASE64 = "data_base64";
@@ -35,34 +34,36 @@ record EventData(Form form, String value) {
     return MediaTypes.isJson(mediaType) || MediaTypes.essence(mediaType).endsWith("/json");
   }
 
-  /** Reads the data members, given as JSON text. Binary mode cannot tell empty data from none. */
-  static EventData read(String mediaType, @Nullable String data, @Nullable String base64) {
-    boolean hasData = data != null && !data.equals("null");
-    if (base64 != null && !base64.equals("null")) {
-      if (hasData) {
+  /**
+   * Reads the data members. Binary mode cannot tell empty data from none.
+   *
+   * @param event the text that they are from, for an error
+   */
+  static EventData read(
+      String mediaType, @Nullable EventMember data, @Nullable EventMember base64, String event) {
+    if (base64 != null && !base64.isNull()) {
+      if (data != null && !data.isNull()) {
         throw RequestException.invalid("data: got it with data_base64, want only one of them");
       }
-      return of(mediaType, decode(base64));
+      if (!base64.isString()) {
+        throw ContextAttributes.invalidMember(event, BASE64, "a string");
+      }
+      return of(mediaType, decode(base64.text()));
     }
     if (data != null && isJson(mediaType)) {
-      return new EventData(Form.JSON, data);
+      return new EventData(Form.JSON, data.canonical());
     }
-    if (data == null || !hasData) {
+    if (data == null || data.isNull()) {
       return of(mediaType, new byte[0]);
     }
-    return new EventData(
-        Form.TEXT,
-        JsonMembers.string(data)
-            .orElseThrow(
-                () ->
-                    ContextAttributes.invalid(
-                        DATA, data, "a string, because datacontenttype is not JSON")));
+    if (!data.isString()) {
+      throw ContextAttributes.invalidMember(
+          event, DATA, "a string, because datacontenttype is not JSON");
+    }
+    return new EventData(Form.TEXT, data.text());
   }
 
-  private static byte[] decode(String json) {
-    String text =
-        JsonMembers.string(json)
-            .orElseThrow(() -> ContextAttributes.invalid(BASE64, json, "a string"));
+  private static byte[] decode(String text) {
     try {
       // The JDK does not need the padding, but some consumers would fail on the whole batch.
       if (text.length() % 4 == 0) {
@@ -85,8 +86,8 @@ record EventData(Form form, String value) {
     if (text == null) {
       return new EventData(Form.BASE64, Base64.getEncoder().encodeToString(bytes));
     }
-    return new EventData(
-        isJson(mediaType) && JsonText.fault(text).isEmpty() ? Form.JSON : Form.TEXT, text);
+    Optional<String> json = isJson(mediaType) ? CanonicalJson.of(text) : Optional.empty();
+    return new EventData(json.isPresent() ? Form.JSON : Form.TEXT, json.orElse(text));
   }
 
   /** An event in the JSON format, with these attributes and these bytes as its data. */

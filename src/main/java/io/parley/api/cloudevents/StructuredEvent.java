@@ -3,13 +3,15 @@ package io.parley.api.cloudevents;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.TextBody;
 import io.parley.api.problem.RequestException;
-import io.parley.api.text.JsonMembers;
+import io.parley.api.text.JsonText;
+import io.parley.api.text.ParseLimit;
 import io.parley.api.text.Quoted;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
+import jakarta.json.JsonException;
+import jakarta.json.stream.JsonParser;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,40 +30,56 @@ record StructuredEvent(byte[] json, Map<String, String> attributes, EventData da
 
   /** Refuses anything but one event with a {@link RequestException}. */
   static StructuredEvent parse(byte[] body) {
-    byte[] json = TextBody.payload(MEDIA_TYPE, body);
-    return ofJson(json, new String(json, StandardCharsets.UTF_8));
+    return ParseLimit.parse(body, () -> parse(TextBody.withoutBom(body), TextBody.text(body)));
   }
 
-  /** As {@link #parse}, for valid JSON and its text. */
-  static StructuredEvent ofJson(byte[] json, String text) {
-    if (!text.stripLeading().startsWith("{")) {
+  private static StructuredEvent parse(byte[] json, String text) {
+    try (JsonParser parser = JsonText.parser(text)) {
+      StructuredEvent event = read(parser, json, text);
+      if (parser.hasNext()) {
+        throw new JsonException("more than one value");
+      }
+      return event;
+    } catch (RuntimeException e) {
+      TextBody.reject(JsonText.fault(text));
+      throw e;
+    }
+  }
+
+  /**
+   * Reads the parser's next value, whose bytes and text are given. Any failure may stem from a
+   * fault in the JSON, so the caller must then look for one and report that instead.
+   */
+  static StructuredEvent read(JsonParser parser, byte[] json, String text) {
+    if (parser.next() != JsonParser.Event.START_OBJECT) {
       throw RequestException.invalid(
           "got %s, want an event as a JSON object; an array of events needs Content-Type %s"
               .formatted(Quoted.of(text.strip()), CloudEventFeed.MEDIA_TYPE));
     }
-    Map<String, String> members = JsonMembers.byName(text);
-    String data = members.remove(EventData.DATA);
-    String base64 = members.remove(EventData.BASE64);
+    Map<String, EventMember> members = EventMember.readAll(parser);
+    EventMember data = members.remove(EventData.DATA);
+    EventMember base64 = members.remove(EventData.BASE64);
     Map<String, String> attributes = new LinkedHashMap<>();
     members.forEach(
         (name, value) -> {
           ContextAttributes.checkName(name, "");
-          if (!value.equals("null")) {
-            attributes.put(name, JsonMembers.string(value).orElseGet(() -> scalar(name, value)));
+          if (!value.isNull()) {
+            attributes.put(
+                name, value.isString() ? value.text() : scalar(text, name, value.text()));
           }
         });
     ContextAttributes.check(attributes, "");
     String type = attributes.getOrDefault(ContextAttributes.CONTENT_TYPE, MediaTypes.JSON);
-    return new StructuredEvent(json, attributes, EventData.read(type, data, base64));
+    return new StructuredEvent(json, attributes, EventData.read(type, data, base64, text));
   }
 
-  private static String scalar(String name, String json) {
+  private static String scalar(String event, String name, String json) {
     if (!ContextAttributes.isExtension(name)) {
-      throw ContextAttributes.invalid(name, json, "a JSON string, in quotes");
+      throw ContextAttributes.invalidMember(event, name, "a JSON string, in quotes");
     }
     boolean integer = INTEGER.matcher(json).matches() && new BigInteger(json).bitLength() < 32;
     if (!integer && !json.equals("true") && !json.equals("false")) {
-      throw ContextAttributes.invalid(name, json, "a string, a boolean or a 32-bit integer");
+      throw ContextAttributes.invalidMember(event, name, "a string, a boolean or a 32-bit integer");
     }
     return json;
   }

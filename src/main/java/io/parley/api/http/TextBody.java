@@ -39,11 +39,17 @@ public final class TextBody {
       return body;
     }
     reject(ParseLimit.parse(body, () -> JsonText.fault(text(body))));
+    return withoutBom(body);
+  }
+
+  /** The body without the byte order marks at its start. */
+  public static byte[] withoutBom(byte[] body) {
     int start = afterBom(body, 0);
     return start == 0 ? body : Arrays.copyOfRange(body, start, body.length);
   }
 
-  static void reject(Optional<JsonFault> fault) {
+  /** Refuses a body whose JSON has this fault. */
+  public static void reject(Optional<JsonFault> fault) {
     if (fault.isPresent()) {
       throw RequestException.serialisation("body: " + fault.get());
     }

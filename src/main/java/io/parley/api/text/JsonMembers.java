@@ -54,7 +54,10 @@ public final class JsonMembers {
     }
   }
 
-  /** Passes on the text of each value in a validated object or array, in their order. */
+  /**
+   * Passes on the text of each value in an object or array, in their order. From the first fault in
+   * the JSON on, the texts are meaningless.
+   */
   public static void forEach(String json, Consumer<String> action) {
     int depth = 0;
     int start = 0;
@@ -83,7 +86,7 @@ public final class JsonMembers {
   /** The index of the quote that ends a string. */
   private static int endOfString(String text, int quote) {
     int at = quote + 1;
-    while (text.charAt(at) != '"') {
+    while (at < text.length() && text.charAt(at) != '"') {
       at += text.charAt(at) == '\\' ? 2 : 1;
     }
     return at;

@@ -36,6 +36,16 @@ public final class JsonString {
     return out.toByteArray();
   }
 
+  /** Whether the text is certain to need no escape. */
+  public static boolean isPlain(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (!isPlain(text, i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static boolean isPlain(String text, int at) {
     char c = text.charAt(at);
     return c >= ' ' && c != '"' && c != '\\' && !Character.isSurrogate(c);

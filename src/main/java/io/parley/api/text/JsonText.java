@@ -17,9 +17,14 @@ import java.util.Set;
  */
 public final class JsonText {
   /** Far beyond what people write, far below what overflows a stack. */
-  static final int MAX_DEPTH = 100;
+  public static final int MAX_DEPTH = 100;
 
   private JsonText() {}
+
+  /** For a caller that checks these rules as it reads, and asks for the fault only if it fails. */
+  public static JsonParser parser(String text) {
+    return Json.PROVIDER.createParser(new StringReader(text));
+  }
 
   /** What is wrong with {@code text} and where; empty if nothing is. */
   public static Optional<JsonFault> fault(String text) {
@@ -39,7 +44,7 @@ public final class JsonText {
 
   private static boolean isValid(String text, int maxDepth) {
     Deque<Set<String>> names = new ArrayDeque<>();
-    try (JsonParser parser = Json.PROVIDER.createParser(new StringReader(text))) {
+    try (JsonParser parser = parser(text)) {
       if (!parser.hasNext()) {
         return false;
       }

@@ -1,5 +1,6 @@
 package io.parley.api.text;
 
+import io.parley.text.internal.UsualTime;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -17,6 +18,10 @@ public final class Rfc3339 {
 
   /** Empty if the text is not such a time, or is finer than nanoseconds. */
   public static Optional<Instant> parse(String text) {
+    Instant usual = UsualTime.parse(text);
+    if (usual != null) {
+      return Optional.of(usual);
+    }
     try {
       return TIME.matcher(text).matches() ? Optional.of(Instant.parse(text)) : Optional.empty();
     } catch (DateTimeParseException e) {

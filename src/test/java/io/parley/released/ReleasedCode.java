@@ -1,0 +1,64 @@
+package io.parley.released;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.function.BiFunction;
+
+/** Runs a test's function on the server's classes of a release, which its library jars have. */
+public final class ReleasedCode extends ClassLoader implements AutoCloseable {
+  private final URLClassLoader jars;
+
+  public ReleasedCode(Released release) throws IOException {
+    super(ReleasedCode.class.getClassLoader());
+    URL[] files = {
+      release.file(LibraryJar.TESTING.fileName()).toUri().toURL(),
+      release.file(LibraryJar.CLIENT.fileName()).toUri().toURL()
+    };
+    this.jars = new URLClassLoader(files, null);
+  }
+
+  /** Loads the function again. It must be public, and take and return only types of the JDK. */
+  @SuppressWarnings("unchecked")
+  public <A, B, R> BiFunction<A, B, R> version(BiFunction<A, B, R> function)
+      throws IOException, ReflectiveOperationException {
+    String name = function.getClass().getName();
+    try (InputStream in = getParent().getResourceAsStream(fileOf(name))) {
+      return (BiFunction<A, B, R>) define(name, in).getConstructor().newInstance();
+    }
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    Class<?> loaded = findLoadedClass(name);
+    if (loaded != null) {
+      return loaded;
+    }
+    if (!name.startsWith("io.parley.")) {
+      return super.loadClass(name, resolve);
+    }
+    try (InputStream in = jars.getResourceAsStream(fileOf(name))) {
+      if (in == null) {
+        throw new ClassNotFoundException(name);
+      }
+      return define(name, in);
+    } catch (IOException e) {
+      throw new ClassNotFoundException(name, e);
+    }
+  }
+
+  private Class<?> define(String name, InputStream in) throws IOException {
+    byte[] bytes = in.readAllBytes();
+    return defineClass(name, bytes, 0, bytes.length);
+  }
+
+  private static String fileOf(String name) {
+    return name.replace('.', '/') + ".class";
+  }
+
+  @Override
+  public void close() throws IOException {
+    jars.close();
+  }
+}
