@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -176,6 +177,13 @@ public record EmbeddedDatabase(
     } catch (IOException | UnsupportedOperationException e) {
       LOG.log(Level.WARNING, "Others may be able to read " + file, e);
     }
+  }
+
+  /** The size of its file and its redo log. A file that does not exist counts as empty. */
+  long bytes() {
+    return Stream.of(file, redo(), RedoFiles.older(redo()))
+        .mapToLong(path -> path.toFile().length())
+        .sum();
   }
 
   /** Whether a killed process left a redo log. */

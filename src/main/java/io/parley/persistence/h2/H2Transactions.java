@@ -109,6 +109,11 @@ public final class H2Transactions implements Transactions {
     return database;
   }
 
+  /** The size of the database's file and its redo log. */
+  public long fileBytes() {
+    return database.bytes();
+  }
+
   /** What is wrong with the database. */
   public DatabaseHealth health() {
     return database.health();
