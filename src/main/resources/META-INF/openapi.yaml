@@ -7249,6 +7249,13 @@ components:
           type: integer
           format: int64
           description: Rows of its database that are damaged and not repaired yet
+        disk:
+          type: object
+          description: What its database takes on disk. It is measured every 10 seconds, or up to 5 minutes apart if that is slow
+          required: [indexBytes]
+          properties:
+            databaseBytes: {type: integer, format: int64, description: "H2's file with its redo log, or the tables in PostgreSQL. Absent if H2 is not in this machine's files"}
+            indexBytes: {type: integer, format: int64, description: 'The part that holds the indexes of views, ids and keys'}
         archive:
           $ref: '#/components/schemas/ArchiveStatus'
         erasures:

@@ -3,7 +3,7 @@ import {el} from '../dom.js';
 import {List} from '../list.js';
 import {table} from '../table.js';
 import {count, number, size} from '../text.js';
-import {badge, button, empty, filter, footer, heading, hint, loading, notice, originName, panel, timestamp, toolbar} from '../ui.js';
+import {badge, button, empty, facts, filter, footer, heading, hint, loading, notice, originName, panel, timestamp, toolbar} from '../ui.js';
 import {archivePanel, totalsText} from './archive.js';
 import {confirmationPanel, erasurePanel, erasureState} from './erasures.js';
 import {holdPanel, keepsPayloads} from './holds.js';
@@ -17,6 +17,7 @@ import {editPolicy, limitsText, patternsIn, policyButton, policySource} from './
 /** @import {Hold} from './holds.js' */
 /** @import {Policy} from './retention.js' */
 /** @typedef {Policy & Totals & {archived?: Totals, heldBy: {kind: string}[]}} Stream */
+/** @typedef {{databaseBytes?: number, indexBytes: number}} Disk */
 /** @typedef {{origin: string, firstSequence: number}} LogStart */
 /** @typedef {{heldBy: Hold[], logs: LogStart[], pendingErasures: number, missingBodies: number, reconciling: boolean, wipePending: boolean}} Status */
 /** @typedef {{time: string, reason: string, by?: string, origin?: string, sequence?: number, keyHash?: string, stream?: string, site?: string}} Erasure */
@@ -39,6 +40,8 @@ export function storage(view) {
   let status;
   /** @type {Archive | undefined} */
   let archive;
+  /** @type {Disk | undefined} */
+  let disk;
   /** @type {Progress | undefined} */
   let erasing;
   let search = '';
@@ -56,6 +59,7 @@ export function storage(view) {
       progress(status),
       erasing && erasurePanel(erasing),
       erasing?.sites && confirmationPanel(erasing.sites),
+      disk && diskPanel(disk),
       archive && archivePanel(archive),
       streamPanel(),
       patterns.length > 0 && patternPanel(view, patterns, poll),
@@ -95,9 +99,15 @@ export function storage(view) {
     const {signal} = view;
     // The status is read after the list, so that it covers every listed erasure.
     const covering = Promise.resolve(isAdmin && erasures.load()).then(() => get('status', {signal}));
-    [{streams, patterns}, status, {archive, erasures: erasing}] = await Promise.all([streamsBySize(signal), get('retention', {signal}), covering]);
+    [{streams, patterns}, status, {archive, disk, erasures: erasing}] = await Promise.all([streamsBySize(signal), get('retention', {signal}), covering]);
     draw();
   });
+}
+
+/** @param {Disk} disk */
+function diskPanel({databaseBytes, indexBytes}) {
+  const sizes = facts({Database: databaseBytes === undefined ? 'Unknown' : size(databaseBytes), 'Of which indexes': size(indexBytes)});
+  return panel({title: 'On disk', description: 'The whole database, with the indexes of views, ids and keys'}, el('div', {class: 'form'}, sizes));
 }
 
 /** @type {(view: View, stream: Stream, onRemoved: () => void) => HTMLElement | false} */

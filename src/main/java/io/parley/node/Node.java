@@ -15,6 +15,7 @@ import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.HeadService;
 import io.parley.node.link.Link;
+import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
@@ -96,6 +97,7 @@ public class Node implements NodeStatus {
   @Produces final Service<Access> access = () -> running().access;
   @Produces final Service<AuditTrail> audit = () -> running().audit;
   @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
+  @Produces final Service<DiskUsage> disk = () -> running().disk;
   @Produces final Service<LogReader> logReader = () -> running().logReader;
   @Produces final Service<NamedCellReader> cellReader = () -> running().cellReader;
   @Produces final Service<HeadService> heads = () -> running().heads;

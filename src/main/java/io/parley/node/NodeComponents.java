@@ -36,6 +36,11 @@ final class NodeComponents {
         // The first flush has nothing to write. It loads the classes that the last one needs.
         new Component("the audit").start(node.audit::flush).stop(deadline -> node.audit.flush()),
         new Component("housekeeping").tick(node.housekeeping::tick).stop(node.housekeeping::stop),
+        new Component("the database's size")
+            .metrics(all -> NodeGauges.registerDisk(all, node.disk))
+            .start(node.disk::measureIfDue)
+            .tick(node.disk::tick)
+            .stop(node.disk::stop),
         new Component("the scrub")
             .metrics(node.integrity::register)
             .tick(node.integrity::tick)

@@ -2,6 +2,7 @@ package io.parley.node;
 
 import io.parley.node.admin.Backups;
 import io.parley.node.admin.H2BackupSource;
+import io.parley.node.monitor.DiskUsage;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.admin.StoredSettings;
@@ -22,6 +23,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
@@ -133,6 +135,18 @@ record NodeDatabase(
             new H2BackupSource(
                 new H2Backup(h2, store.reads()), new StoredSettings(factory, notes), damaged))
         : Optional.empty();
+  }
+
+  /** Measures what it takes on disk. */
+  DiskUsage.Sizes sizes() {
+    OptionalLong bytes = OptionalLong.empty();
+    if (notes instanceof H2Transactions h2) {
+      bytes = OptionalLong.of(h2.fileBytes());
+    } else if (lease.isPresent()) {
+      bytes = OptionalLong.of(PostgresDatabase.tableBytes(store.reads()));
+    }
+    return new DiskUsage.Sizes(
+        bytes, store.segments().sizes().values().stream().mapToLong(Long::longValue).sum());
   }
 
   /** Why this node must not count as ready. */

@@ -8,6 +8,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.head.NodeHeads;
+import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.sink.Sinks;
 import io.parley.node.state.AppendCounts;
@@ -46,6 +47,23 @@ final class NodeGauges {
         "Outside witnesses that are unreachable or refuse a head",
         heads::witnesses,
         all -> (double) all.stream().filter(one -> one.error() != null).count());
+  }
+
+  static void registerDisk(Metrics metrics, DiskUsage disk) {
+    metrics.gauge(
+        "parley.database.bytes",
+        "H2's file with its redo log, or the tables in PostgreSQL",
+        disk::latest,
+        sizes ->
+            sizes
+                .filter(one -> one.database().isPresent())
+                .map(one -> (double) one.database().getAsLong())
+                .orElse(Double.NaN));
+    metrics.gauge(
+        "parley.database.index.bytes",
+        "The part of the database that holds the indexes of views, ids and keys",
+        disk::latest,
+        sizes -> sizes.map(one -> (double) one.indexes()).orElse(Double.NaN));
   }
 
   static void registerBackups(Metrics metrics, Backups backups) {

@@ -26,6 +26,7 @@ import io.parley.node.export.NodeExports;
 import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
+import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.sink.RestoreWatch;
@@ -99,6 +100,7 @@ final class RunningNode implements AutoCloseable {
   private final CommitObserver commits;
   final Housekeeping housekeeping;
   final NodeMonitor monitor;
+  final DiskUsage disk;
   final NodeHeads heads;
   final ForkService forks;
   final Backups backups;
@@ -362,6 +364,7 @@ final class RunningNode implements AutoCloseable {
             checkpoints,
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
+    this.disk = new DiskUsage(database::sizes, System::nanoTime, executor);
     this.housekeeping = new Housekeeping(this, database, peers, clusterUsers, executor);
     this.components = NodeComponents.of(this);
     transport.subscribe(

@@ -119,6 +119,15 @@ class AdminCommandsTest extends CommandFixture {
   }
 
   @Test
+  void statusShowsTheSizeOnDisk() {
+    cluster.next(
+        "/status",
+        json(200, "{'node':'n1','ready':true,'disk':{'databaseBytes':5000000,'indexBytes':2000}}"));
+    cluster.next("/cluster", problem(403, "forbidden", "no"));
+    parley("status").expect(0, "5.0 MB, of which 2.0 kB are indexes");
+  }
+
+  @Test
   void aDrainSucceedsOnlyWhenItIsSafeToStop() {
     var waiting = json(200, "{'state':'draining','waitingFor':['n2: unreachable']}");
     cluster.next("/drain", waiting, waiting, json(200, "{'state':'drained','safeToStop':true}"));

@@ -4,19 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.node.monitor.DiskUsage;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
+import io.parley.segment.SegmentIndex;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.lucene.document.StoredField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -97,5 +105,31 @@ class NodeDatabaseTest {
     NodeDatabase database = open(new Address("jdbc:h2:" + kind + ":warned", "sa", ""));
     assertEquals(List.of(), database.problems());
     assertTrue(database.warnings().get(0).contains("in memory only"));
+    assertEquals(OptionalLong.empty(), database.sizes().database());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSizeOnDiskGrowsWithAnIndex(boolean postgres, @TempDir Path folder) throws Exception {
+    NodeDatabase database =
+        open(
+            postgres
+                ? address(SharedPostgres.server().createDatabase())
+                : new Address(
+                    "jdbc:h2:file:" + folder.resolve("parley") + ";WRITE_DELAY=2147483647",
+                    "sa",
+                    ""));
+    database.store().load();
+    DiskUsage.Sizes before = database.sizes();
+    byte[] incompressible = new byte[1 << 20];
+    new Random(1).nextBytes(incompressible);
+    SegmentIndex index = database.store().segments().create("sized", options -> {});
+    index.writer().addDocument(List.of(new StoredField("value", incompressible)));
+    index.commit(Map.of());
+    DiskUsage.Sizes after = database.sizes();
+    database.close();
+    assertEquals(1.0, (double) (after.indexes() - before.indexes()) / incompressible.length, 0.1);
+    assertTrue(after.database().orElseThrow() > after.indexes(), after::toString);
+    assertTrue(after.database().orElseThrow() > before.database().orElseThrow(), after::toString);
   }
 }

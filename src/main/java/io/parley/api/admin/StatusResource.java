@@ -10,6 +10,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.archive.NodeArchive;
 import io.parley.node.erasure.NodeErasures;
+import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.site.Sites;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,6 +34,7 @@ public class StatusResource {
   @Inject private Service<NodeMonitor> monitor;
   @Inject private Service<NodeArchive> archive;
   @Inject private Service<NodeErasures> erasures;
+  @Inject private Service<DiskUsage> disk;
   @Inject private Service<Sites> sites;
 
   /** Returns the facts that decide readiness. */
@@ -51,8 +53,15 @@ public class StatusResource {
             .add("joined", node.joined())
             .add("damaged", monitor.get().damaged())
             .addAll(ArchiveJson.status(archive.get().view(), rights))
+            .addAll(disk.get().latest().map(StatusResource::disk).orElseGet(Json::object))
             .add("erasures", progress)
             .add("problems", Json.strings(problems))
             .add("warnings", Json.strings(ArchiveJson.visible(monitor.get().warnings(), rights))));
+  }
+
+  private static JsonObjectBuilder disk(DiskUsage.Sizes sizes) {
+    JsonObjectBuilder json = Json.object();
+    sizes.database().ifPresent(bytes -> json.add("databaseBytes", bytes));
+    return Json.object().add("disk", json.add("indexBytes", sizes.indexes()));
   }
 }

@@ -47,6 +47,15 @@ public final class StatusCommand extends NodeCommand {
                   Units.bytes(usage.number("storedBytes")),
                   Units.bytes(usage.number("maxStoredBytes"))));
     }
+    Fields disk = status.object("disk");
+    if (disk.has("databaseBytes")) {
+      facts.row(
+          "on disk",
+          "%s, of which %s are indexes"
+              .formatted(
+                  Units.bytes(disk.number("databaseBytes")),
+                  Units.bytes(disk.number("indexBytes"))));
+    }
     if (status.has("archive")) {
       Fields archive = status.object("archive");
       facts.row(

@@ -84,6 +84,16 @@ public record PostgresDatabase(
         });
   }
 
+  /** The size of Parley's tables with their indexes. The write-ahead log is the whole server's. */
+  public static long tableBytes(Reads reads) {
+    String sql =
+        "select coalesce(sum(pg_total_relation_size(oid)), 0) from pg_class"
+            + " where relkind = 'r' and starts_with(relname, 'parley_') and pg_table_is_visible(oid)";
+    return reads
+        .withoutEntries()
+        .read("the size of tables", em -> Statements.query(em, sql, row -> row.getLong(1)).get(0));
+  }
+
   /** Lets autovacuum keep up with retention. Tables that already have options keep them. */
   public static void tune(Transactions transactions, DatabaseHealth health) {
     try {

@@ -80,6 +80,13 @@ class ClusterViewIT extends ClusterTest {
   }
 
   @Test
+  void theStatusAndTheMetricsHaveTheSizeOnDisk() {
+    JsonObject disk = get("/status").expect(200).json().getJsonObject("disk");
+    assertTrue(disk.getJsonNumber("databaseBytes").longValue() > 0, disk::toString);
+    assertTrue(get("/metrics").expect(200).body().contains("\nparley_database_index_bytes "));
+  }
+
+  @Test
   void anOlderPageNeedsAnEntryThatThisNodeHas() {
     assertTrue(get("/log/latest?before=7").expect(400).body().contains("before: got"));
     get("/log/latest?before=n9~0000000000000001/0").expect(404);

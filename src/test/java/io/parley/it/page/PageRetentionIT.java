@@ -40,6 +40,7 @@ class PageRetentionIT extends ApiTest {
         .is(200);
     page.logIn(server);
     openFiltered("storage", "Storage by stream");
+    page.see("Of which indexes");
     page.press(keyed(name), "Remove");
     page.press("dialog", "Remove");
     page.see("Removed " + name);
