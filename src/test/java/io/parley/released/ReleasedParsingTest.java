@@ -2,16 +2,19 @@ package io.parley.released;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Trials;
 import io.parley.api.cloudevents.CloudEventHeaders;
 import io.parley.api.cloudevents.CloudEventReader;
 import io.parley.api.problem.Problems;
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
+import io.parley.replica.StreamPattern;
 import io.parley.view.EntryReader;
 import io.parley.view.ViewDefinition;
 import java.util.HashMap;
@@ -21,6 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -98,6 +103,21 @@ class ReleasedParsingTest {
   void viewsGiveTheReleasedReadings(String definition) throws Exception {
     String json = ("{'streams':['default']," + definition + "}").replace('\'', '"');
     compare(new Viewing(), json, RandomEvents::event);
+  }
+
+  @Test
+  void aStreamsNameHasTheReleasedSyntax() {
+    Pattern released = Pattern.compile("([A-Za-z0-9_-]+\\.)*[A-Za-z0-9_-]+");
+    for (char c = 0; c < 256; c++) {
+      for (String form : List.of("?", "a?", "?a", "a?b", "a.?b")) {
+        String name = form.replace('?', c);
+        if (released.matcher(name).matches()) {
+          assertEquals(name, StreamPattern.requireName(name));
+        } else {
+          assertThrows(InvalidInputException.class, () -> StreamPattern.requireName(name), name);
+        }
+      }
+    }
   }
 
   private static void compare(
