@@ -121,7 +121,7 @@ final class SiteScale {
     return (double) (hq.writes() - before) / time.toSeconds();
   }
 
-  private void sell() throws InterruptedException {
+  private void sell() throws IOException, InterruptedException {
     fleet.selling(true);
     Thread.sleep(WARM_UP.toMillis());
     fleet.takeLags();

@@ -110,7 +110,7 @@ public final class Metering {
       atLeast("events counted", load.rate(), table.load().rate(), "/s", 0.25);
       compare("events acknowledged", load.acknowledgedRate(), table.load().rate(), "/s");
       if (load.isLong()) {
-        long last = events.count() - Load.MILLION;
+        int last = events.count() - Load.MILLION;
         compare("the first million", load.rateOfMillion(0), table.load().rateOfMillion(0), "/s");
         compare(
             "the last million", load.rateOfMillion(last), table.load().rateOfMillion(last), "/s");
