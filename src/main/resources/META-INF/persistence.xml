@@ -8,6 +8,7 @@
     <jta-data-source>jdbc/parley</jta-data-source>
     <class>io.parley.persistence.log.OriginRow</class>
     <class>io.parley.persistence.log.EntryRow</class>
+    <class>io.parley.persistence.log.BlockRow</class>
     <class>io.parley.persistence.log.LogStartRow</class>
     <class>io.parley.persistence.log.TileRow</class>
     <class>io.parley.persistence.index.StreamRow</class>

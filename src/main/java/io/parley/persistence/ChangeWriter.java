@@ -80,7 +80,7 @@ final class ChangeWriter {
     }
     writeOrigins(changes.origins());
     prune(changes);
-    EntryTable.insert(em, changes.entries(), this::number);
+    EntryTable.insert(em, changes.entries(), this::number, tiles.blocks());
     writeTiles(changes.entries());
     index.write(em, changes.entries(), this::number);
     remove(
@@ -103,6 +103,10 @@ final class ChangeWriter {
         changes.attached(BodyChange.class).stream()
             .map(BodyChange::entry)
             .collect(Collectors.groupingBy(Entry::origin, HashMap::new, Collectors.toList()));
+    if (!bodies.isEmpty()) {
+      // A block must not get an erased body back from memory.
+      tiles.blocks().clear();
+    }
     for (LogStart start : changes.attached(LogStart.class)) {
       index.prune(
           table(start.origin()),

@@ -115,6 +115,6 @@ public record IndexTruncation(Origins origins, EntryTable table, long from) {
             id(streamNo));
       }
     }
-    IndexWriter.copyTimestamps(table);
+    TotalsChange.copyTimestamps(table);
   }
 }

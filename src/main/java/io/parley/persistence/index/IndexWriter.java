@@ -176,19 +176,6 @@ public final class IndexWriter {
         OriginKey.of(table.originNo() + 1, 0));
   }
 
-  static void copyTimestamps(EntryTable table) {
-    table
-        .em()
-        .createQuery(
-            "update StreamRow s set"
-                + " s.firstStamp = coalesce((select e.stamp from EntryRow e where e.id = s.firstId), s.firstStamp),"
-                + " s.lastStamp = coalesce((select e.stamp from EntryRow e where e.id = s.lastId), s.lastStamp)"
-                + " where s.id >= :from and s.id < :to")
-        .setParameter("from", OriginKey.of(table.originNo(), 0))
-        .setParameter("to", OriginKey.of(table.originNo() + 1, 0))
-        .executeUpdate();
-  }
-
   /** The rows of one commit. */
   private final class Batch {
     private final EntityManager em;

@@ -32,15 +32,16 @@ public record PostgresDatabase(
           + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in"
           + " ('parley_entry', 'parley_entry_key', 'parley_identity', 'parley_stream_run',"
           + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer', 'parley_cut_identity',"
-          + " 'parley_view_row', 'parley_segment_page')";
+          + " 'parley_view_row', 'parley_segment_page', 'parley_entry_block')";
 
   /**
    * The content of these tables is compressed already, and trying again would cost most of a write.
    */
   private static final String COMPRESSING =
-      "select relname from pg_class c join pg_attribute on attrelid = c.oid"
-          + " where attname = 'content' and attstorage = 'x' and pg_has_role(relowner, 'usage')"
-          + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in ('parley_segment_page')";
+      "select relname || ' alter ' || attname from pg_class c join pg_attribute on attrelid = c.oid"
+          + " where atttypid = 'bytea'::regtype and attstorage = 'x' and pg_has_role(relowner, 'usage')"
+          + " and relnamespace = quote_ident(current_schema())::regnamespace"
+          + " and relname in ('parley_segment_page', 'parley_entry_block')";
 
   /**
    * By default, autovacuum waits for a fifth of a table to die, and is throttled below our rate.
@@ -93,8 +94,8 @@ public record PostgresDatabase(
             for (String table : Statements.query(em, UNTUNED, row -> row.getString(1))) {
               Statements.update(em, "alter table " + table + AUTOVACUUM);
             }
-            for (String table : Statements.query(em, COMPRESSING, row -> row.getString(1))) {
-              Statements.update(em, "alter table " + table + " alter content set storage external");
+            for (String column : Statements.query(em, COMPRESSING, row -> row.getString(1))) {
+              Statements.update(em, "alter table " + column + " set storage external");
             }
           });
     } catch (RuntimeException e) {
