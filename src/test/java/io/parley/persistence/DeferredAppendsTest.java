@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
@@ -19,7 +20,6 @@ import io.parley.replica.WriteBatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -76,11 +76,8 @@ class DeferredAppendsTest {
 
   /** Behind the store's back, so that nothing is flushed. */
   private long rows() throws SQLException {
-    try (Connection connection = database.connection();
-        Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("select count(*) from parley_entry")) {
-      row.next();
-      return row.getLong(1);
+    try (Connection connection = database.connection()) {
+      return StoredEntries.sizes(connection).size();
     }
   }
 

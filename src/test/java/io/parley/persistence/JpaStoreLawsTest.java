@@ -54,7 +54,7 @@ class JpaStoreLawsTest {
   }
 
   private static void empty(Database database) {
-    for (String table : List.of("entry", "tile", "cell", "setting", "origin")) {
+    for (String table : List.of("entry", "entry_block", "tile", "cell", "setting", "origin")) {
       database.execute("delete from parley_" + table);
     }
   }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.it.Tier;
+import io.parley.persistence.log.BlockRow;
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.TileRow;
 import io.parley.replica.Replica;
@@ -72,7 +73,8 @@ class JpaStoreTest extends StoreContract {
 
       replica.store().write(batch.changes());
 
-      assertEquals(200, statistics.getEntityStatistics(EntryRow.class.getName()).getInsertCount());
+      assertEquals(6, statistics.getEntityStatistics(BlockRow.class.getName()).getInsertCount());
+      assertEquals(8, statistics.getEntityStatistics(EntryRow.class.getName()).getInsertCount());
       assertTrue(statistics.getPrepareStatementCount() < 10, statistics::toString);
     }
   }

@@ -9,7 +9,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
-import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.log.TileRow;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
@@ -347,6 +347,7 @@ class LogIndexTest {
     write(ORIGINS.get(1), 5, i -> entry("default", null, null));
     Map<Integer, String> damage =
         Map.of(0, "", 7, "size_bytes = 9999", 300, "payload = digest", 599, "stamp = 99999");
+    StoredEntries.unpackAll(database);
     damage.forEach(this::damage);
     database.execute("drop table parley_stream, parley_stream_run");
     database.execute(
@@ -372,10 +373,7 @@ class LogIndexTest {
   }
 
   private void damage(int sequence, String change) {
-    database.execute(
-        (change.isEmpty() ? "delete from parley_entry" : "update parley_entry set " + change)
-            + " where id = "
-            + OriginKey.of(1, sequence));
+    StoredEntries.damage(database, sequence, change);
   }
 
   private void repair(int sequence) {

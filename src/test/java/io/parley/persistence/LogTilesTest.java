@@ -13,7 +13,7 @@ import io.parley.local.MemoryStore;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.persistence.log.JpaLogTiles;
-import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.log.TileRow;
 import io.parley.persistence.log.TileWriter;
 import io.parley.released.Folders;
@@ -213,7 +213,8 @@ class LogTilesTest {
   void partialTilesAreNotComputedAgain() {
     growTo(800);
     assertProves(tiles, 800);
-    node.database.execute("delete from parley_tile; delete from parley_entry");
+    node.database.execute(
+        "delete from parley_tile; delete from parley_entry; delete from parley_entry_block");
     assertEquals(MerkleTree.root(leaves), tiles.tree(A, 800).root());
     assertThrows(DamagedException.class, () -> uncached().tree(A, 800).root());
   }
@@ -247,7 +248,7 @@ class LogTilesTest {
       assertEquals(leaves.subList(256, 512), source.read(A, tile));
       assertEquals(List.of(Damage.entry(A, 511)), node.rows.takeSuspects());
     }
-    node.database.execute("update parley_entry set stamp = 1 where id = " + OriginKey.of(1, 300));
+    StoredEntries.damage(node.database, 300, "stamp = 1");
     for (LogTiles source : List.of(tiles, uncached())) {
       assertThrows(DamagedException.class, () -> source.read(A, tile));
       assertTrue(node.rows.takeSuspects().contains(Damage.entry(A, 300)));
@@ -257,7 +258,7 @@ class LogTilesTest {
   @Test
   void aDamagedRowAfterTheLastFullTileIsWithheldAndAwaitsRepair() {
     growTo(300);
-    node.database.execute("update parley_entry set stamp = 1 where id = " + OriginKey.of(1, 290));
+    StoredEntries.damage(node.database, 290, "stamp = 1");
     assertThrows(DamagedException.class, () -> tiles.read(A, new Tile(0, 1, 44)));
     node.repairs.tick();
     assertEquals(List.of(Damage.entry(A, 288)), node.repairs.damage());

@@ -11,6 +11,7 @@ import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.log.JpaLogTiles;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.transaction.Statements;
@@ -51,6 +52,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Writes the same commits to a database and to a {@link MemoryStore}, and compares their reads. */
 final class ModelledStore {
@@ -275,7 +277,7 @@ final class ModelledStore {
             .collect(Collectors.toSet());
     assertEquals(model.index().locate(identities), store.index().locate(identities));
     assertEquals(identities.size(), rows("identity"));
-    assertEquals(all.size(), rows("entry"));
+    assertEquals(all.size(), storedEntries());
     assertEquals(
         all.stream().filter(one -> one.attributes().key() != null).count(), rows("entry_key"));
   }
@@ -304,6 +306,13 @@ final class ModelledStore {
       assertEquals(Set.copyOf(wanted), Set.copyOf(store.erasable(erasure, 9999)));
       assertEquals(Math.min(7, wanted.size()), store.erasable(erasure, 7).size());
     }
+  }
+
+  private int storedEntries() {
+    return store
+        .reads()
+        .read("entries", em -> em.unwrap(Session.class).doReturningWork(StoredEntries::sizes))
+        .size();
   }
 
   long rows(String table) {

@@ -93,7 +93,7 @@ class PostgresIndexTest {
         var result =
             statement.executeQuery(
                 "select relname, seq_tup_read, idx_tup_fetch from pg_stat_user_tables"
-                    + " where relname in ('parley_entry', 'parley_state_chunk',"
+                    + " where relname in ('parley_entry_block', 'parley_state_chunk',"
                     + " 'parley_missing_chunk')")) {
       List<String> seen = new ArrayList<>();
       while (result.next()) {
@@ -112,7 +112,12 @@ class PostgresIndexTest {
   void filtersAndIdentitiesScanNoTableEvenBeforeItHasStatistics() throws SQLException {
     Address address = Address.postgres();
     List<String> tables =
-        List.of("parley_entry", "parley_entry_key", "parley_identity", "parley_stream_run");
+        List.of(
+            "parley_entry",
+            "parley_entry_block",
+            "parley_entry_key",
+            "parley_identity",
+            "parley_stream_run");
     try (Database database = Database.at(address)) {
       tables.forEach(
           table -> database.execute("alter table " + table + " set (autovacuum_enabled = false)"));

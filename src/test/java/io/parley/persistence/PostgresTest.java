@@ -73,6 +73,15 @@ class PostgresTest {
 
   @Nested
   @Tag(Tier.FULL)
+  class Blocks extends BlockStoreTest {
+    @Override
+    Database create(Path folder) throws SQLException {
+      return Database.postgres();
+    }
+  }
+
+  @Nested
+  @Tag(Tier.FULL)
   class Pruned extends PrunedStoreTest {
     @Override
     Address address() throws SQLException {

@@ -14,6 +14,7 @@ import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogSearch;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.transaction.Statements;
@@ -267,10 +268,7 @@ class PrunedStoreTest {
 
   /** An empty change deletes the row. */
   private void damage(Entry entry, String change) {
-    database.execute(
-        (change.isEmpty() ? "delete from parley_entry" : "update parley_entry set " + change)
-            + " where id = "
-            + OriginKey.of(1, entry.sequence()));
+    StoredEntries.damage(database, entry.sequence(), change);
     assertThrows(
         DamagedException.class,
         () -> new LogReader(both.store).entry(both.state(), A, entry.sequence()),

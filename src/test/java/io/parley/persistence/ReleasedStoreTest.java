@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.upgrade.Recording;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.replica.Cell;
@@ -56,7 +57,9 @@ class ReleasedStoreTest {
       Replica replica = open(store);
       assertEquals(recorded.getString("stateDigest"), replica.digest().stateDigest().hex());
       assertEquals(recorded.getString("origin"), replica.state().current().toString());
-      assertTrue(withoutRedo < entryRows(connection), "some entries are only in the redo log");
+      assertTrue(
+          withoutRedo < StoredEntries.sizes(connection).size(),
+          "some entries are only in the redo log");
       readAll(store);
     }
   }

@@ -10,6 +10,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.Message;
 import io.parley.gossip.RepairMessage;
 import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.log.TileRow;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
@@ -42,10 +43,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes rows behind the back of node b, whose peer a has intact copies. */
 class RepairTest {
@@ -98,11 +102,8 @@ class RepairTest {
             "size_bytes = -1",
             "")) {
       for (int sequence : List.of(0, 300, 530, ENTRIES - 1)) {
-        String sql =
-            (change.isEmpty() ? "delete from parley_entry" : "update parley_entry set " + change)
-                + " where id = "
-                + OriginKey.of(1, sequence);
-        b.database.execute(sql);
+        String sql = change + " at " + sequence;
+        StoredEntries.damage(b.database, sequence, change);
         LogReader log = new LogReader(b.store);
         ReplicaState state = b.replica.state();
         assertThrows(DamagedException.class, () -> log.entry(state, A, sequence), sql);
@@ -177,6 +178,7 @@ class RepairTest {
     ReplicaState state = b.replica.state();
     Entry entry = log.entry(state, A, 7).orElseThrow();
     String where = " where id = " + OriginKey.of(1, 7);
+    StoredEntries.unpackAll(b.database);
     try (var connection = b.database.connection();
         var update = connection.prepareStatement("update parley_entry set digest = ?" + where)) {
       update.setBytes(1, entry.header().encode());
@@ -195,7 +197,11 @@ class RepairTest {
     assertEquals(List.of(), b.rows.takeSuspects());
     for (String sql :
         List.of(
-            "update parley_entry set payload = salt where version = 77",
+            "update parley_entry set payload = salt where version = 600",
+            "update parley_entry_block set bodies = headers where id = " + OriginKey.of(1, 64),
+            "update parley_entry_block set headers = bodies where id = " + OriginKey.of(1, 96),
+            "update parley_entry_block set id = id - 32 where id = " + OriginKey.of(1, 128),
+            "delete from parley_entry_block where id = " + OriginKey.of(1, 544),
             "delete from parley_tile where id = " + TileRow.id(1, 0, 1),
             "update parley_cell set name = 's' where name = 'r'",
             "update parley_cell set kind = 99 where name = 'c'",
@@ -206,6 +212,40 @@ class RepairTest {
       b.scrub();
       assertRepaired(sql);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"headers", "bodies"})
+  void aDamagedBlockIsRepairedInPartsAndAnErasureInBetweenBlessesNothing(String column) {
+    b.database.execute(
+        "update parley_entry_block set %1$s = substring(%1$s from 1 for 12) where id = %2$d"
+            .formatted(column, OriginKey.of(1, 32)));
+    for (int from = 32; from < 64; from += 8) {
+      for (int sequence : List.of(from, 63)) {
+        assertThrows(DamagedException.class, () -> entry(b, sequence));
+      }
+      b.rows.restore(
+          IntStream.range(from, from + 8).mapToObj(at -> entry(a, at)).toList(), List.of());
+      Entry restored = entry(b, from);
+      replicate(batch -> Erasures.entry(batch, restored, "asked", null));
+      assertFalse(entry(b, from).hasBody());
+    }
+    assertEquals(a.cells(), b.cells());
+    assertEquals(a.store.index().streams(), b.store.index().streams());
+  }
+
+  @Test
+  void anErasureKeepsTheOtherEntriesOfItsBlockIntactOrDamaged() {
+    StoredEntries.damage(b.database, 3, "payload = cast('pay 900' as bytea)");
+    StoredEntries.damage(b.database, 4, "stamp = 1");
+    Entry erased = entry(a, 9);
+    replicate(batch -> Erasures.entry(batch, erased, "asked", null));
+    assertFalse(entry(b, 9).hasBody());
+    List<Optional<Entry>> read = b.rows.entries(A, 0, 1 << 20);
+    assertEquals(
+        List.of(3, 4),
+        IntStream.range(0, 256).filter(at -> read.get(at).isEmpty()).boxed().toList());
+    assertRepaired("two entries of a block");
   }
 
   @Test
@@ -222,7 +262,8 @@ class RepairTest {
 
   @Test
   void aWrongCopyIsNotStored() {
-    b.database.execute("update parley_entry set payload = salt where version in (5, 604)");
+    StoredEntries.damage(b.database, 0, "payload = salt");
+    StoredEntries.damage(b.database, 599, "payload = salt");
     damage("r", "stamp = 7");
     b.scrub();
     exchange(RepairTest::falsified);
@@ -328,8 +369,8 @@ class RepairTest {
   @Test
   void aNodeStartsWithDamageAndBuildsNoTileFromIt() {
     damage("cp", "content = checksum");
-    b.database.execute("update parley_entry set media_type = 'text/html' where version = 590");
-    b.database.execute("delete from parley_entry where version = 520");
+    StoredEntries.damage(b.database, 585, "media_type = 'text/html'");
+    StoredEntries.damage(b.database, 515, "");
     b.start();
     replicate(batch -> append(batch, 200));
     assertThrows(
@@ -354,7 +395,7 @@ class RepairTest {
   }
 
   private void damageEntry(long sequence) {
-    b.database.execute("update parley_entry set stamp = 1 where id = " + OriginKey.of(1, sequence));
+    StoredEntries.damage(b.database, sequence, "stamp = 1");
   }
 
   @Test
@@ -386,7 +427,7 @@ class RepairTest {
             batch.write(stamp -> new ExpiryCell(stamp, last.stream(), EntryRef.of(last), null)));
     a.clean();
     b.database.execute("delete from parley_tile where id = " + TileRow.id(1, 0, 0));
-    b.database.execute("delete from parley_entry where id = " + OriginKey.of(1, 511));
+    StoredEntries.damage(b.database, 511, "");
     damageEntry(767);
     for (int i = 0; i < 4; i++) {
       b.scrub();
@@ -423,6 +464,7 @@ class RepairTest {
   }
 
   private void upgrade() {
+    StoredEntries.unpackAll(b.database);
     b.database.execute("alter table parley_cell drop column checksum");
     b.database.execute(
         "delete from \"parley_schema_history\" where cast(\"version\" as int) >= 11");
@@ -491,8 +533,8 @@ class RepairTest {
     assertTrue(headers.stream().noneMatch(Entry::hasBody));
     assertEquals(List.of(), log.headers(state, A, 512, ENTRIES + 1));
 
-    b.database.execute("update parley_entry set stamp = 1 where id = " + OriginKey.of(1, 7));
-    b.database.execute("delete from parley_entry where id = " + OriginKey.of(1, 511));
+    StoredEntries.damage(b.database, 7, "stamp = 1");
+    StoredEntries.damage(b.database, 511, "");
     assertThrows(DamagedException.class, () -> log.headers(state, A, 0, 256));
     assertThrows(DamagedException.class, () -> log.headers(state, A, 256, 512));
   }

@@ -6,12 +6,14 @@ import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryHeader;
+import io.parley.replica.Limits;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What the bodies that go or return in one transaction change in a {@link StreamRow}. */
 final class TotalsChange {
@@ -86,6 +88,28 @@ final class TotalsChange {
       if (inDoubt) {
         recount(table, id, select(table, oldest.get().sequence(), before.last() + 1));
       }
+    }
+  }
+
+  /**
+   * Sets the first and last timestamps of a log's streams from their entries, where those exist.
+   */
+  static void copyTimestamps(EntryTable table) {
+    for (String end : List.of("first", "last")) {
+      // The streams' ids, by the sequence at this end.
+      Map<Long, Long> streams = new TreeMap<>();
+      Statements.query(
+              table.em(),
+              "select " + end + "_id, id from parley_stream where id between ? and ?",
+              row -> Map.entry(OriginKey.number(row.getLong(1)), row.getLong(2)),
+              table.id(0),
+              table.id(Limits.MAX_VERSION))
+          .forEach(stream -> streams.put(stream.getKey(), stream.getValue()));
+      Statements.updateEach(
+          table.em(),
+          "update parley_stream set " + end + "_stamp = ? where id = ?",
+          table.outlines(List.copyOf(streams.keySet())),
+          row -> new Object[] {row.stamp, streams.get(row.sequence())});
     }
   }
 

@@ -6,6 +6,8 @@ import io.parley.replica.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,12 +40,13 @@ public final class EntryRepair {
     if (span.isTile() && !leaves.equals(tree.recorded(span))) {
       new TileWriter(table).repaired(span.index(), leaves);
     }
-    for (Entry copy : copies) {
-      if (span.has(copy.sequence())
-          && leaves.get(span.offset(copy.sequence())).equals(copy.leaf())) {
-        write(copy);
-      }
-    }
+    write(
+        copies.stream()
+            .filter(
+                copy ->
+                    span.has(copy.sequence())
+                        && leaves.get(span.offset(copy.sequence())).equals(copy.leaf()))
+            .toList());
     List<Hash> rows = tree.computed(span);
     return IntStream.range(0, span.count())
         .filter(i -> !rows.get(i).equals(leaves.get(i)))
@@ -84,15 +87,17 @@ public final class EntryRepair {
   }
 
   /** An intact row stays as it is, with or without its body. */
-  private void write(Entry entry) {
-    if (table.rows(entry.sequence(), entry.sequence() + 1).stream()
-        .noneMatch(
-            row ->
-                row.unchecked(table.origin())
-                    .filter(stored -> stored.leaf().equals(entry.leaf()))
-                    .isPresent())) {
-      table.replace(entry);
-      replaced.add(entry);
+  private void write(List<Entry> proved) {
+    if (proved.isEmpty()) {
+      return;
     }
+    Set<Hash> intact =
+        table.rows(proved.get(0).sequence(), proved.get(proved.size() - 1).sequence() + 1).stream()
+            .flatMap(row -> row.unchecked(table.origin()).stream())
+            .map(Entry::leaf)
+            .collect(Collectors.toSet());
+    List<Entry> damaged = proved.stream().filter(copy -> !intact.contains(copy.leaf())).toList();
+    table.replace(damaged);
+    replaced.addAll(damaged);
   }
 }

@@ -13,12 +13,14 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import jakarta.persistence.Transient;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A log entry. Without a body, the payload column has its {@link Absence}, and the salt column a
- * checksum of that. No body's prefix has the checksum's length, so neither can pass for the other.
+ * A log entry, from its own row or from an {@link EntryBlock}. Without a body, the payload column
+ * has its {@link Absence}, and the salt column a checksum of that. No body's prefix has the
+ * checksum's length, so neither can pass for the other.
  */
 @Entity
 @Table(name = "parley_entry")
@@ -57,19 +59,46 @@ public class EntryRow {
   @Column(nullable = false)
   byte[] payload;
 
+  /** Null until it is needed. If it was given, only {@link #insertable} sets {@link #digest}. */
+  @Transient private EntryHeader header;
+
   protected EntryRow() {}
 
   EntryRow(int originNo, Entry entry) {
-    EntryHeader header = entry.header();
-    id = OriginKey.of(originNo, header.sequence());
+    id = OriginKey.of(originNo, entry.sequence());
     version = entry.version();
     stamp = entry.timestamp();
-    mediaType = header.mediaType();
-    sizeBytes = header.size();
-    digest = header.isPlain() ? header.digest().bytes() : header.encode();
+    setHeader(entry.header());
+    setBody(entry);
+  }
+
+  /** A row without its payload. */
+  EntryRow(long id, long version, long stamp, EntryHeader header, byte[] prefix) {
+    this.id = id;
+    this.version = version;
+    this.stamp = stamp;
+    this.prefix = prefix;
+    setHeader(header);
+  }
+
+  private void setHeader(EntryHeader known) {
+    header = known;
+    mediaType = known.mediaType();
+    sizeBytes = known.size();
+  }
+
+  /** Takes the body or the absence of an entry. */
+  final void setBody(Entry entry) {
     Absence absence = entry.absence();
     payload = absence == null ? entry.payload() : absence.encode();
     prefix = absence == null ? entry.body().prefix() : checksum(payload);
+  }
+
+  /** Sets the column that only a row of its own needs. */
+  EntryRow insertable() {
+    EntryHeader known = header();
+    digest = known.isPlain() ? known.digest().bytes() : known.encode();
+    return this;
   }
 
   private static byte[] checksum(byte[] absence) {
@@ -114,17 +143,35 @@ public class EntryRow {
         : unchecked(origin).map(EntrySummary::of);
   }
 
-  private EntryHeader header() {
+  /** Whether {@link #header} is readable. */
+  boolean hasHeader() {
+    try {
+      header();
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the columns contradict each other. */
+  EntryHeader header() {
+    if (header == null) {
+      header = decodeHeader();
+    }
+    return header;
+  }
+
+  private EntryHeader decodeHeader() {
     if (digest.length == Hash.SIZE) {
       return new EntryHeader(sequence(), mediaType, sizeBytes, Hash.of(digest));
     }
-    EntryHeader header = EntryHeader.decode(digest);
-    if (header.sequence() != sequence()
-        || header.size() != sizeBytes
-        || !header.mediaType().equals(mediaType)) {
+    EntryHeader whole = EntryHeader.decode(digest);
+    if (whole.sequence() != sequence()
+        || whole.size() != sizeBytes
+        || !whole.mediaType().equals(mediaType)) {
       throw new IllegalArgumentException("The header contradicts its row");
     }
-    return header;
+    return whole;
   }
 
   public long sequence() {

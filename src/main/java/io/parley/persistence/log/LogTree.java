@@ -109,7 +109,7 @@ public final class LogTree {
       return entries(sequences.get(0), sequences.get(0) + sequences.size());
     }
     List<Entry> entries = new ArrayList<>();
-    for (EntryTable.WithLeaf found : table.withLeaves(sequences)) {
+    for (EntryQuery.WithLeaf found : table.withLeaves(sequences)) {
       long sequence = sequences.get(entries.size());
       entries.add(
           found

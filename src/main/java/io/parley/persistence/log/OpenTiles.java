@@ -20,6 +20,12 @@ public final class OpenTiles {
   private record Tile(long first, List<Hash> leaves) {}
 
   private final Map<Origin, Tile> tiles = new LinkedHashMap<>();
+  private final OpenBlocks blocks = new OpenBlocks();
+
+  /** The last entries of these tiles, which are in no block yet. */
+  public OpenBlocks blocks() {
+    return blocks;
+  }
 
   /**
    * Notes an entry. Returns the leaves of its tile if it is the last one and all others were noted.
@@ -46,5 +52,6 @@ public final class OpenTiles {
   /** Call it when noted entries may have been rolled back or changed. */
   public void clear() {
     tiles.clear();
+    blocks.clear();
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.it.Tier;
 import io.parley.it.server.Server;
 import io.parley.it.support.NodeClient;
+import io.parley.persistence.log.StoredEntries;
 import jakarta.json.JsonObject;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -38,6 +39,8 @@ class DamageIT extends ClusterTest {
             DriverManager.getConnection(
                 "jdbc:h2:file:" + server.data().resolve("parley"), "sa", "sa");
         Statement statement = connection.createStatement()) {
+      // The entry may have completed a block.
+      StoredEntries.unpackAll(connection);
       assertEquals(1, statement.executeUpdate(change("parley_entry", "payload")));
       assertEquals(2, statement.executeUpdate(change("parley_cell", "content")));
     }

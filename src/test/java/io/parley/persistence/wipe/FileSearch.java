@@ -2,15 +2,19 @@ package io.parley.persistence.wipe;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.parley.persistence.log.BlockSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Searches files for bytes, as someone with a copy of the disk would. */
+/**
+ * Searches files for bytes, also in compressed blocks, as someone with a copy of the disk would.
+ */
 public final class FileSearch {
   private FileSearch() {}
 
@@ -22,7 +26,7 @@ public final class FileSearch {
         try {
           if (Files.isDirectory(file)) {
             found.addAll(find(file, texts));
-          } else if (Stream.of(texts).anyMatch(Files.readString(file, ISO_8859_1)::contains)) {
+          } else if (holdsAny(Files.readString(file, ISO_8859_1), texts)) {
             found.add(file);
           }
         } catch (NoSuchFileException e) {
@@ -31,5 +35,10 @@ public final class FileSearch {
       }
     }
     return found;
+  }
+
+  private static boolean holdsAny(String file, String... texts) {
+    Predicate<String> holds = content -> Stream.of(texts).anyMatch(content::contains);
+    return holds.test(file) || BlockSearch.texts(file).anyMatch(holds);
   }
 }

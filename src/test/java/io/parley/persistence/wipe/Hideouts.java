@@ -21,26 +21,35 @@ import io.parley.node.writer.Operation;
 import io.parley.persistence.IdempotentAnswer;
 import io.parley.persistence.admin.ClusterEvent;
 import io.parley.persistence.admin.StoredClusterEvents;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StoreException;
+import io.parley.replica.WriteBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 
 /** Leaves a marker in every place of a node that can hold a user's bytes, and removes them all. */
 record Hideouts(WipingNode node) {
   private static final String KEY = "marker-key";
 
+  /** It repeats itself, so no file has it uncompressed. */
+  private static final String COMPRESSED = "marker-block ".repeat(4);
+
   private static final List<String> MARKERS =
       List.of(
           KEY,
+          COMPRESSED,
           "marker-payload",
           "marker-id",
           "marker-source",
@@ -60,6 +69,7 @@ record Hideouts(WipingNode node) {
       """;
 
   void fill() {
+    write(Hideouts::appendBlock);
     write(batch -> batch.put("deleted", "a/b", "marker-deleted-register".getBytes(UTF_8)));
     write(batch -> batch.put("changed", "a/b", "marker-overwritten-register".getBytes(UTF_8)));
     storeState();
@@ -127,6 +137,18 @@ record Hideouts(WipingNode node) {
     return EntryRef.of(
         write(
             batch -> batch.append(new NewEntry("s", "a/b", payload.getBytes(UTF_8), attributes))));
+  }
+
+  /** The marker comes last, so that it is beyond the first of PostgreSQL's chunks. */
+  private static Entry appendBlock(WriteBatch batch) {
+    Random random = new Random(1);
+    for (int i = 1; i < StoredEntries.BLOCK; i++) {
+      byte[] payload = new byte[200];
+      random.nextBytes(payload);
+      batch.append("a/b", Arrays.copyOf(payload, 250));
+    }
+    var attributes = new EntryAttributes(KEY, null, null);
+    return batch.append(new NewEntry("packed", "a/b", COMPRESSED.getBytes(UTF_8), attributes));
   }
 
   private void fail(EntryRef ref, String error) {

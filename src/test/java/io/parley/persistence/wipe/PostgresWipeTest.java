@@ -165,6 +165,14 @@ class PostgresWipeTest {
               .read("options", em -> Statements.query(em, query, row -> row.getString(1)));
       assertTrue(
           tuned.contains("parley_entry") && !tuned.contains("parley_cell"), tuned.toString());
+      String uncompressed =
+          "select attname from pg_attribute where attstorage = 'e'"
+              + " and attrelid = 'parley_entry_block'::regclass order by 1";
+      assertEquals(
+          List.of("bodies", "headers"),
+          node.store
+              .reads()
+              .read("storage", em -> Statements.query(em, uncompressed, row -> row.getString(1))));
     }
   }
 }

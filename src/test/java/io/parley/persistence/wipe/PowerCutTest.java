@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.persistence.Address;
+import io.parley.persistence.log.StoredEntries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -19,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.h2.store.fs.FileBaseDefault;
@@ -86,13 +88,11 @@ class PowerCutTest {
         Statement statement = connection.createStatement()) {
       // Reads every row of every table.
       statement.execute("script");
+      List<Integer> sizes = StoredEntries.sizes(connection);
+      assertEquals(List.of(164, 160), List.of(sizes.size(), Collections.frequency(sizes, 400)));
       try (ResultSet row =
-          statement.executeQuery(
-              "select count(*), count(*) filter (where octet_length(payload) = 400),"
-                  + " exists(select 1 from parley_setting where name = 'wipe.files') from parley_entry")) {
-        row.next();
-        assertEquals(List.of(164, 160), List.of(row.getInt(1), row.getInt(2)));
-        assertTrue(row.getBoolean(3) || !secrets, "the wipe would not resume");
+          statement.executeQuery("select 1 from parley_setting where name = 'wipe.files'")) {
+        assertTrue(row.next() || !secrets, "the wipe would not resume");
       }
     }
   }

@@ -275,6 +275,7 @@ class WipeTest {
               () -> {
                 while (!writes.isDone()) {
                   node.database.execute("select sum(octet_length(payload)) from parley_entry");
+                  node.database.execute("select sum(octet_length(bodies)) from parley_entry_block");
                 }
               });
       while (!reads.isDone()) {

@@ -1,0 +1,275 @@
+package io.parley.persistence.log;
+
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryHeader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.lucene.store.ByteArrayDataInput;
+import org.apache.lucene.store.ByteBuffersDataOutput;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Packs entries into a {@link BlockRow}, and unpacks them. A block holds any of {@value #WIDTH}
+ * aligned sequences of one log.
+ *
+ * <p>The text of the column {@code headers} is a bit for each sequence, followed by the fields of
+ * each entry. Digests, identities and salts come after the text, because they are random. The text
+ * of {@code bodies} is the payloads. Its dictionary is the fields, because a payload often repeats
+ * its id and key.
+ *
+ * <p>Values are copied unchecked, so a damaged entry stays damaged, and {@link LogTree} finds it.
+ */
+final class EntryBlock {
+  /** It divides a tile, so a cut never splits a block. More would slow reads of single entries. */
+  static final int WIDTH = Integer.SIZE;
+
+  /** A larger entry stays a row. That limits what a read of its neighbours loads. */
+  static final int MAX_PAYLOAD_BYTES = 4096;
+
+  /** Selects every entry of a block. */
+  static final int ALL = -1;
+
+  private static final int NEW_MEDIA_TYPE = 1;
+  private static final int NEW_STREAM = 2;
+  private static final int HAS_IDENTITY = 4;
+  private static final int HAS_BODY = 8;
+
+  private static final byte[] NOTHING = {};
+
+  private EntryBlock() {}
+
+  /** The id of the block that can hold the entry with this id. */
+  static long idOf(long entryId) {
+    return entryId & -WIDTH;
+  }
+
+  /** Selects one entry of a block. */
+  static int bit(long entryId) {
+    return 1 << (entryId % WIDTH);
+  }
+
+  /** Whether a block can hold this whole row. It cannot express every kind of damage. */
+  static boolean takes(EntryRow row) {
+    return row.sizeBytes <= MAX_PAYLOAD_BYTES
+        && (row.hasBody()
+            ? row.payload.length == row.sizeBytes
+            : row.payload.length <= MAX_PAYLOAD_BYTES)
+        && row.hasHeader();
+  }
+
+  /**
+   * @param rows of one block, ascending and not empty; it {@link #takes} them all
+   */
+  static BlockRow pack(List<EntryRow> rows) {
+    try {
+      ByteBuffersDataOutput fields = new ByteBuffersDataOutput(128L * rows.size());
+      ByteBuffer random = ByteBuffer.allocate(rows.size() * (2 * Hash.SIZE + Entry.SALT_BYTES));
+      int present = 0;
+      int payloads = 0;
+      for (EntryRow row : rows) {
+        present |= bit(row.id);
+        payloads += row.payloadBytes();
+      }
+      fields.writeInt(present);
+      fields.writeVInt(payloads);
+      for (int i = 0; i < rows.size(); i++) {
+        write(rows.get(i), i == 0 ? null : rows.get(i - 1), fields, random);
+      }
+      int length = (int) fields.size();
+      ByteBuffer text = ByteBuffer.allocate(length + payloads);
+      fields.toBufferList().forEach(text::put);
+      for (EntryRow row : rows) {
+        text.put(row.payload, 0, row.payloadBytes());
+      }
+      long id = idOf(rows.get(0).id);
+      byte[] tail = Arrays.copyOf(random.array(), random.position());
+      return new BlockRow(
+          id,
+          rows.get(0).stamp,
+          BlockColumn.write(id, text.array(), 0, length, tail),
+          BlockColumn.write(bodiesId(id), text.array(), length, length + payloads, NOTHING));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void write(
+      EntryRow row, @Nullable EntryRow before, ByteBuffersDataOutput fields, ByteBuffer random)
+      throws IOException {
+    EntryHeader header = row.header();
+    Hash identity = header.identity();
+    boolean newMediaType = before == null || !before.mediaType.equals(row.mediaType);
+    boolean newStream = before == null || !before.header().stream().equals(header.stream());
+    fields.writeVInt(
+        (newMediaType ? NEW_MEDIA_TYPE : 0)
+            | (newStream ? NEW_STREAM : 0)
+            | (identity != null ? HAS_IDENTITY : 0)
+            | (row.hasBody() ? HAS_BODY : 0));
+    fields.writeZLong(row.version - (before == null ? 0 : before.version));
+    fields.writeZLong(row.stamp - (before == null ? 0 : before.stamp));
+    fields.writeVInt(row.sizeBytes);
+    fields.writeVInt(header.partition() + 1);
+    if (newMediaType) {
+      fields.writeString(row.mediaType);
+    }
+    if (newStream) {
+      fields.writeString(header.stream());
+    }
+    header.digest().writeTo(random);
+    if (identity != null) {
+      identity.writeTo(random);
+    }
+    int salt = saltBytes(row.prefix.length);
+    random.put(row.prefix, 0, salt);
+    fields.writeVInt(row.prefix.length);
+    fields.writeBytes(row.prefix, salt, row.prefix.length - salt);
+    if (!row.hasBody()) {
+      fields.writeVInt(row.payload.length);
+      fields.writeBytes(row.payload);
+    }
+  }
+
+  /** Differs from the id of every block, so that bodies cannot pass for headers. */
+  private static long bodiesId(long id) {
+    return id + 1;
+  }
+
+  private static int saltBytes(int prefixBytes) {
+    return prefixBytes < Entry.SALT_BYTES ? 0 : Entry.SALT_BYTES;
+  }
+
+  /**
+   * The wanted rows that a block has, ascending and with their absences. It has none if its headers
+   * are damaged. A payload that cannot be recovered from damaged bodies consists of zeros.
+   *
+   * @param bodies null to leave the payloads out
+   * @param wanted a {@link #bit} for each
+   */
+  static List<EntryRow> unpack(long id, byte[] headers, byte @Nullable [] bodies, int wanted) {
+    if (!BlockColumn.isIntact(id, headers)) {
+      return List.of();
+    }
+    try {
+      Unpacker block = new Unpacker(id, headers);
+      block.readRows(wanted);
+      if (bodies != null) {
+        block.readPayloads(bodies);
+      }
+      return block.rows;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static final class Unpacker {
+    private final long id;
+    private final byte[] headers;
+    private final byte[] text;
+    private final ByteArrayDataInput fields;
+    private final ByteArrayDataInput random;
+    private final int present;
+    private final int payloadBytes;
+    private final List<EntryRow> rows = new ArrayList<>();
+
+    /** Where the payload of each of the rows begins among the payloads. */
+    private final int[] offsets = new int[WIDTH];
+
+    private int offset;
+    private long version;
+    private long stamp;
+    private String mediaType = "";
+    private String stream = "";
+
+    Unpacker(long id, byte[] headers) throws IOException {
+      this.id = id;
+      this.headers = headers;
+      text = new byte[BlockColumn.textLength(headers)];
+      random = BlockColumn.read(headers, text, 0, text.length);
+      fields = new ByteArrayDataInput(text);
+      present = fields.readInt();
+      payloadBytes = fields.readVInt();
+    }
+
+    void readRows(int wanted) throws IOException {
+      for (int left = present; (left & wanted) != 0; left &= left - 1) {
+        long entryId = id + Integer.numberOfTrailingZeros(left);
+        readRow(entryId, (wanted & bit(entryId)) != 0);
+      }
+    }
+
+    private void readRow(long entryId, boolean wanted) throws IOException {
+      int flags = fields.readVInt();
+      version += fields.readZLong();
+      stamp += fields.readZLong();
+      int size = fields.readVInt();
+      int partition = fields.readVInt() - 1;
+      if ((flags & NEW_MEDIA_TYPE) != 0) {
+        mediaType = fields.readString();
+      }
+      if ((flags & NEW_STREAM) != 0) {
+        stream = fields.readString();
+      }
+      boolean hasIdentity = (flags & HAS_IDENTITY) != 0;
+      boolean hasBody = (flags & HAS_BODY) != 0;
+      int prefixBytes = fields.readVInt();
+      int salt = saltBytes(prefixBytes);
+      if (wanted) {
+        Hash digest = readHash();
+        Hash identity = hasIdentity ? readHash() : null;
+        byte[] prefix = new byte[prefixBytes];
+        random.readBytes(prefix, 0, salt);
+        fields.readBytes(prefix, salt, prefixBytes - salt);
+        EntryHeader header =
+            new EntryHeader(
+                OriginKey.number(entryId), mediaType, size, digest, stream, partition, identity);
+        EntryRow row = new EntryRow(entryId, version, stamp, header, prefix);
+        if (!hasBody) {
+          row.payload = new byte[fields.readVInt()];
+          fields.readBytes(row.payload, 0, row.payload.length);
+        }
+        offsets[rows.size()] = offset;
+        rows.add(row);
+      } else {
+        random.skipBytes((hasIdentity ? 2L : 1L) * Hash.SIZE + salt);
+        fields.skipBytes(prefixBytes - salt);
+        if (!hasBody) {
+          fields.skipBytes(fields.readVInt());
+        }
+      }
+      offset += hasBody ? size : 0;
+    }
+
+    private Hash readHash() {
+      Hash hash = Hash.of(headers, random.getPosition());
+      random.skipBytes(Hash.SIZE);
+      return hash;
+    }
+
+    void readPayloads(byte[] bodies) {
+      byte[] buffer = Arrays.copyOf(text, text.length + payloadBytes);
+      boolean intact = BlockColumn.isIntact(bodiesId(id), bodies);
+      try {
+        BlockColumn.read(bodies, buffer, text.length, offset);
+      } catch (IOException | RuntimeException | AssertionError e) {
+        // The payloads before the damage may be whole.
+        intact = false;
+      }
+      for (int i = 0; i < rows.size(); i++) {
+        EntryRow row = rows.get(i);
+        if (row.hasBody()) {
+          int from = text.length + offsets[i];
+          row.payload = Arrays.copyOfRange(buffer, from, from + row.sizeBytes);
+          if (!intact && !Hash.sha256(row.prefix, row.payload).equals(row.header().digest())) {
+            // It may hold parts of other payloads, which their erasure would not reach.
+            Arrays.fill(row.payload, (byte) 0);
+          }
+        }
+      }
+    }
+  }
+}
