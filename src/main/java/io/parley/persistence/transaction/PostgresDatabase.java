@@ -44,6 +44,14 @@ public record PostgresDatabase(
           + " and relname in ('parley_segment_page', 'parley_entry_block')";
 
   /**
+   * Entries pass through this table on their way into blocks. If a vacuum shrank it, PostgreSQL could
+   * cache plans that scan it whole, and keep them while it fills with dead rows.
+   */
+  private static final String SHRINKING =
+      "select relname from pg_class where oid = 'parley_entry'::regclass and pg_has_role(relowner, 'usage')"
+          + " and coalesce(reloptions::text, '') not like '%vacuum_truncate%'";
+
+  /**
    * By default, autovacuum waits for a fifth of a table to die, and is throttled below our rate.
    */
   private static final String AUTOVACUUM =
@@ -93,6 +101,9 @@ public record PostgresDatabase(
             Statements.update(em, "set local lock_timeout = '3s'");
             for (String table : Statements.query(em, UNTUNED, row -> row.getString(1))) {
               Statements.update(em, "alter table " + table + AUTOVACUUM);
+            }
+            for (String table : Statements.query(em, SHRINKING, row -> row.getString(1))) {
+              Statements.update(em, "alter table " + table + " set (vacuum_truncate = false)");
             }
             for (String column : Statements.query(em, COMPRESSING, row -> row.getString(1))) {
               Statements.update(em, "alter table " + column + " set storage external");
