@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Decompresses the blocks of entries that lie anywhere in a file, even dead or partial ones. */
@@ -36,22 +37,28 @@ public final class BlockSearch {
     this.bytes = ByteBuffer.wrap(file.getBytes(ISO_8859_1)).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** The texts of all columns. Characters stand for bytes, in them and in the file's content. */
-  public static Stream<String> texts(String file) {
-    List<byte[]> columns = file.contains(FORMAT) ? new BlockSearch(file).columns() : List.of();
+  /** The columns of blocks in a file, whose characters stand for bytes. */
+  public static List<byte[]> columns(String file) {
+    return file.contains(FORMAT) ? new BlockSearch(file).columns() : List.of();
+  }
+
+  /**
+   * Gives the texts that a column may have. Nothing tells which headers are the dictionary of a column of
+   * bodies, so all that fit are tried.
+   *
+   * @param columns those of all files, because PostgreSQL stores long values apart
+   */
+  public static Function<byte[], Stream<String>> decoder(Stream<byte[]> columns) {
     Map<Integer, Set<String>> headers = new HashMap<>();
-    columns.stream()
+    columns
         .filter(column -> BlockColumn.dictionaryLength(column) == 0)
         .map(column -> text(column, ""))
         .forEach(text -> headers.computeIfAbsent(text.length(), n -> new HashSet<>()).add(text));
-    // Nothing tells which headers belong to a column of bodies, so all that fit are tried.
-    return columns.stream()
-        .flatMap(
-            column -> {
-              int length = BlockColumn.dictionaryLength(column);
-              return headers.getOrDefault(length, Set.of("\0".repeat(length))).stream()
-                  .map(dictionary -> text(column, dictionary));
-            });
+    return column -> {
+      int length = BlockColumn.dictionaryLength(column);
+      return headers.getOrDefault(length, Set.of("\0".repeat(length))).stream()
+          .map(dictionary -> text(column, dictionary));
+    };
   }
 
   private List<byte[]> columns() {
