@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.node.export.NodeExports;
+import io.parley.segment.Segments;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,6 +16,7 @@ final class NodeComponents {
     return new Components(
         new Component("the store")
             .metrics(all -> NodeGauges.registerDatabase(all, node.database))
+            .start(Segments::prepareClose)
             .problems(node.database::problems)
             .warnings(node.database::warnings)
             .stop(deadline -> node.database.close()),

@@ -1,6 +1,7 @@
 package io.parley.segment;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,6 +76,19 @@ public final class Segments {
   /** The stored indexes, with their sizes in bytes. It reads the database. */
   public Map<String, Long> sizes() {
     return pages.sizes();
+  }
+
+  /** Loads the classes that {@link #close} needs, because Payara loads none during undeployment. */
+  public static void prepareClose() {
+    Segments scratch = new Segments(new MemoryPages());
+    try {
+      SegmentIndex index = scratch.open("scratch", config -> {});
+      index.writer().addDocument(List.of());
+      index.commit(Map.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    scratch.close();
   }
 
   /** Closes all indexes without a commit. */

@@ -1,6 +1,7 @@
 package io.parley.persistence.segment;
 
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Statements;
 import io.parley.persistence.transaction.Transactions;
@@ -122,7 +123,16 @@ public final class StoredPages implements Pages {
         transactions instanceof H2Transactions h2
             ? changes -> h2.runUnlogged(changes, mode != Mode.LAZY)
             : transactions;
-    used.write("write an index", work);
+    CommitCounter counter = reads.counter();
+    used.write(
+        "write an index",
+        em -> {
+          // A database that went back must not get an index of the commits that it has lost.
+          if (counter != null) {
+            counter.check(em);
+          }
+          work.accept(em);
+        });
   }
 
   private void changed(long bytes) {
