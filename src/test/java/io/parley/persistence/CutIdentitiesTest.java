@@ -194,8 +194,13 @@ class CutIdentitiesTest {
     joinAfterACut();
     append(Replicas.NOW, numbered("sales", "old login", 1));
     // What such a node lacks.
+    Replicas.write(
+        node,
+        batch -> IntStream.range(1, LogStart.BLOCK).forEach(i -> batch.append("a/b", new byte[1])));
+    Origin own = node.state().current();
+    List<EntrySummary> block = store.summaries(own, null, 0, node.state().version(own), 999);
+    Replicas.write(node, batch -> batch.pruner().cut(block));
     database.execute("delete from parley_source_producer");
-    database.execute("delete from parley_identity");
     assertEquals(Status.DUPLICATE, append(LATER, numbered("sales", "new login", 1)).status());
     assertEquals(Status.NEW, append(LATER, numbered("other", "tenant", 1)).status());
   }

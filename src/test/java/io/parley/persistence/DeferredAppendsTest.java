@@ -11,6 +11,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
+import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -108,12 +109,13 @@ class DeferredAppendsTest {
   }
 
   @Test
-  void onlyTheLookupOfADeferredIdFlushes() throws SQLException {
+  void theLookupOfAnIdNeedsNoFlush() throws SQLException {
     append(1);
     Hash deferred = append("again").header().identity();
     assertEquals(Map.of(), store.index().locate(Set.of(Identity.of("new").hash("orders"))));
+    LogIndex.Location found = store.index().locate(Set.of(deferred)).get(deferred).get(0);
     assertEquals(1, rows());
-    assertEquals(1, store.index().locate(Set.of(deferred)).get(deferred).get(0).sequence());
+    assertEquals(1, store.index().entry(found).sequence());
   }
 
   @Test
@@ -154,7 +156,6 @@ class DeferredAppendsTest {
     assertThrows(StoreException.class, this::entries);
     database.execute("alter table parley_entry drop constraint refuse");
     assertThrows(StoreException.class, this::entries);
-    assertThrows(StoreException.class, () -> store.index().locate(Set.of(Hash.sha256())));
     assertThrows(StoreException.class, store::relieve);
     assertThrows(StoreException.class, () -> append(1));
     assertNothingIsLost();

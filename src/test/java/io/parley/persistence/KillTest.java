@@ -80,6 +80,7 @@ class KillTest {
               for (int i = 0; true; i++) {
                 settings.put(Map.of("s", Integer.toString(i)));
                 store.relieve();
+                store.lookupKeeper().step();
               }
             });
     others.setDaemon(true);
@@ -94,6 +95,7 @@ class KillTest {
       try (Database database = Database.at(new Address(arguments[0], arguments[1], arguments[2]))) {
         JpaStore store = database.store();
         store.load();
+        store.lookupKeeper().batch(100);
         keepStoring(database, store);
         ModelledStore commits = new ModelledStore();
         for (int blocks = 1; true; blocks++) {

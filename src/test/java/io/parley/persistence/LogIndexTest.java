@@ -11,6 +11,7 @@ import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.TileRow;
+import io.parley.persistence.lookup.LookupKeeper;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
@@ -191,7 +192,7 @@ class LogIndexTest {
     }
     assertEquals(
         List.of(1L, 1L, 0L, 0L),
-        List.of(rows("stream"), rows("stream_run"), rows("entry_key"), rows("identity")));
+        List.of(rows("stream"), rows("stream_run"), rows("changed_entry"), rows("segment_page")));
   }
 
   @Test
@@ -212,14 +213,13 @@ class LogIndexTest {
   }
 
   @Test
-  void onlyOldStableIdsWithOneEntryExpire() throws SQLException {
+  void onlyOldStableIdsWithOneEntryExpire() {
     for (int round = 0; round < 4; round++) {
       fill(10);
       expire(cursor(state()), someTimestamp());
     }
     expire(state().version(), Long.MAX_VALUE);
     assertFalse(expired.isEmpty());
-    assertEquals(copies().values().stream().mapToLong(List::size).sum(), rows("identity"));
     assertFalse(store.index().expire(state().version(), Long.MAX_VALUE, 1));
     restart();
     check(3);
@@ -232,6 +232,7 @@ class LogIndexTest {
     AtomicReference<Transactions> next = new AtomicReference<>(local);
     store = new JpaStore(database.factory(), work -> next.getAndSet(local).run(work));
     fill(3);
+    store.lookupKeeper().batch(LookupKeeper.BATCH);
     Runnable fail =
         () -> {
           throw new IllegalStateException("The connection broke");
@@ -589,6 +590,8 @@ class LogIndexTest {
 
   /** Each commit has entries of two origins, with runs of one stream and with mixed streams. */
   private void fill(int commits) {
+    // So some ids and keys are in segments, and some in memory.
+    store.lookupKeeper().batch(50);
     for (int i = 0; i < commits; i++) {
       String run = pick(STREAMS);
       Changes one = changes(ORIGINS.get(i % 3), 1 + random.nextInt(30), n -> randomEntry(run));

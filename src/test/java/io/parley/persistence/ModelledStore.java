@@ -14,6 +14,7 @@ import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Absence;
 import io.parley.replica.ArchivedRange;
 import io.parley.replica.Attachment;
 import io.parley.replica.BodyChange;
@@ -56,6 +57,8 @@ import java.util.stream.Collectors;
 final class ModelledStore {
   static final List<String> STREAMS = List.of("default", "orders", "audit");
   static final long ALL_BYTES = Long.MAX_VALUE;
+  static final Absence ERASED = new Absence(Absence.Cause.ERASED, 7, "Kündigung");
+  static final Absence EXPIRED = new Absence(Absence.Cause.EXPIRED, 8, null);
 
   final MemoryStore model = new MemoryStore();
   final Random random = new Random(1);
@@ -268,16 +271,55 @@ final class ModelledStore {
             of.entries() > 0 ? of : new LogIndex.StreamSummary(0, 0, of.last(), of.last()));
     assertEquals(totals, store.index().streams());
     assertEquals(totals.keySet(), store.streamNames());
-    Set<Hash> identities =
-        all.stream()
-            .map(one -> one.header().identity())
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
-    assertEquals(model.index().locate(identities), store.index().locate(identities));
-    assertEquals(identities.size(), rows("identity"));
+    checkLookup();
     assertEquals(all.size(), rows("entry"));
-    assertEquals(
-        all.stream().filter(one -> one.attributes().key() != null).count(), rows("entry_key"));
+  }
+
+  /** Also asks for the identities of cut entries. */
+  void checkLookup() {
+    assertEquals(model.index().locate(identities()), store.index().locate(identities()));
+    for (String key : List.of("k0", "k1")) {
+      assertEquals(
+          states.keySet().stream()
+              .flatMap(origin -> stored(origin).stream())
+              .filter(one -> key.equals(one.attributes().key()))
+              .count(),
+          withKey(key));
+    }
+  }
+
+  Set<Hash> identities() {
+    return originals.values().stream()
+        .flatMap(List::stream)
+        .map(one -> one.header().identity())
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
+  }
+
+  /** Reads only the index. */
+  long withKey(String key) {
+    return new LogReader(store)
+        .countAfter(
+            state(), new EntryFilter(List.of(), key, 0, Long.MAX_VALUE), VersionVector.EMPTY);
+  }
+
+  /** Changes bodies at random, and may cut and append. */
+  ModelledStore anything(Origin origin) {
+    List<Entry> stored = stored(origin);
+    String stream = any(STREAMS);
+    stored.stream()
+        .limit(random.nextInt(300))
+        .filter(one -> one.stream().equals(stream))
+        .forEach(one -> change(one.without(EXPIRED)));
+    for (int i = random.nextInt(8); i > 0 && !stored.isEmpty(); i--) {
+      Entry entry = originals(origin).get((int) any(stored).sequence());
+      change(random.nextBoolean() ? entry : entry.without(ERASED));
+    }
+    if (random.nextInt(stored.size() < LogStart.BLOCK ? 6 : 2) == 0) {
+      cut(origin, (int) model.firstSequence(origin) + LogStart.BLOCK);
+    }
+    return append(
+        origin, any(List.of(0, 3, 200)), one -> random.nextInt(5) == 0 ? one.without(ERASED) : one);
   }
 
   private void checkErasable(List<Entry> all) {

@@ -111,8 +111,7 @@ class PostgresIndexTest {
   @Test
   void filtersAndIdentitiesScanNoTableEvenBeforeItHasStatistics() throws SQLException {
     Address address = Address.postgres();
-    List<String> tables =
-        List.of("parley_entry", "parley_entry_key", "parley_identity", "parley_stream_run");
+    List<String> tables = List.of("parley_entry", "parley_stream_run");
     try (Database database = Database.at(address)) {
       tables.forEach(
           table -> database.execute("alter table " + table + " set (autovacuum_enabled = false)"));

@@ -81,6 +81,15 @@ class PostgresTest {
   }
 
   @Nested
+  @Tag(Tier.FULL)
+  class Lookup extends LookupTest {
+    @Override
+    Address address() throws SQLException {
+      return Address.postgres();
+    }
+  }
+
+  @Nested
   class CutIdentities extends CutIdentitiesTest {
     @Override
     Address address() throws SQLException {

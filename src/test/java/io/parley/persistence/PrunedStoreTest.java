@@ -1,6 +1,8 @@
 package io.parley.persistence;
 
 import static io.parley.persistence.ModelledStore.ALL_BYTES;
+import static io.parley.persistence.ModelledStore.ERASED;
+import static io.parley.persistence.ModelledStore.EXPIRED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -41,7 +43,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,8 +60,6 @@ import org.junit.jupiter.api.io.TempDir;
 class PrunedStoreTest {
   private static final Origin A = new Origin("a", 1);
   private static final Origin B = new Origin("b", 1);
-  private static final Absence ERASED = new Absence(Absence.Cause.ERASED, 7, "Kündigung");
-  private static final Absence EXPIRED = new Absence(Absence.Cause.EXPIRED, 8, null);
   private static final int BLOCK = LogStart.BLOCK;
   private static final int ROUNDS = Integer.getInteger("rounds", 12);
 
@@ -91,34 +90,14 @@ class PrunedStoreTest {
   void everyReadAgreesWithTheModelAlsoAfterAReplay() {
     both.append(A, 300).append(B, 300).commit();
     for (int round = 1; round <= ROUNDS; round++) {
-      List.of(A, B).forEach(this::stageAnything);
+      List.of(A, B).forEach(both::anything);
+      both.store.lookupKeeper().batch(60);
       both.commit();
       both.check();
       if (round % 6 == 0) {
         restart();
       }
     }
-  }
-
-  private void stageAnything(Origin origin) {
-    Random random = both.random;
-    List<Entry> stored = both.stored(origin);
-    String stream = both.any(ModelledStore.STREAMS);
-    stored.stream()
-        .limit(random.nextInt(300))
-        .filter(one -> one.stream().equals(stream))
-        .forEach(one -> both.change(one.without(EXPIRED)));
-    for (int i = random.nextInt(8); i > 0 && !stored.isEmpty(); i--) {
-      Entry entry = both.originals(origin).get((int) both.any(stored).sequence());
-      both.change(random.nextBoolean() ? entry : entry.without(ERASED));
-    }
-    if (random.nextInt(stored.size() < BLOCK ? 6 : 2) == 0) {
-      both.cut(origin, (int) both.model.firstSequence(origin) + BLOCK);
-    }
-    both.append(
-        origin,
-        both.any(List.of(0, 3, 200)),
-        one -> random.nextInt(5) == 0 ? one.without(ERASED) : one);
   }
 
   @Test
@@ -203,11 +182,12 @@ class PrunedStoreTest {
     both.stored(A).forEach(one -> both.change(one.without(EXPIRED)));
     both.commit();
     expireIds();
-    assertEquals(numbered(A) + identities(B).count(), both.rows("identity"));
+    assertEquals(
+        numbered(A) + identities(B).count(), both.store.index().locate(both.identities()).size());
     both.originals(B).forEach(both::change);
     both.commit();
     expireIds();
-    assertEquals(numbered(A) + numbered(B), both.rows("identity"));
+    assertEquals(numbered(A) + numbered(B), both.store.index().locate(both.identities()).size());
     assertEquals(numbered(A) + numbered(B), both.store.index().sequences("till", 99).size());
   }
 
@@ -249,9 +229,9 @@ class PrunedStoreTest {
     }
     both.store.suspects().take();
 
-    long keys = both.rows("entry_key");
+    long keys = both.withKey(keyed.get(5).attributes().key());
     both.change(keyed.get(5).without(ERASED)).commit();
-    assertEquals(keys - 1, both.rows("entry_key"));
+    assertEquals(keys - 1, both.withKey(keyed.get(5).attributes().key()));
     both.cut(A, BLOCK).commit();
     both.check();
 

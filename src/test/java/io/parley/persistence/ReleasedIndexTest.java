@@ -1,20 +1,27 @@
 package io.parley.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
 import io.parley.persistence.query.LogReader;
 import io.parley.released.Folders;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex.Location;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +59,38 @@ class ReleasedIndexTest {
       assertEquals(
           all,
           log.page(replica.state(), plain, Optional.empty(), 100_000, Long.MAX_VALUE).entries());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1f7b2f73", "9c5ddad3"})
+  void everyIdAndKeyIsFound(String release, @TempDir Path folder) throws IOException {
+    Folders.unpack(Path.of("src/test/resources/released", release, "h2.zip"), folder);
+    try (Database database =
+        Database.at(new Address(Address.h2(folder.resolve("data")).url(), "sa", "sa"))) {
+      JpaStore store = database.store();
+      ReplicaState state =
+          Replica.open("n1", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1)).state();
+      LogReader log = new LogReader(store);
+      Map<Hash, List<Location>> ids = new HashMap<>();
+      Map<String, Long> keys = new HashMap<>();
+      for (Entry entry : log.page(state, Optional.empty(), 100_000, Long.MAX_VALUE).entries()) {
+        ids.computeIfAbsent(entry.header().identity(), first -> new ArrayList<>())
+            .add(new Location(entry.origin(), entry.sequence(), entry.version()));
+        keys.merge(entry.attributes().key(), 1L, Long::sum);
+      }
+      ids.remove(null);
+      keys.remove(null);
+      assertFalse(ids.isEmpty() || keys.isEmpty());
+      assertEquals(ids, store.index().locate(ids.keySet()));
+      keys.forEach(
+          (key, count) ->
+              assertEquals(
+                  count,
+                  log.countAfter(
+                      state,
+                      new EntryFilter(List.of(), key, 0, Long.MAX_VALUE),
+                      VersionVector.EMPTY)));
     }
   }
 }

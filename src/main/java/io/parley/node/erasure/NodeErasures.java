@@ -113,6 +113,10 @@ public final class NodeErasures {
             errors,
             ErasureStep.until("views", "The node is removing the rows of views.", parts.views()),
             ErasureStep.pass(
+                "keys",
+                "The node is removing keys from its index.",
+                parts.store().lookupKeeper()::purge),
+            ErasureStep.pass(
                 "states", "The node is deleting discarded states.", parts.states()::sweepAll),
             ErasureStep.pass(
                 "responses",

@@ -1,7 +1,6 @@
 package io.parley.persistence.h2;
 
 import io.parley.crdt.Origin;
-import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.Transactions;
@@ -15,8 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +36,6 @@ final class DeferredAppends {
   private final BiConsumer<EntityManager, Changes> tables;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Origin, OriginState> states = new LinkedHashMap<>();
-  private final Set<Hash> identities = ConcurrentHashMap.newKeySet();
   private long bytes;
   private volatile boolean failed;
   private volatile @Nullable Span span;
@@ -54,10 +50,6 @@ final class DeferredAppends {
 
   boolean isEmpty() {
     return span == null;
-  }
-
-  boolean has(Hash identity) {
-    return identities.contains(identity);
   }
 
   /** Whether a commit is small enough to gain from waiting. */
@@ -88,12 +80,6 @@ final class DeferredAppends {
     entries.addAll(commit.entries());
     bytes += weight(commit);
     commit.origins().forEach(state -> states.put(state.origin(), state));
-    for (Entry entry : commit.entries()) {
-      Hash identity = entry.header().identity();
-      if (identity != null) {
-        identities.add(identity);
-      }
-    }
     Span open = span;
     span = new Span(open == null ? before : open.from(), before.next(), commit.current());
     return true;
@@ -135,7 +121,6 @@ final class DeferredAppends {
       counter.expect(open.to());
       entries.clear();
       states.clear();
-      identities.clear();
       bytes = 0;
       span = null;
     }

@@ -3,28 +3,32 @@ package io.parley.persistence.index;
 import io.parley.merkle.Hash;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
-import io.parley.persistence.log.Origins;
+import io.parley.persistence.lookup.ChangedEntries;
+import io.parley.persistence.lookup.EntryLookup;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.Identity;
+import io.parley.replica.internal.IdentityIndex.Place;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 
 /**
  * Removes the index rows of a log's entries from a sequence on. Call {@link IndexWriter#forget}
  * afterwards.
+ *
+ * @param moved whether the entry with a sequence has got a copy in this transaction
  */
-public record IndexTruncation(Origins origins, EntryTable table, long from) {
+public record IndexTruncation(
+    EntryLookup lookup, EntryTable table, long from, LongPredicate moved) {
   /** Takes the removed entries, page by page. */
   public void run(Iterable<List<Entry>> removed) {
+    ChangedEntries.truncated(table, from);
     Map<String, StreamRow> totals = new HashMap<>();
     // Page by page, because a database may limit the time of each statement.
     for (List<Entry> page : removed) {
-      delete(page, "parley_entry_key", 0);
-      delete(page, "parley_identity", 0);
-      delete(page, "parley_identity", IdentityRow.KEPT);
       deleteRunsEnding(id(page.get(0).sequence()), id(page.get(page.size() - 1).sequence()));
       page.forEach(
           entry ->
@@ -53,14 +57,6 @@ public record IndexTruncation(Origins origins, EntryTable table, long from) {
     return OriginKey.of(table.originNo(), sequence);
   }
 
-  private void delete(List<Entry> page, String rows, long flag) {
-    Statements.update(
-        table.em(),
-        "delete from " + rows + " where id between ? and ?",
-        id(page.get(0).sequence()) | flag,
-        id(page.get(page.size() - 1).sequence()) | flag);
-  }
-
   /** Keeps the run that begins before the removed entries. */
   private void deleteRunsEnding(long firstId, long lastId) {
     Statements.update(
@@ -80,15 +76,26 @@ public record IndexTruncation(Origins origins, EntryTable table, long from) {
         numbered.put(identity.hash(entry.stream()), identity);
       }
     }
-    numbered
-        .keySet()
-        .removeAll(new Identities(table.em(), origins).locate(numbered.keySet()).keySet());
+    lookup
+        .places(numbered.keySet())
+        .forEach(
+            (identity, copies) -> {
+              if (copies.stream().anyMatch(this::stays)) {
+                numbered.remove(identity);
+              }
+            });
     numbered
         .values()
         .forEach(
             one ->
                 SourceRanges.remove(
                     table.em(), Objects.requireNonNull(one.source()), one.sequence()));
+  }
+
+  private boolean stays(Place copy) {
+    return !copy.origin().equals(table.origin())
+        || copy.sequence() < from
+        || moved.test(copy.sequence());
   }
 
   private void subtract(Map<String, StreamRow> totals) {

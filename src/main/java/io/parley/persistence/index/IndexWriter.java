@@ -1,10 +1,11 @@
 package io.parley.persistence.index;
 
 import io.parley.crdt.Origin;
-import io.parley.merkle.Hash;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.RecentSummaries;
+import io.parley.persistence.lookup.EntryLookup;
+import io.parley.persistence.lookup.LookupKeeper;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.LogIndex.StreamSummary;
@@ -24,9 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the index up to date, within the writer's transactions. Call {@link #committed} after each
- * of them, and {@link #forget} after a failure. Only the writer may call its public methods.
+ * of them, and {@link #forget} after a failure. Only the writer may call its public methods, except
+ * {@link #stored}.
  */
-public final class IndexWriter {
+public final class IndexWriter implements LookupKeeper.Streams {
   private static final String ADD_TO_TOTALS =
       "update parley_stream set entries = entries + ?, size_bytes = size_bytes + ?,"
           + " first_id = case when entries = 0 then ? else first_id end,"
@@ -59,6 +61,17 @@ public final class IndexWriter {
   /** The store fills it, which spares a cut the reading of its rows. */
   public RecentSummaries summaries() {
     return summaries;
+  }
+
+  @Override
+  public ToIntFunction<String> stored(EntityManager em) {
+    StreamCatalog stored = StreamCatalog.read(em);
+    return stream -> Objects.requireNonNullElse(stored.number(stream), 0);
+  }
+
+  @Override
+  public int number(String stream) {
+    return Objects.requireNonNull(Objects.requireNonNull(published.get()).number(stream), stream);
   }
 
   /** Reads the streams anew. */
@@ -142,7 +155,7 @@ public final class IndexWriter {
    * Corrects totals that were migrated while these entries were damaged, or whose bodies they
    * change.
    */
-  public void repaired(EntryTable table, List<Entry> entries) {
+  public void repaired(EntryTable table, List<Entry> entries, EntryLookup lookup) {
     if (entries.isEmpty()) {
       return;
     }
@@ -162,7 +175,7 @@ public final class IndexWriter {
       updateTotals(table, "first_stamp = ? where first_id = ?", entry.timestamp(), id);
       updateTotals(table, "last_stamp = ? where last_id = ?", entry.timestamp(), id);
     }
-    new LogPruner(table, known(em), summaries).repaired(entries);
+    new LogPruner(table, known(em), summaries).repaired(entries, lookup);
     load(em);
   }
 
@@ -196,8 +209,6 @@ public final class IndexWriter {
     private final Map<String, Integer> newStreams = new HashMap<>();
     private final Map<Integer, StreamRunRow> newOpenRuns = new HashMap<>();
     private final List<StreamRunRow> runs = new ArrayList<>();
-    private final List<EntryKeyRow> keys = new ArrayList<>();
-    private final List<IdentityRow> identities = new ArrayList<>();
 
     Batch(EntityManager em, StreamCatalog known) {
       this.em = em;
@@ -213,14 +224,6 @@ public final class IndexWriter {
           .add(id, entry);
       if (openRuns.computeIfAbsent(originNo, this::storedOpenRun) != streamNo) {
         beginRun(originNo, new StreamRunRow(id, streamNo));
-      }
-      String key = entry.attributes().key();
-      if (key != null) {
-        keys.add(new EntryKeyRow(id, ShortHash.of(key), streamNo));
-      }
-      Hash identity = entry.header().identity();
-      if (identity != null) {
-        identities.add(new IdentityRow(id, ShortHash.of(identity), entry));
       }
     }
 
@@ -277,8 +280,6 @@ public final class IndexWriter {
                       }));
       // Table by table, so that the inserts are batched.
       rows.addAll(runs);
-      rows.addAll(keys);
-      rows.addAll(identities);
       Statements.insert(em, rows);
     }
   }

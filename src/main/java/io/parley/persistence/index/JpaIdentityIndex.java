@@ -1,7 +1,8 @@
 package io.parley.persistence.index;
 
 import io.parley.merkle.Hash;
-import io.parley.persistence.log.Origins;
+import io.parley.persistence.lookup.EntryLookup;
+import io.parley.persistence.lookup.ShortHash;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.CellKinds;
@@ -21,7 +22,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the records of cut identities by the table {@code parley_cut_identity}, and sources. */
-record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, Origins origins)
+record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, EntryLookup lookup)
     implements IdentityIndex<Store> {
   private static final String ROW = " where hash_high = ? and block_name = ?";
 
@@ -32,6 +33,9 @@ record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, Origins
           + " where not exists (select 1 from parley_cut_identity"
           + ROW
           + ")";
+
+  /** H2 compares each row that it finds with every hash of the statement. */
+  private static final int HASHES_AT_ONCE = 128;
 
   private record Row(long hash, String block) {}
 
@@ -72,7 +76,7 @@ record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, Origins
 
   @Override
   public List<Place> places(Hash identity) {
-    return reads.read("an identity", em -> new Identities(em, origins).places(identity));
+    return lookup.places(Set.of(identity)).getOrDefault(identity, List.of());
   }
 
   @Override
@@ -80,19 +84,11 @@ record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, Origins
     Long[] all =
         identities.stream().map(one -> ShortHash.of(one).high()).distinct().toArray(Long[]::new);
     Map<Long, List<String>> byHash = new HashMap<>();
-    for (int from = 0; from < all.length; from += Identities.HASHES_AT_ONCE) {
-      Long[] some =
-          Arrays.copyOfRange(all, from, Math.min(all.length, from + Identities.HASHES_AT_ONCE));
+    for (int from = 0; from < all.length; from += HASHES_AT_ONCE) {
+      Long[] some = Arrays.copyOfRange(all, from, Math.min(all.length, from + HASHES_AT_ONCE));
       reads
           .withoutEntries()
-          .read(
-              "cut identities",
-              em ->
-                  Identities.withHashes(
-                      em,
-                      "select hash_high, block_name from parley_cut_identity",
-                      row -> new Row(row.getLong(1), row.getString(2)),
-                      some))
+          .read("cut identities", em -> withHashes(em, some))
           .forEach(
               row ->
                   byHash.computeIfAbsent(row.hash(), same -> new ArrayList<>()).add(row.block()));
@@ -105,6 +101,23 @@ record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, Origins
       }
     }
     return found;
+  }
+
+  /** Without the order and a limit, PostgreSQL scans a table for which it has no statistics yet. */
+  private static List<Row> withHashes(EntityManager em, Long[] hashes) {
+    for (long limit = 2L * hashes.length; ; limit *= 4) {
+      List<Row> rows =
+          Statements.query(
+              em,
+              "select hash_high, block_name from parley_cut_identity"
+                  + " where hash_high = any(?) order by hash_high fetch first ? rows only",
+              row -> new Row(row.getLong(1), row.getString(2)),
+              hashes,
+              limit);
+      if (rows.size() < limit) {
+        return rows;
+      }
+    }
   }
 
   @Override

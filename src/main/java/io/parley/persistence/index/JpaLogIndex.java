@@ -8,8 +8,9 @@ import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.Origins;
+import io.parley.persistence.lookup.EntryLookup;
+import io.parley.persistence.lookup.ShortHash;
 import io.parley.persistence.transaction.Reads;
-import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -23,6 +24,7 @@ import io.parley.replica.internal.IdentityPolicy;
 import io.parley.replica.internal.Producer;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +40,11 @@ public final class JpaLogIndex implements LogIndex {
   private final Reads reads;
   private final Origins origins;
   private final IndexWriter writer;
-  private final Transactions transactions;
+  private final EntryLookup lookup;
   private final BiConsumer<Origin, Long> requireVersion;
   private final LongSupplier generation;
 
   /**
-   * @param transactions those of the store's writer
    * @param requireVersion throws if the database has lost a version
    */
   public JpaLogIndex(
@@ -51,14 +52,14 @@ public final class JpaLogIndex implements LogIndex {
       Reads reads,
       Origins origins,
       IndexWriter writer,
-      Transactions transactions,
+      EntryLookup lookup,
       BiConsumer<Origin, Long> requireVersion,
       LongSupplier generation) {
-    this.identities = new JpaIdentityIndex(store, new IdentityPolicy(), reads, origins);
+    this.identities = new JpaIdentityIndex(store, new IdentityPolicy(), reads, lookup);
     this.reads = reads;
     this.origins = origins;
     this.writer = writer;
-    this.transactions = transactions;
+    this.lookup = lookup;
     this.requireVersion = requireVersion;
     this.generation = generation;
   }
@@ -75,7 +76,8 @@ public final class JpaLogIndex implements LogIndex {
 
   /** Resolves a filter. The result is valid for the entries that are committed by now. */
   public Selection select(EntityManager em, EntryFilter filter) {
-    return new Selection(filter, filter.streams().isEmpty() ? null : catalog(em).matching(filter));
+    return new Selection(
+        filter, filter.streams().isEmpty() ? null : catalog(em).matching(filter), lookup);
   }
 
   private StreamCatalog catalog(EntityManager em) {
@@ -122,7 +124,7 @@ public final class JpaLogIndex implements LogIndex {
         "entries to erase",
         em ->
             ref == null
-                ? new ErasableKeys(em, origins, catalog(em), erasure).find(max)
+                ? new ErasableKeys(em, origins, lookup, catalog(em), erasure).find(max)
                 : origins.entries(em, ref.origin()).stream()
                     .flatMap(
                         table ->
@@ -227,11 +229,17 @@ public final class JpaLogIndex implements LogIndex {
   /** {@inheritDoc} Each list is in log order. */
   @Override
   public Map<Hash, List<Location>> locate(Set<Hash> identities) {
-    return identities.isEmpty()
-        ? Map.of()
-        : reads
-            .ofIdentities(identities)
-            .read("identities", em -> new Identities(em, origins).locate(identities));
+    Map<Hash, List<Location>> found = new HashMap<>();
+    lookup
+        .places(identities)
+        .forEach(
+            (identity, places) ->
+                found.put(
+                    identity,
+                    places.stream()
+                        .map(at -> new Location(at.origin(), at.sequence(), at.version()))
+                        .toList()));
+    return found;
   }
 
   @Override
@@ -283,11 +291,6 @@ public final class JpaLogIndex implements LogIndex {
 
   @Override
   public boolean expire(VersionVector stable, long before, int max) {
-    List<Identities.Copy> due =
-        reads.read("old ids", em -> new Identities(em, origins).due(stable, before, max));
-    if (!due.isEmpty()) {
-      transactions.run(em -> new Identities(em, origins).expire(due));
-    }
-    return due.size() == max;
+    return lookup.expire(stable, before, max);
   }
 }

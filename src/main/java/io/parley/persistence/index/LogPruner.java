@@ -4,15 +4,15 @@ import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.RecentSummaries;
+import io.parley.persistence.lookup.ChangedEntries;
+import io.parley.persistence.lookup.EntryLookup;
+import io.parley.persistence.lookup.ShortHash;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryHeader;
 import io.parley.replica.EntrySummary;
-import io.parley.replica.Identity;
 import io.parley.replica.Limits;
 import io.parley.replica.LogStart;
 import jakarta.persistence.EntityManager;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,18 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes bodies of one log and cuts it, together with its index, in one transaction. */
 final class LogPruner {
-
-  private record Key(long hashHigh, long id) {}
-
   private final EntryTable table;
   private final EntityManager em;
   private final StreamCatalog catalog;
   private final RecentSummaries recent;
   private final Map<String, TotalsChange> totals = new HashMap<>();
-  private final List<Key> droppedKeys = new ArrayList<>();
-
-  /** The ids of damaged rows, whose keys are unknown. */
-  private final List<Long> lostKeys = new ArrayList<>();
 
   LogPruner(EntryTable table, StreamCatalog catalog, RecentSummaries recent) {
     this.table = table;
@@ -61,34 +54,24 @@ final class LogPruner {
   }
 
   /** For entries that have replaced damaged rows, which may or may not have had a body. */
-  void repaired(List<Entry> entries) {
+  void repaired(List<Entry> entries, EntryLookup lookup) {
     for (Entry entry : entries) {
       String key = entry.attributes().key();
       long id = table.id(entry.sequence());
       if (!entry.hasBody()) {
         totals(entry.stream()).doubt();
-        if (entry.header().partition() != EntryHeader.NO_PARTITION) {
-          lostKeys.add(id);
-        }
-      } else if (key != null && !isIndexed(key, id)) {
-        returned(entry);
+      } else if (key != null
+          && lookup.withKey(ShortHash.of(key), id, id + 1, any -> true, 1).isEmpty()) {
+        // The row had no body, unless it was already damaged when it was indexed.
+        totals(entry.stream()).restore(entry.header());
+        totals(entry.stream()).doubt();
       }
     }
+    ChangedEntries.replaced(table, entries);
     finish(table);
   }
 
-  private boolean isIndexed(String key, long id) {
-    return !Statements.query(
-            em,
-            "select 1 from parley_entry_key where hash_high = ? and id = ?",
-            row -> true,
-            ShortHash.of(key).high(),
-            id)
-        .isEmpty();
-  }
-
   private void finish(EntryTable rest) {
-    deleteKeys();
     totals.values().forEach(change -> change.write(rest));
   }
 
@@ -98,37 +81,30 @@ final class LogPruner {
     for (EntryRow row : table.outlines(entries.stream().map(Entry::sequence).toList())) {
       Entry entry = Objects.requireNonNull(bySequence.get(row.sequence()));
       if (row.hasBody() && !entry.hasBody()) {
-        dropped(row, entry.header());
+        totals(entry.stream()).drop(entry.header());
       } else if (!row.hasBody() && entry.hasBody()) {
-        returned(entry);
+        totals(entry.stream()).restore(entry.header());
       }
     }
     table.changeBodies(entries);
+    ChangedEntries.bodiesChanged(table, entries);
   }
 
   private EntryTable cut(LogStart start) {
     List<EntrySummary> known = recent.known(table.origin(), table.cutVersion(), start.version());
-    List<EntryHeader> bodies =
-        known.stream().filter(EntrySummary::hasBody).map(EntrySummary::header).toList();
-    // Only the rows have the keys.
-    if (known.size() == start.size() - table.first()
-        && bodies.stream().allMatch(one -> one.partition() == EntryHeader.NO_PARTITION)) {
-      bodies.forEach(header -> totals(header.stream()).drop(header));
+    if (known.size() == start.size() - table.first()) {
+      known.stream()
+          .filter(EntrySummary::hasBody)
+          .forEach(one -> totals(one.header().stream()).drop(one.header()));
     } else {
       dropBodiesBefore(start.size());
-    }
-    long from = table.id(table.first());
-    long to = table.id(start.size());
-    for (long flag : new long[] {0, IdentityRow.KEPT}) {
-      Statements.update(
-          em, "delete from parley_identity where id >= ? and id < ?", from | flag, to | flag);
     }
     // The run that was open at the last cut may have ended just before it.
     Statements.update(
         em,
         "delete from parley_stream_run where last_id >= ? and last_id < ?",
         table.id(Math.max(0, table.first() - 1)),
-        to);
+        table.id(start.size()));
     return table.cutAt(start);
   }
 
@@ -151,7 +127,7 @@ final class LogPruner {
         damaged(next, row.sequence());
         next = row.sequence() + 1;
         if (row.hasBody()) {
-          dropped(row, entry.get().header());
+          totals(entry.get().stream()).drop(entry.get().header());
         }
       }
     }
@@ -161,7 +137,6 @@ final class LogPruner {
   /** Rows that the peers have cut cannot be repaired first. */
   private void damaged(long from, long to) {
     for (long at = from; at < to; at++) {
-      lostKeys.add(table.id(at));
       Statements.query(
               em,
               "select name from parley_stream where id = cast(? as bigint) +"
@@ -170,45 +145,6 @@ final class LogPruner {
               table.id(0),
               table.id(at))
           .forEach(stream -> totals(stream).doubt());
-    }
-  }
-
-  private void dropped(EntryRow row, EntryHeader header) {
-    totals(header.stream()).drop(header);
-    if (header.partition() != EntryHeader.NO_PARTITION) {
-      droppedKeys.add(new Key(ShortHash.of(row.key().orElse("")).high(), table.id(row.sequence())));
-    }
-  }
-
-  private void returned(Entry entry) {
-    long id = table.id(entry.sequence());
-    totals(entry.stream()).restore(entry.header());
-    String key = entry.attributes().key();
-    if (key != null) {
-      Statements.insert(
-          em, List.of(new EntryKeyRow(id, ShortHash.of(key), number(entry.stream()))));
-    }
-    Identity identity = entry.attributes().identity();
-    if (identity != null && identity.id() != null) {
-      Statements.update(
-          em, "update parley_identity set id = ? where id = ?", id, id | IdentityRow.KEPT);
-    }
-  }
-
-  private void deleteKeys() {
-
-    Statements.updateEach(
-            em,
-            "delete from parley_entry_key where hash_high = ? and id = ?",
-            droppedKeys,
-            key -> new Object[] {key.hashHigh(), key.id()})
-        .forEach(key -> lostKeys.add(key.id()));
-    if (!lostKeys.isEmpty()) {
-      // Only a scan finds the row of a key that is no longer readable.
-      Statements.update(
-          em,
-          "delete from parley_entry_key where id = any(?)",
-          (Object) lostKeys.toArray(Long[]::new));
     }
   }
 

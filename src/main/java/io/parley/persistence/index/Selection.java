@@ -5,32 +5,34 @@ import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogSearch;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.OriginKey;
-import io.parley.persistence.transaction.Statements;
+import io.parley.persistence.lookup.EntryLookup;
+import io.parley.persistence.lookup.ShortHash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StoreException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link EntryFilter} in the terms of the index, for one read. */
 public final class Selection {
-  private static final int MAX_KEY_ROWS = 4096;
-
-  private record Keyed(long sequence, long hashLow, int streamNo) {}
-
   private final EntryFilter filter;
   private final @Nullable BitSet streams;
-  private final @Nullable ShortHash key;
+  private final @Nullable EntryLookup lookup;
+
+  /** For a filter without a key. */
+  Selection(EntryFilter filter, @Nullable BitSet streams) {
+    this(filter, streams, null);
+  }
 
   /**
    * @param streams their numbers; null for all
    */
-  Selection(EntryFilter filter, @Nullable BitSet streams) {
+  Selection(EntryFilter filter, @Nullable BitSet streams, @Nullable EntryLookup lookup) {
     this.filter = filter;
     this.streams = streams;
-    this.key = filter.key() == null ? null : ShortHash.of(filter.key());
+    this.lookup = lookup;
   }
 
   /** False if no entry with a timestamp between these, inclusive, is selected. Costs no query. */
@@ -77,8 +79,9 @@ public final class Selection {
     if (from >= to) {
       return List.of();
     }
+    String key = filter.key();
     if (key != null) {
-      return withKey(table, key, from, to, max);
+      return withKey(table, ShortHash.of(key), from, to, max);
     }
     return streams == null
         ? List.of(new Range(from, to))
@@ -86,31 +89,11 @@ public final class Selection {
   }
 
   private List<Range> withKey(EntryTable table, ShortHash hash, long from, long to, int max) {
-    List<Range> found = new ArrayList<>();
-    long next = from;
-    for (long limit = max; ; limit = Math.min(MAX_KEY_ROWS, 2 * limit)) {
-      List<Keyed> rows =
-          Statements.query(
-              table.em(),
-              "select id, hash_low, stream_no from parley_entry_key"
-                  + " where hash_high = ? and id >= ? and id < ?"
-                  + " order by hash_high, id fetch first ? rows only",
-              row -> new Keyed(OriginKey.number(row.getLong(1)), row.getLong(2), row.getInt(3)),
-              hash.high(),
-              OriginKey.of(table.originNo(), next),
-              OriginKey.of(table.originNo(), to),
-              limit);
-      for (Keyed row : rows) {
-        next = row.sequence() + 1;
-        if (found.size() < max
-            && row.hashLow() == hash.low()
-            && (streams == null || streams.get(row.streamNo()))) {
-          found.add(new Range(row.sequence(), next));
-        }
-      }
-      if (rows.size() < limit || found.size() == max) {
-        return found;
-      }
-    }
+    return Objects.requireNonNull(lookup)
+        .withKey(hash, table.id(from), table.id(to), no -> streams == null || streams.get(no), max)
+        .stream()
+        .map(OriginKey::number)
+        .map(sequence -> new Range(sequence, sequence + 1))
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.persistence.index;
 
+import io.parley.persistence.lookup.ShortHash;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.Identity;

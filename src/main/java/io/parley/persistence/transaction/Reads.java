@@ -1,12 +1,10 @@
 package io.parley.persistence.transaction;
 
-import io.parley.merkle.Hash;
 import io.parley.replica.DamagedException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -39,16 +37,6 @@ public record Reads(
   /** For tables that appends do not change, so that the reads need no flush. */
   public Reads withoutEntries() {
     return new Reads(factory, counter, damage, prunings, Deferred.NONE);
-  }
-
-  /** For the entries with these identities. Most appends repeat none, and need no flush. */
-  public Reads ofIdentities(Set<Hash> identities) {
-    for (Hash identity : identities) {
-      if (deferred.has(identity)) {
-        return this;
-      }
-    }
-    return withoutEntries();
   }
 
   /**

@@ -15,6 +15,8 @@ import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
 import io.parley.persistence.Address;
+import io.parley.persistence.lookup.LookupKeeper;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.NewEntry;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -31,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.h2.engine.SessionLocal;
@@ -80,6 +83,33 @@ class WipeTest {
       node.transactions.run(em -> {});
       assertWiped(node);
       assertEquals(161, node.bodies());
+    }
+  }
+
+  @Test
+  void theHashOfAnErasedKeyLeavesTheSegmentsAndThenTheFile() throws Exception {
+    try (WipingNode node = new WipingNode(Address.h2(folder))) {
+      LookupKeeper keeper = node.store.lookupKeeper();
+      keeper.batch(1);
+      node.fill();
+      keeper.step();
+      // The erasure's record has the whole hash, and the index its first half.
+      String hash = new String(ErasureCell.hashOf(SECRETS[1]).bytes(), ISO_8859_1);
+      Path file = folder.resolve("parley.mv.db");
+      Pattern half =
+          Pattern.compile(
+              Pattern.quote(hash.substring(4, 16))
+                  + "(?!"
+                  + Pattern.quote(hash.substring(16))
+                  + ")");
+      node.erase(SECRETS[1]);
+      assertWiped(node);
+      assertTrue(half.matcher(Files.readString(file, ISO_8859_1)).find());
+
+      keeper.step();
+      assertTrue(node.pending());
+      assertWiped(node);
+      assertFalse(half.matcher(Files.readString(file, ISO_8859_1)).find());
     }
   }
 

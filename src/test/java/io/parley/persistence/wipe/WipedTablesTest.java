@@ -17,6 +17,7 @@ class WipedTablesTest {
   /** The tables that hold nothing of users, with what they do hold. */
   private static final Map<String, String> FREE =
       Map.ofEntries(
+          Map.entry("parley_changed_entry", "positions"),
           Map.entry("parley_expiry", "times"),
           Map.entry("parley_global_checkpoint", "the ids, roots and sizes of checkpoints"),
           Map.entry("parley_log_start", "hashes of headers"),

@@ -1,0 +1,291 @@
+package io.parley.persistence.lookup;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.log.OriginKey;
+import io.parley.replica.BodyChange;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
+import io.parley.segment.Segments;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
+import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.index.DirectoryReader;
+
+/**
+ * The two open indexes, and how far they have followed each log. Only the keys' commit has that
+ * progress, and it comes second, so the identities may be ahead of it after a crash.
+ *
+ * <p>{@link LookupKeeper} has the locks that keep changes, and commits, to one thread at a time.
+ */
+final class Indexes {
+  /** Raise it when {@link Documents} changes, so that nodes build the indexes again. */
+  private static final String FORMAT = "1 ";
+
+  /** The format and a random name, which show that the two indexes belong together. */
+  private static final String BUILD = "build";
+
+  private static final String LOGS = "logs";
+  private static final String ERASED = "erased";
+
+  /** Entries without an id or a key take no memory, so more of them may wait for a commit. */
+  private static final int PLAIN_FACTOR = 4;
+
+  /** What a commit has to record. */
+  record Frozen(String logs, long erasures) {}
+
+  final PostingIndex identities;
+  final PostingIndex keys;
+
+  /** By the origin's number. */
+  final Map<Integer, Progress> logs;
+
+  private final Map<Integer, Origin> origins = new ConcurrentHashMap<>();
+  private final Map<Origin, Integer> numbers = new HashMap<>();
+  private final String build;
+
+  /** Counts the changes that erased a key. Those up to {@link #purged} have left the segments. */
+  private final AtomicLong erasures = new AtomicLong();
+
+  /**
+   * Since the last freeze: the postings and removals in memory, and all entries that have passed.
+   */
+  private final AtomicLong held = new AtomicLong();
+
+  private final AtomicLong passed = new AtomicLong();
+  private volatile long purged;
+  private volatile boolean unswept;
+
+  /**
+   * @throws CorruptIndexException if they must be built again
+   */
+  Indexes(Segments segments) throws IOException {
+    identities = open(segments, Documents.IDENTITIES);
+    keys = open(segments, Documents.KEYS);
+    Map<String, String> data = keys.segments().committed();
+    build = data.getOrDefault(BUILD, FORMAT + UUID.randomUUID());
+    if (!build.startsWith(FORMAT)
+        || !Objects.equals(data.get(BUILD), identities.segments().committed().get(BUILD))) {
+      throw new CorruptIndexException(
+          "it is incomplete, or of another format", Documents.KEYS.index);
+    }
+    logs = Progress.decode(data.getOrDefault(LOGS, ""));
+    erasures.set(data.containsKey(ERASED) ? 1 : 0);
+  }
+
+  private static PostingIndex open(Segments segments, Documents documents) throws IOException {
+    return new PostingIndex(documents, segments.open(documents.index, documents::configure));
+  }
+
+  static void drop(Segments segments) throws IOException {
+    segments.drop(Documents.KEYS.index);
+    segments.drop(Documents.IDENTITIES.index);
+  }
+
+  void name(int originNo, Origin origin) {
+    origins.put(originNo, origin);
+    numbers.put(origin, originNo);
+  }
+
+  Origin originAt(long position) {
+    return Objects.requireNonNull(origins.get(OriginKey.originNo(position)));
+  }
+
+  Progress progress(int originNo) {
+    return logs.getOrDefault(originNo, Progress.NONE);
+  }
+
+  /**
+   * Follows a commit of the store.
+   *
+   * @param stored finds the number of an origin that is new here
+   * @throws IllegalStateException if an earlier commit was missed
+   */
+  void follow(Changes changes, ToIntFunction<Origin> stored, ToIntFunction<String> streams) {
+    ToIntFunction<Origin> number =
+        origin -> {
+          if (!numbers.containsKey(origin)) {
+            name(stored.applyAsInt(origin), origin);
+          }
+          return Objects.requireNonNull(numbers.get(origin));
+        };
+    Batch batch = new Batch(streams);
+    for (LogStart start : changes.attached(LogStart.class)) {
+      int originNo = number.applyAsInt(start.origin());
+      batch.remove(OriginKey.of(originNo, 0), OriginKey.of(originNo, start.size()));
+      logs.put(originNo, progress(originNo).cutAt(start.size()));
+    }
+    for (BodyChange change : changes.attached(BodyChange.class)) {
+      batch.changeBody(number.applyAsInt(change.entry().origin()), change.entry());
+    }
+    Map<Origin, Entry> last = new HashMap<>();
+    for (Entry entry : changes.entries()) {
+      int originNo = number.applyAsInt(entry.origin());
+      Entry before = last.put(entry.origin(), entry);
+      if (entry.sequence()
+          != (before == null ? progress(originNo).size() : before.sequence() + 1)) {
+        throw new IllegalStateException("The entry " + entry.stamp() + " follows a gap");
+      }
+      batch.add(OriginKey.of(originNo, entry.sequence()), entry);
+    }
+    for (OriginState state : changes.origins()) {
+      Entry entry = last.get(state.origin());
+      if (entry != null) {
+        int originNo = number.applyAsInt(entry.origin());
+        logs.put(
+            originNo,
+            new Progress(
+                progress(originNo).first(),
+                entry.sequence() + 1,
+                Progress.digest(state.log().root()),
+                Progress.digest(entry.leaf())));
+      }
+    }
+    batch.apply();
+  }
+
+  void keyErased() {
+    erasures.incrementAndGet();
+  }
+
+  boolean needsPurge() {
+    return erasures.get() > purged;
+  }
+
+  boolean holdsErased() {
+    return needsPurge() || unswept;
+  }
+
+  /** Whether so many entries are in memory, or a restart would read many more than that. */
+  boolean isFull(int limit) {
+    return held.get() >= limit || passed.get() >= (long) PLAIN_FACTOR * limit;
+  }
+
+  /** Whether a segment has deleted postings. */
+  boolean hasDeletions() throws IOException {
+    return identities.segments().read(DirectoryReader::hasDeletions)
+        || keys.segments().read(DirectoryReader::hasDeletions);
+  }
+
+  long passed() {
+    return passed.get();
+  }
+
+  boolean isDamaged() {
+    return identities.segments().isDamaged() || keys.segments().isDamaged();
+  }
+
+  Frozen freeze() {
+    identities.freeze();
+    keys.freeze();
+    held.set(0);
+    passed.set(0);
+    return new Frozen(Progress.encode(logs), erasures.get());
+  }
+
+  void commit(Frozen frozen, Cleaning cleaning) throws IOException {
+    Map<String, String> data = new HashMap<>(Map.of(BUILD, build));
+    identities.commit(data, cleaning);
+    data.put(LOGS, frozen.logs());
+    if (cleaning != Cleaning.PURGE && frozen.erasures() > purged) {
+      data.put(ERASED, "");
+    }
+    keys.commit(data, cleaning);
+    if (cleaning == Cleaning.PURGE) {
+      unswept = true;
+      purged = frozen.erasures();
+      sweep();
+    }
+  }
+
+  /** As {@link io.parley.segment.SegmentIndex#sweep}. */
+  boolean sweep() throws IOException {
+    identities.segments().sweep();
+    unswept = !keys.segments().sweep();
+    return !unswept;
+  }
+
+  /** Changes to both indexes, which readers see once they are applied. */
+  final class Batch {
+    private final Update ofIdentities = new Update();
+    private final Update ofKeys = new Update();
+    private final ToIntFunction<String> streams;
+    private long entries;
+    private long removals;
+    private boolean erases;
+
+    /**
+     * @param streams gives a stream's number
+     */
+    Batch(ToIntFunction<String> streams) {
+      this.streams = streams;
+    }
+
+    void remove(long from, long to) {
+      ofIdentities.removed().add(from, to);
+      ofKeys.removed().add(from, to);
+      removals++;
+    }
+
+    /** Removes without making a commit due, because there is most likely nothing. */
+    void removeAny(long from, long to) {
+      remove(from, to);
+      removals--;
+    }
+
+    void add(long position, Entry entry) {
+      add(position, entry, entry.attributes());
+    }
+
+    /** The entry may have been read without its body, which has the attributes. */
+    void add(long position, Entry entry, EntryAttributes attributes) {
+      entries++;
+      Hash identity = entry.header().identity();
+      if (identity != null) {
+        ofIdentities
+            .added()
+            .add(Posting.ofIdentity(identity, position, entry, attributes.identity()));
+      }
+      String key = attributes.key();
+      if (key != null) {
+        ofKeys.added().add(Posting.ofKey(key, position, streams.applyAsInt(entry.stream())));
+      }
+    }
+
+    private void changeBody(int originNo, Entry entry) {
+      Progress log = progress(originNo);
+      erases |= ChangedEntries.hadErasedKey(entry);
+      if (ChangedEntries.dependsOnBody(entry)
+          && entry.sequence() >= log.first()
+          && entry.sequence() < log.size()) {
+        long position = OriginKey.of(originNo, entry.sequence());
+        if (entry.hasBody()) {
+          remove(position, position + 1);
+          add(position, entry);
+        } else {
+          ofKeys.removed().add(position);
+          removals++;
+        }
+      }
+    }
+
+    void apply() {
+      identities.apply(ofIdentities);
+      keys.apply(ofKeys);
+      held.addAndGet(removals + Math.max(ofIdentities.added().size(), ofKeys.added().size()));
+      passed.addAndGet(removals + entries);
+      if (erases) {
+        keyErased();
+      }
+    }
+  }
+}

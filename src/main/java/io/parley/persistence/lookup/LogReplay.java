@@ -1,0 +1,237 @@
+package io.parley.persistence.lookup;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Frontier;
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.Origins;
+import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
+import io.parley.replica.Entry;
+import jakarta.persistence.EntityManager;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.apache.lucene.index.CorruptIndexException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings indexes that were just opened up to date with the log. It commits on the way, so a long
+ * replay continues after a crash. Nothing may write to the log meanwhile.
+ */
+final class LogReplay {
+  private static final int PAGE = 1024;
+
+  private record Log(int originNo, Origin origin, long first, long size, long root) {
+    long position(long sequence) {
+      return OriginKey.of(originNo, sequence);
+    }
+
+    long end() {
+      return OriginKey.of(originNo + 1, 0);
+    }
+  }
+
+  private final Reads reads;
+  private final Origins origins;
+  private final Indexes indexes;
+  private final LookupKeeper.Streams streams;
+  private final int limit;
+  private @Nullable ToIntFunction<String> streamNumbers;
+
+  /**
+   * @param limit how many entries may be held in memory
+   */
+  LogReplay(
+      Reads reads, Origins origins, Indexes indexes, LookupKeeper.Streams streams, int limit) {
+    this.reads = reads;
+    this.origins = origins;
+    this.indexes = indexes;
+    this.streams = streams;
+    this.limit = limit;
+  }
+
+  /**
+   * @throws CorruptIndexException if the indexes are of another log
+   */
+  void run() throws IOException {
+    List<Log> logs = reads.read("the logs", this::logs);
+    Positions changed = indexes.logs.isEmpty() ? new Positions() : changed();
+    Set<Integer> known = logs.stream().map(Log::originNo).collect(Collectors.toSet());
+    if (!known.containsAll(indexes.logs.keySet())) {
+      throw mismatch("it has a log that the database lacks");
+    }
+    Indexes.Batch outdated = indexes.new Batch(this::streamNumber);
+    changed.ranges().forEach(outdated::remove);
+    for (Log log : logs) {
+      indexes.name(log.originNo(), log.origin());
+      Progress progress = kept(log, changed);
+      if (progress.first() < log.first()) {
+        outdated.remove(log.position(0), log.position(log.first()));
+      }
+      progress = progress.cutAt(log.first());
+      outdated.removeAny(log.position(progress.size()), log.end());
+      if (progress.size() == 0) {
+        indexes.logs.remove(log.originNo());
+      } else {
+        indexes.logs.put(log.originNo(), progress);
+      }
+    }
+    outdated.apply();
+    for (Log log : logs) {
+      readAgain(log, changed);
+      readEnd(log);
+    }
+  }
+
+  private List<Log> logs(EntityManager em) {
+    return Statements.query(
+            em,
+            "select origin_no, frontier from parley_origin order by origin_no",
+            row -> {
+              Frontier tree = Frontier.decode(row.getBytes(2));
+              return new long[] {row.getInt(1), tree.size(), Progress.digest(tree.root())};
+            })
+        .stream()
+        .map(
+            row -> {
+              Origin origin = origins.origin(em, (int) row[0]);
+              return new Log((int) row[0], origin, table(em, origin).first(), row[1], row[2]);
+            })
+        .toList();
+  }
+
+  private EntryTable table(EntityManager em, Origin origin) {
+    return origins.entries(em, origin).orElseThrow();
+  }
+
+  private Positions changed() throws CorruptIndexException {
+    ChangedEntries.Changed changed = reads.read("the changed entries", ChangedEntries::read);
+    if (!changed.intact()) {
+      throw mismatch("the list of changed entries is damaged");
+    }
+    if (changed.erased()) {
+      indexes.keyErased();
+    }
+    return changed.positions();
+  }
+
+  /** The committed progress, without what was truncated since. */
+  private Progress kept(Log log, Positions changed) throws CorruptIndexException {
+    Progress progress = indexes.progress(log.originNo());
+    Map.Entry<Long, Long> last = changed.ranges().lowerEntry(log.end());
+    if (last != null && last.getValue() >= log.end()) {
+      long from = Math.max(0, last.getKey() - log.position(0));
+      if (from < progress.size()) {
+        return new Progress(
+            Math.min(progress.first(), from), from, Progress.UNKNOWN, Progress.UNKNOWN);
+      }
+    }
+    if (progress.size() > log.size() || progress.first() > log.first()) {
+      throw mismatch("it is ahead of the log of " + log.origin());
+    }
+    if (progress.size() <= log.first() || progress.leaf() == Progress.UNKNOWN) {
+      return progress;
+    }
+    if (changed.contains(log.position(progress.size() - 1))) {
+      // The leaf may be that of a damaged row.
+      return new Progress(progress.first(), progress.size(), progress.root(), Progress.UNKNOWN);
+    }
+    if ((progress.size() < log.size() || progress.root() != log.root())
+        && reads.read("an entry", em -> contradicts(table(em, log.origin()), progress))) {
+      throw mismatch("it has other entries than the log of " + log.origin());
+    }
+    return progress;
+  }
+
+  private static boolean contradicts(EntryTable table, Progress progress) {
+    try {
+      Entry last = new LogTree(table).summaries(List.of(progress.size() - 1)).get(0).entry();
+      return Progress.digest(last.leaf()) != progress.leaf();
+    } catch (DamagedException e) {
+      // Indexes that are built again would know less about this entry.
+      return false;
+    }
+  }
+
+  private static CorruptIndexException mismatch(String cause) {
+    return new CorruptIndexException(cause, Documents.KEYS.index);
+  }
+
+  private void readAgain(Log log, Positions changed) throws IOException {
+    long end = log.position(indexes.progress(log.originNo()).size());
+    for (long next = changed.next(log.position(log.first())); next < end; ) {
+      List<Long> page =
+          LongStream.iterate(next, at -> at < end, at -> changed.next(at + 1))
+              .limit(PAGE)
+              .mapToObj(OriginKey::number)
+              .toList();
+      read(log, page);
+      commitIfFull();
+      next = changed.next(log.position(page.get(page.size() - 1)) + 1);
+    }
+  }
+
+  private void readEnd(Log log) throws IOException {
+    for (long from = indexes.progress(log.originNo()).size(); from < log.size(); from += PAGE) {
+      long to = Math.min(log.size(), from + PAGE);
+      long leaf = read(log, LongStream.range(from, to).boxed().toList());
+      indexes.logs.put(
+          log.originNo(),
+          new Progress(log.first(), to, to == log.size() ? log.root() : Progress.UNKNOWN, leaf));
+      commitIfFull();
+    }
+  }
+
+  /**
+   * Adds entries without checking them against the tree. The repair of a damaged one makes it be
+   * read again.
+   *
+   * @return the digest of the last one's leaf
+   */
+  private long read(Log log, List<Long> sequences) {
+    List<EntryRow> rows = reads.read("headers", em -> table(em, log.origin()).outlines(sequences));
+    Indexes.Batch batch = indexes.new Batch(this::streamNumber);
+    int readable = 0;
+    long leaf = Progress.UNKNOWN;
+    for (EntryRow row : rows) {
+      Optional<Entry> entry = row.withoutBody(log.origin());
+      if (entry.isPresent()) {
+        batch.add(log.position(row.sequence()), entry.get(), row.attributes());
+        readable += row.sequence() == sequences.get(readable) ? 1 : 0;
+        if (row.sequence() == sequences.get(sequences.size() - 1)) {
+          leaf = Progress.digest(entry.get().leaf());
+        }
+      }
+    }
+    batch.apply();
+    if (readable < sequences.size()) {
+      reads
+          .damage()
+          .accept(new DamagedException(Damage.entry(log.origin(), sequences.get(readable))));
+    }
+    return leaf;
+  }
+
+  private int streamNumber(String stream) {
+    if (streamNumbers == null) {
+      streamNumbers = reads.read("the streams", streams::stored);
+    }
+    return streamNumbers.applyAsInt(stream);
+  }
+
+  private void commitIfFull() throws IOException {
+    if (indexes.isFull(limit)) {
+      indexes.commit(indexes.freeze(), Cleaning.NONE);
+    }
+  }
+}

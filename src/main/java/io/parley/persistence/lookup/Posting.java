@@ -1,0 +1,34 @@
+package io.parley.persistence.lookup;
+
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.Identity;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry under the hash of its identity or of its key.
+ *
+ * @param tag for a key, the number of the stream; for an identity, {@link #MAY_EXPIRE} or 0
+ * @param version 0 for a key
+ * @param timestamp 0 for a key
+ */
+record Posting(ShortHash hash, long position, int tag, long version, long timestamp) {
+  /** The identity is known to be an id, and not a source's number. Only a body tells them apart. */
+  static final int MAY_EXPIRE = 1;
+
+  static final Comparator<Posting> ORDER = Comparator.comparingLong(Posting::position);
+
+  static Posting ofIdentity(Hash hash, long position, Entry entry, @Nullable Identity identity) {
+    return new Posting(
+        ShortHash.of(hash),
+        position,
+        identity != null && identity.id() != null ? MAY_EXPIRE : 0,
+        entry.version(),
+        entry.timestamp());
+  }
+
+  static Posting ofKey(String key, long position, int streamNo) {
+    return new Posting(ShortHash.of(key), position, streamNo, 0, 0);
+  }
+}

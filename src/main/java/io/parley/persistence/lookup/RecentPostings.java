@@ -1,0 +1,48 @@
+package io.parley.persistence.lookup;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The updates that Lucene does not have yet. Thread-safe. */
+final class RecentPostings {
+  private final Map<ShortHash, List<Posting>> byHash = new HashMap<>();
+
+  /** The positions at which older postings no longer count. */
+  private final Positions hidden = new Positions();
+
+  synchronized void apply(Update update) {
+    Positions removed = update.removed();
+    if (!removed.isEmpty()) {
+      hidden.addAll(removed);
+      byHash
+          .values()
+          .removeIf(its -> its.removeIf(one -> removed.contains(one.position())) && its.isEmpty());
+    }
+    for (Posting posting : update.added()) {
+      byHash.computeIfAbsent(posting.hash(), first -> new ArrayList<>(1)).add(posting);
+    }
+  }
+
+  synchronized boolean hides(long position) {
+    return hidden.contains(position);
+  }
+
+  /** In no order. */
+  synchronized List<Posting> find(ShortHash hash, Predicate<Posting> wanted) {
+    List<Posting> its = byHash.get(hash);
+    return its == null ? List.of() : its.stream().filter(wanted).toList();
+  }
+
+  /** All of it, with the postings in order. Nothing may be applied afterwards. */
+  Update joined() {
+    List<Posting> all = new ArrayList<>();
+    synchronized (this) {
+      byHash.values().forEach(all::addAll);
+    }
+    all.sort(Posting.ORDER);
+    return new Update(hidden, all);
+  }
+}
