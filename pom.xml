@@ -82,7 +82,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
-    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-core|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
+    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
     <classes.index>${project.build.directory}/index/classes</classes.index>
     <outside.war>cli|client|local|run|verify</outside.war>
@@ -232,6 +232,11 @@
     <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-codecs</artifactId>
       <version>${lucene.version}</version>
     </dependency>
     <dependency>
@@ -1164,6 +1169,7 @@
                 <indexed jar="${org.apache.httpcomponents.client5:httpclient5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5-h2:jar}"/>
+                <indexed jar="${org.apache.lucene:lucene-codecs:jar}"/>
                 <indexed jar="${org.apache.lucene:lucene-core:jar}"/>
                 <indexed jar="${io.micrometer:micrometer-core:jar}"/>
                 <indexed jar="${com.nimbusds:nimbus-jose-jwt:jar}"/>

@@ -69,7 +69,7 @@ $$;
 CALL pg_temp.await_older_transactions();
 
 -- A plain VACUUM marks space as free, and leaves the bytes in it. These are the tables that can hold users' data, or hashes of it.
-VACUUM FULL parley_entry, parley_entry_key, parley_identity, parley_cut_identity,
+VACUUM FULL parley_entry, parley_cut_identity,
     parley_source_range, parley_source_producer, parley_idempotent_answer,
     parley_cell, parley_chunk, parley_state, parley_state_chunk, parley_missing_chunk,
     parley_stream, parley_view_row, parley_segment_page, parley_local_record, parley_audit, parley_event, parley_user, pg_statistic;

@@ -13,8 +13,6 @@
     <class>io.parley.persistence.index.StreamRow</class>
     <class>io.parley.persistence.index.UnsizedEntryRow</class>
     <class>io.parley.persistence.index.StreamRunRow</class>
-    <class>io.parley.persistence.index.EntryKeyRow</class>
-    <class>io.parley.persistence.index.IdentityRow</class>
     <class>io.parley.persistence.index.SourceRangeRow</class>
     <class>io.parley.persistence.head.SigningRow</class>
     <class>io.parley.persistence.cell.CellRow</class>

@@ -117,7 +117,7 @@ class ArchitectureTest {
       List.of(
           List.of("persistence.schema", "persistence.wipe"),
           List.of("persistence.head", "persistence.index"),
-          List.of("persistence.cell", "persistence.segment"),
+          List.of("persistence.cell", "persistence.lookup", "persistence.segment"),
           List.of(
               "persistence.admin",
               "persistence.chunk",

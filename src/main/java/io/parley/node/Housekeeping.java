@@ -25,6 +25,7 @@ final class Housekeeping {
   private final SerialTask reloadingUsers;
   private final SerialTask auditing;
   private final SerialTask relieving;
+  private final SerialTask indexing;
   private final SerialTask expiringUploads;
   private final AtomicLong beats = new AtomicLong();
 
@@ -40,6 +41,7 @@ final class Housekeeping {
     this.reloadingUsers = new SerialTask(executor, users::reload);
     this.auditing = new SerialTask(executor, node.audit::flush);
     this.relieving = new SerialTask(executor, database::relieve);
+    this.indexing = new SerialTask(executor, database::index);
     this.expiringUploads = new SerialTask(executor, node.partitionStates::expireUploads);
   }
 
@@ -58,6 +60,7 @@ final class Housekeeping {
     }
     expiringUploads.ask();
     relieving.ask();
+    indexing.ask();
     if (node.audit.isDue()) {
       auditing.ask();
     }
@@ -72,5 +75,6 @@ final class Housekeeping {
 
   void stop(Duration deadline) {
     reloadingUsers.stop(deadline);
+    indexing.stop(deadline);
   }
 }

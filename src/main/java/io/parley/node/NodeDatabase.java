@@ -112,6 +112,15 @@ record NodeDatabase(
     }
   }
 
+  /** Maintains the index of ids and keys; call it every second. A failure is reported likewise. */
+  void index() {
+    try {
+      store.lookupKeeper().step();
+    } catch (StoreException e) {
+      failure.failedBeside(e);
+    }
+  }
+
   /** The store of signed heads. Its failures do not count as write failures. */
   JpaHeadStore heads() {
     return new JpaHeadStore(store.reads(), notes, this::force, store.health());

@@ -421,6 +421,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   boolean isWipePending() {
-    return erasures.report().heldBy().contains("views") || WipeMark.pending(store.reads());
+    return erasures.report().heldBy().contains("views")
+        || store.lookupKeeper().holdsErased()
+        || WipeMark.pending(store.reads());
   }
 }

@@ -124,7 +124,7 @@ public final class JpaRepairStore implements RepairStore {
           EntryTable table = origins.entries(em, origin).orElseThrow();
           EntryRepair repair = new EntryRepair(table);
           repair.restore(copies, leaves).forEach(this::suspect);
-          store.indexWriter().repaired(table, repair.replaced());
+          store.indexWriter().repaired(table, repair.replaced(), store.lookup());
         });
   }
 

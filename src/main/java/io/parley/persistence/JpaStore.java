@@ -13,6 +13,8 @@ import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.index.JpaLogIndex;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.log.RecentSummaries;
+import io.parley.persistence.lookup.EntryLookup;
+import io.parley.persistence.lookup.LookupKeeper;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.segment.StoredPages;
 import io.parley.persistence.transaction.CommitCounter;
@@ -73,6 +75,8 @@ public final class JpaStore implements Store, StreamNames {
   private final AtomicLong loads = new AtomicLong();
   private final DatabaseHealth health;
   private final Segments segments;
+  private final LookupKeeper keeper;
+  private final EntryLookup lookup;
   private final StoredVersions versions;
   private final VisibleOrigins visible = new VisibleOrigins(this);
 
@@ -100,9 +104,11 @@ public final class JpaStore implements Store, StreamNames {
     this.cellReads = reads.withoutEntries();
     this.answers = new IdempotentAnswers(cellReads, this.commits);
     this.segments = new Segments(new StoredPages(reads, transactions));
+    Transactions lazy = transactions instanceof H2Transactions h2 ? h2::runInMemory : transactions;
+    this.keeper = new LookupKeeper(segments, reads, origins, indexWriter, lazy);
+    this.lookup = new EntryLookup(keeper);
     this.index =
-        new JpaLogIndex(
-            this, reads, origins, indexWriter, commits::run, versions::require, loads::get);
+        new JpaLogIndex(this, reads, origins, indexWriter, lookup, versions::require, loads::get);
   }
 
   /** Finds entries by stream, key, time and identity. */
@@ -113,6 +119,15 @@ public final class JpaStore implements Store, StreamNames {
   /** The Lucene indexes in this database. */
   public Segments segments() {
     return segments;
+  }
+
+  /** Maintains the index of ids and keys. */
+  public LookupKeeper lookupKeeper() {
+    return keeper;
+  }
+
+  EntryLookup lookup() {
+    return lookup;
   }
 
   IndexWriter indexWriter() {
@@ -135,7 +150,7 @@ public final class JpaStore implements Store, StreamNames {
   /** Runs a transaction that puts these cells back. */
   void repair(List<? extends Cell> cells, Consumer<EntityManager> work) {
     bounds.include(cells);
-    commits.run(work);
+    keeper.rewrite(() -> commits.run(work));
     summaries.clear();
   }
 
@@ -166,9 +181,12 @@ public final class JpaStore implements Store, StreamNames {
   public Contents load() {
     Contents[] contents = new Contents[1];
     try {
-      versions.clear();
-      commits.recover();
-      commits.read(em -> contents[0] = load(em));
+      keeper.load(
+          () -> {
+            versions.clear();
+            commits.recover();
+            commits.read(em -> contents[0] = load(em));
+          });
     } catch (RuntimeException e) {
       throw StoreFailure.of("read the origins", e);
     }
@@ -325,7 +343,7 @@ public final class JpaStore implements Store, StreamNames {
     removedNames.add(changes.removed());
     purgedTombstones.add(changes);
     visible.writing(changes);
-    commits.write(new Commit(changes, answers, checkpoints));
+    keeper.write(changes, () -> commits.write(new Commit(changes, answers, checkpoints)));
     versions.committed(changes.origins());
     visible.written();
     summaries.written(changes);
@@ -343,6 +361,7 @@ public final class JpaStore implements Store, StreamNames {
 
   /** Empties the redo log. Call it after the last write. */
   public void end() {
+    keeper.end();
     segments.close();
     commits.end();
   }
@@ -366,11 +385,13 @@ public final class JpaStore implements Store, StreamNames {
   }
 
   private void rewrite(Consumer<SuffixWriter> change) {
-    commits.rewrite(
-        em -> {
-          StoredViewRows.rewritten(em);
-          change.accept(new SuffixWriter(em, origins, indexWriter));
-        });
+    keeper.rewrite(
+        () ->
+            commits.rewrite(
+                em -> {
+                  StoredViewRows.rewritten(em);
+                  change.accept(new SuffixWriter(em, origins, indexWriter, lookup));
+                }));
     summaries.clear();
   }
 

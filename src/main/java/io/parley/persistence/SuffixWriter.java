@@ -12,6 +12,7 @@ import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.log.PruningTable;
+import io.parley.persistence.lookup.EntryLookup;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
@@ -19,15 +20,19 @@ import io.parley.replica.Reissue;
 import io.parley.replica.Truncation;
 import jakarta.persistence.EntityManager;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** The statements that remove an origin's last entries, or move them, in one transaction. */
-record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
+record SuffixWriter(EntityManager em, Origins origins, IndexWriter index, EntryLookup lookup) {
   void truncate(Truncation truncation) {
     OriginState state = truncation.state();
     EntryTable table = table(state.origin());
     removeEntries(
-        state, state.version(), () -> EntryCopies.find(origins, table, state.timestamp()));
+        state,
+        state.version(),
+        sequence -> false,
+        () -> EntryCopies.find(origins, table, state.timestamp()));
     Statements.update(
         em,
         "delete from parley_cell where id > ? and id < ?",
@@ -51,6 +56,7 @@ record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
     removeEntries(
         ended,
         reissue.restamping().first() - 1,
+        sequence -> !reissue.uncopied().get(Math.toIntExact(sequence - ended.log().size())),
         () ->
             EntryCopies.in(
                 table(ended.origin()),
@@ -61,12 +67,13 @@ record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
     index.load(em);
   }
 
-  private void removeEntries(OriginState left, long afterVersion, Supplier<EntryCopies> copies) {
+  private void removeEntries(
+      OriginState left, long afterVersion, LongPredicate moved, Supplier<EntryCopies> copies) {
     EntryTable table = table(left.origin());
     if (left.log().size() < new LogTree(table).size()) {
       new AnswerMover(table, left.log().size(), copies).run();
     }
-    new IndexTruncation(origins, table, left.log().size())
+    new IndexTruncation(lookup, table, left.log().size(), moved)
         .run(CellReader.entryPages(origins, table, afterVersion));
     index.forget();
     table.truncate(left.log().size());

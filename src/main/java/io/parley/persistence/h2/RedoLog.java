@@ -1,6 +1,5 @@
 package io.parley.persistence.h2;
 
-import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.Deferred;
@@ -230,11 +229,6 @@ public final class RedoLog implements Durability, Deferred {
       // The replay brings them, or fails with the same cause.
       database.drop(appends);
     }
-  }
-
-  @Override
-  public boolean has(Hash identity) {
-    return appends.has(identity);
   }
 
   /** Prepares the files for another commit. A failure here commits nothing. */

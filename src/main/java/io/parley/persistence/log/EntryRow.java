@@ -5,6 +5,7 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryBody;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.EntrySummary;
@@ -97,12 +98,12 @@ public class EntryRow {
     return Absence.decode(payload);
   }
 
-  /** The key in its body, if it is readable. Nothing is checked. */
-  public Optional<String> key() {
+  /** The attributes in its body, if it has one and they are readable. Nothing is checked. */
+  public EntryAttributes attributes() {
     try {
-      return Optional.ofNullable(EntryBody.attributesIn(prefix).key());
+      return EntryBody.attributesIn(prefix);
     } catch (IllegalArgumentException e) {
-      return Optional.empty();
+      return EntryAttributes.NONE;
     }
   }
 

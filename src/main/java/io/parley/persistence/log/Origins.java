@@ -107,6 +107,11 @@ public final class Origins {
     return sequence;
   }
 
+  /** The number of an origin, if it is cached. */
+  public Optional<Integer> known(Origin origin) {
+    return Optional.ofNullable(numbers.get(origin));
+  }
+
   /** The number of an origin, if it has one. */
   public Optional<Integer> number(EntityManager em, Origin origin) {
     Integer known = numbers.get(origin);

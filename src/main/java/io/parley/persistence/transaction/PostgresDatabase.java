@@ -30,7 +30,7 @@ public record PostgresDatabase(
   private static final String UNTUNED =
       "select relname from pg_class where reloptions is null and pg_has_role(relowner, 'usage')"
           + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in"
-          + " ('parley_entry', 'parley_entry_key', 'parley_identity', 'parley_stream_run',"
+          + " ('parley_entry', 'parley_stream_run',"
           + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer', 'parley_cut_identity',"
           + " 'parley_view_row', 'parley_segment_page')";
 
