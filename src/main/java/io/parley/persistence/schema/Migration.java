@@ -49,7 +49,8 @@ public final class Migration {
           "V21__producers.sql",
           "V22__views.sql",
           "V23__segments.sql",
-          "V24__entry_blocks.sql");
+          "V24__entry_blocks.sql",
+          "V25__lookup.sql");
 
   private static final String FOLDER = "db/migration/";
 
