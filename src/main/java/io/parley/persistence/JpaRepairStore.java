@@ -12,6 +12,7 @@ import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.log.PruningTable;
+import io.parley.persistence.lookup.EntryLookup;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.Entry;
@@ -124,7 +125,8 @@ public final class JpaRepairStore implements RepairStore {
           EntryTable table = origins.entries(em, origin).orElseThrow();
           EntryRepair repair = new EntryRepair(table);
           repair.restore(copies, leaves).forEach(this::suspect);
-          store.indexWriter().repaired(table, repair.replaced(), store.lookup());
+          EntryLookup lookup = new EntryLookup(store.lookupKeeper());
+          store.indexWriter().repaired(table, repair.replaced(), lookup);
         });
   }
 

@@ -76,7 +76,6 @@ public final class JpaStore implements Store, StreamNames {
   private final DatabaseHealth health;
   private final Segments segments;
   private final LookupKeeper keeper;
-  private final EntryLookup lookup;
   private final StoredVersions versions;
   private final VisibleOrigins visible = new VisibleOrigins(this);
 
@@ -106,7 +105,7 @@ public final class JpaStore implements Store, StreamNames {
     this.segments = new Segments(new StoredPages(reads, transactions));
     Transactions lazy = transactions instanceof H2Transactions h2 ? h2::runInMemory : transactions;
     this.keeper = new LookupKeeper(segments, reads, origins, indexWriter, lazy);
-    this.lookup = new EntryLookup(keeper);
+    EntryLookup lookup = new EntryLookup(keeper);
     this.index =
         new JpaLogIndex(this, reads, origins, indexWriter, lookup, versions::require, loads::get);
   }
@@ -124,10 +123,6 @@ public final class JpaStore implements Store, StreamNames {
   /** Maintains the index of ids and keys. */
   public LookupKeeper lookupKeeper() {
     return keeper;
-  }
-
-  EntryLookup lookup() {
-    return lookup;
   }
 
   IndexWriter indexWriter() {
@@ -390,7 +385,8 @@ public final class JpaStore implements Store, StreamNames {
             commits.rewrite(
                 em -> {
                   StoredViewRows.rewritten(em);
-                  change.accept(new SuffixWriter(em, origins, indexWriter, lookup));
+                  change.accept(
+                      new SuffixWriter(em, origins, indexWriter, new EntryLookup(keeper)));
                 }));
     summaries.clear();
   }
