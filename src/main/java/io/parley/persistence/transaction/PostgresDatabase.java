@@ -44,8 +44,8 @@ public record PostgresDatabase(
           + " and relname in ('parley_segment_page', 'parley_entry_block')";
 
   /**
-   * Entries pass through this table on their way into blocks. If a vacuum shrank it, PostgreSQL could
-   * cache plans that scan it whole, and keep them while it fills with dead rows.
+   * Entries pass through this table on their way into blocks. If a vacuum shrank it, PostgreSQL
+   * could cache plans that scan it whole, and keep them while it fills with dead rows.
    */
   private static final String SHRINKING =
       "select relname from pg_class where oid = 'parley_entry'::regclass and pg_has_role(relowner, 'usage')"

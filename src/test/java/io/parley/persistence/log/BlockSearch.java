@@ -43,8 +43,8 @@ public final class BlockSearch {
   }
 
   /**
-   * Gives the texts that a column may have. Nothing tells which headers are the dictionary of a column of
-   * bodies, so all that fit are tried.
+   * Gives the texts that a column may have. Nothing tells which headers are the dictionary of a
+   * column of bodies, so all that fit are tried.
    *
    * @param columns those of all files, because PostgreSQL stores long values apart
    */

@@ -239,9 +239,13 @@ class RestoreDrillTest {
   private void damageAPayload() {
     try {
       for (Path path : FileSearch.find(backups, "keptkept")) {
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-          file.seek(Files.readString(path, StandardCharsets.ISO_8859_1).indexOf("keptkept"));
-          file.write('w');
+        // The copy may have only compressed payloads so far.
+        int at = Files.readString(path, StandardCharsets.ISO_8859_1).indexOf("keptkept");
+        if (at >= 0) {
+          try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(at);
+            file.write('w');
+          }
         }
       }
     } catch (IOException e) {
