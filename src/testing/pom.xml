@@ -38,5 +38,11 @@
       <version>6.0.0</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-core</artifactId>
+      <version>9.12.3</version>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>

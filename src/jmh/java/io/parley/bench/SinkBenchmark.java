@@ -17,13 +17,14 @@ import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.persistence.Address;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
+import io.parley.replica.RepairStore.Row;
 import io.parley.replica.StreamPattern;
 import io.parley.sink.webhook.HttpPoster;
 import java.io.IOException;
@@ -95,7 +96,8 @@ final class SinkBenchmark {
             node.writer,
             node.store,
             data.wholeLog(),
-            new StoredViewRows(node.store.reads()));
+            node.store.segments(),
+            new Rewrites(node.store.reads()));
     node.onCommit = views::committed;
     sinks =
         new Sinks(

@@ -12,10 +12,11 @@ import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.persistence.log.JpaLogTiles;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
+import io.parley.replica.RepairStore.Row;
 import io.parley.statement.Summary;
 import io.parley.view.ViewDefinition;
 import java.lang.management.ManagementFactory;
@@ -89,7 +90,8 @@ final class StatementBenchmark {
             node.writer,
             node.store,
             data.wholeLog(),
-            new StoredViewRows(node.store.reads()));
+            node.store.segments(),
+            new Rewrites(node.store.reads()));
     node.onCommit = views::committed;
     Statements statements =
         new Statements(

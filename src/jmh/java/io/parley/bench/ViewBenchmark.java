@@ -9,13 +9,14 @@ import io.parley.node.view.View;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
+import io.parley.replica.RepairStore.Row;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.index.ViewRow;
@@ -141,7 +142,8 @@ final class ViewBenchmark {
             node.writer,
             node.store,
             data.wholeLog(),
-            new StoredViewRows(node.store.reads()));
+            node.store.segments(),
+            new Rewrites(node.store.reads()));
     node.onCommit = views::committed;
     Write<?> definition = views.defining("usage", ViewDefinition.parse(DEFINITION));
     node.write(1, definition.bytes(), i -> definition.operation());

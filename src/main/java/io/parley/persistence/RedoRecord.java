@@ -21,9 +21,6 @@ import io.parley.replica.OriginState;
 import io.parley.replica.Pruning;
 import io.parley.replica.Stamp;
 import io.parley.replica.Usage;
-import io.parley.view.rows.Key;
-import io.parley.view.rows.RowChanges;
-import io.parley.view.rows.SortedRows;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -43,7 +40,7 @@ final class RedoRecord {
    */
   private static final int FORM = 5;
 
-  /** Ends before the rows of views. Commits without those still have it. */
+  /** The form that is written. Form 5 ends with rows of views, which are no longer kept. */
   private static final int FORM_WITHOUT_VIEWS = 4;
 
   /** Has no prunings, absences, body changes or cuts. */
@@ -103,8 +100,7 @@ final class RedoRecord {
   private record Output(DataOutputStream out) {
     void commit(Commit commit, CommittedState before) throws IOException {
       Changes changes = commit.changes();
-      List<RowChanges> views = changes.attached(RowChanges.class);
-      out.write(views.isEmpty() ? FORM_WITHOUT_VIEWS : FORM);
+      out.write(FORM_WITHOUT_VIEWS);
       out.writeUTF(changes.current().toString());
       all(
           changes.origins(),
@@ -153,22 +149,6 @@ final class RedoRecord {
       all(changes.attached(LocalRecord.class), this::record);
       all(changes.attached(BodyChange.class), change -> entry(change.entry()));
       all(changes.attached(LogStart.class), start -> bytes(start.encode()));
-      if (!views.isEmpty()) {
-        all(views, this::viewRows);
-      }
-    }
-
-    private void viewRows(RowChanges rows) throws IOException {
-      for (List<SortedRows.Row> some : List.of(rows.inserted(), rows.updated())) {
-        all(
-            some,
-            row -> {
-              bytes(row.key().bytes());
-              bytes(row.content());
-            });
-      }
-      all(rows.deleted(), key -> bytes(key.bytes()));
-      out.writeBoolean(rows.erases());
     }
 
     private void entry(Entry entry) throws IOException {
@@ -250,24 +230,17 @@ final class RedoRecord {
         attachments.addAll(all(() -> LogStart.decode(bytes())));
       }
       if (form > FORM_WITHOUT_VIEWS) {
-        attachments.addAll(
-            all(
-                () ->
-                    new RowChanges(
-                        all(this::viewRow),
-                        all(this::viewRow),
-                        all(this::viewKey),
-                        in.readBoolean())));
+        all(this::skipViewRows);
       }
       return attachments;
     }
 
-    private SortedRows.Row viewRow() throws IOException {
-      return new SortedRows.Row(viewKey(), bytes());
-    }
-
-    private Key viewKey() throws IOException {
-      return new Key(bytes());
+    /** The inserted and updated rows, the deleted keys, and whether it erased any. */
+    private boolean skipViewRows() throws IOException {
+      all(() -> List.of(bytes(), bytes()));
+      all(() -> List.of(bytes(), bytes()));
+      all(this::bytes);
+      return in.readBoolean();
     }
 
     private LocalRecord record() throws IOException {

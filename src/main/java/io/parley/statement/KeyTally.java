@@ -1,8 +1,6 @@
 package io.parley.statement;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.merkle.Hash;
 import io.parley.statement.Line.Detail;
 import io.parley.view.Measure;
 import io.parley.view.ViewDefinition;
@@ -13,10 +11,8 @@ import io.parley.view.index.ViewRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of one key. The result does not depend on their order. */
@@ -27,7 +23,7 @@ final class KeyTally {
   private static final int MAX_BYTES = 512 * 1024;
 
   /** So many distinct values, or characters, take about the memory of one group. */
-  private static final int DISTINCT_IN_A_GROUP = 5;
+  private static final int DISTINCT_IN_A_GROUP = 15;
 
   private static final int CHARS_IN_A_GROUP = 256;
 
@@ -59,7 +55,7 @@ final class KeyTally {
   private int groupsWeight;
 
   /** By the position of a value. One with too many is left out. */
-  private final Map<Integer, Set<Hash>> distinct = new HashMap<>();
+  private final Map<Integer, TextSet> distinct = new HashMap<>();
 
   private long earlier;
 
@@ -68,7 +64,7 @@ final class KeyTally {
     this.key = key;
     for (int i = 0; i < view.values().size(); i++) {
       if (view.values().get(i).kind() == Measure.Kind.UNIQUE) {
-        distinct.put(i, new HashSet<>());
+        distinct.put(i, new TextSet());
       }
     }
   }
@@ -76,7 +72,7 @@ final class KeyTally {
   /** Its memory, in groups. */
   int weight() {
     int values = 0;
-    for (Set<Hash> seen : distinct.values()) {
+    for (TextSet seen : distinct.values()) {
       values += seen.size();
     }
     return 1 + groupsWeight + values / DISTINCT_IN_A_GROUP;
@@ -87,8 +83,7 @@ final class KeyTally {
     if (detail == Detail.FIELDS && groups.size() > MAX_GROUPS) {
       dropFields();
     }
-    distinct.forEach(
-        (index, seen) -> row.reading().values().get(index).forEach(text -> seen.add(hash(text))));
+    distinct.forEach((index, seen) -> row.reading().values().get(index).forEach(seen::add));
     distinct.values().removeIf(seen -> seen.size() > ViewLimits.DISTINCT);
   }
 
@@ -110,15 +105,9 @@ final class KeyTally {
         (dimensions, sums) -> group(dimensions.stream(), dimensions.site(), List.of()).add(sums));
   }
 
-  private static Hash hash(String text) {
-    return Hash.sha256(text.getBytes(UTF_8));
-  }
-
   void addEarlier(ViewRow row) {
     earlier++;
-    distinct.forEach(
-        (index, seen) ->
-            row.reading().values().get(index).forEach(text -> seen.remove(hash(text))));
+    distinct.forEach((index, seen) -> row.reading().values().get(index).forEach(seen::exclude));
   }
 
   /**
@@ -129,8 +118,8 @@ final class KeyTally {
     groups.values().forEach(all::add);
     List<@Nullable String> values = new ArrayList<>();
     for (int i = 0; i < view.values().size(); i++) {
-      Set<Hash> seen = earlier < billed ? null : distinct.get(i);
-      values.add(seen == null ? all.text(i) : Integer.toString(seen.size()));
+      TextSet seen = earlier < billed ? null : distinct.get(i);
+      values.add(seen == null ? all.text(i) : Integer.toString(seen.remaining()));
     }
     Line line = new Line(key, all.count(), values, detail, cells());
     if (detail == Detail.FIELDS && isTooLarge(line)) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * and another pass over the same rows continues with them.
  */
 public final class Tally {
-  /** What one pass keeps in memory; see {@link KeyTally#weight}. */
-  private static final int MAX_GROUPS = 50_000;
+  /** What one pass keeps in memory, which is about 75 MB; see {@link KeyTally#weight}. */
+  private static final int MAX_GROUPS = 150_000;
 
   /** No key is empty, so this one sorts first. */
   public static final String NO_KEY = "";

@@ -26,11 +26,14 @@ public final class ViewLimits {
   /** The groups in one page of totals. */
   public static final int GROUPS = 10_000;
 
-  /** The distinct values that one page of totals can count in one window. */
+  /** The distinct values that totals can count in one group. */
+  public static final int UNIQUE = 1_000_000;
+
+  /** The same for a line of a statement. Signed statements depend on it. */
   public static final int DISTINCT = 250_000;
 
   /** The entries and sums that one page may read. */
-  public static final int ROWS_READ = 10_000_000;
+  public static final int ROWS_READ = 200_000_000;
 
   /** A hundred years. */
   public static final int GRACE_DAYS = 36_600;

@@ -83,6 +83,22 @@ class MigrationTest {
   }
 
   @Test
+  void theOldRowsOfViewsAreDroppedAndWiped() throws SQLException {
+    try (var pool = Database.pool(address());
+        Connection connection = pool.getConnection();
+        var statement = connection.createStatement()) {
+      Migration.run(pool, "23");
+      insert(connection, new String[] {"parley_view_row", "id=hex:01", "content=hex:02"});
+      Migration.run(pool);
+      try (var mark =
+          statement.executeQuery("select 1 from parley_setting where name = 'wipe.files'")) {
+        assertTrue(mark.next());
+      }
+      assertThrows(SQLException.class, () -> statement.execute("select 1 from parley_view_row"));
+    }
+  }
+
+  @Test
   void aSchemaOfANewerVersionIsRefused() throws SQLException {
     try (var pool = Database.pool(address());
         Connection connection = pool.getConnection();

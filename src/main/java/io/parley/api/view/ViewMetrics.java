@@ -28,7 +28,12 @@ public final class ViewMetrics {
     ViewType type = new ViewType(views, statements, rights);
     for (View view : views.known()) {
       if (type.isVisible(view)) {
-        new ViewMetrics(registry, view.name()).add(view.status(rights::matchesStream));
+        ViewMetrics metrics = new ViewMetrics(registry, view.name());
+        metrics.add(view.status(rights::matchesStream));
+        if (rights.equals(EntryFilter.ALL)) {
+          // The size would tell of streams that the caller may not read.
+          metrics.gauge("bytes", "Bytes that a view's index takes in the database", view.bytes());
+        }
       }
     }
   }

@@ -28,7 +28,8 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
-import io.parley.view.rows.MemoryRows;
+import io.parley.segment.MemoryPages;
+import io.parley.segment.Segments;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,12 +78,13 @@ final class MemoryNode implements NodeStatus {
     this.local = network.join(id, store);
     this.writer = new DirectWrites(local, network);
     this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
-    MemoryRows rows = new MemoryRows();
     DefinitionService definitions =
         new DefinitionService(data.cells(), store, store.index()::generation);
-    this.views = new Views(definitions, writer, store, data.wholeLog(), rows);
+    this.views =
+        new Views(
+            definitions, writer, store, data.wholeLog(), new Segments(new MemoryPages()), () -> 0);
     // The views have read nothing yet, so they do not need the commits of joining.
-    store.afterCommit(committed.andThen(rows::committed).andThen(views::committed));
+    store.afterCommit(committed.andThen(views::committed));
     this.statements =
         new Statements(
             new Statements.Parts(

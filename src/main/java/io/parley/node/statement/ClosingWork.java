@@ -11,6 +11,7 @@ import io.parley.replica.Stamp;
 import io.parley.statement.Chain;
 import io.parley.statement.RowsChangedException;
 import io.parley.statement.Statement;
+import io.parley.view.columns.IndexClosedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,6 +167,7 @@ final class ClosingWork {
               rows -> {
                 ledger.follow(rows, chain, true);
                 Ledger.Review review = ledger.review(rows, read, chain, now, reports.unreachable());
+                ledger.view.secure(rows);
                 if (rows.isCurrent()) {
                   ledger.reviewed = review;
                   nextReview.put(ledger, now + review.work() * MICROS_PER_ROW);
@@ -180,7 +182,7 @@ final class ClosingWork {
       } else if (now >= nextTry.getOrDefault(view, 0L)) {
         problems.remove(view);
       }
-    } catch (ViewBehindException | RowsChangedException e) {
+    } catch (ViewBehindException | RowsChangedException | IndexClosedException e) {
       LOG.log(System.Logger.Level.DEBUG, "The periods will be reviewed again", e);
     } catch (RuntimeException e) {
       failed(view, e);
@@ -227,7 +229,7 @@ final class ClosingWork {
       }
       more =
           closer.step(ledger, ledger.keepBounds(chains.getOrDefault(view, Chain.EMPTY)), reports);
-    } catch (RowsChangedException e) {
+    } catch (RowsChangedException | IndexClosedException e) {
       LOG.log(System.Logger.Level.DEBUG, "The period will be read again", e);
     } catch (RuntimeException e) {
       closer.result.completeExceptionally(e);

@@ -6,6 +6,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.replica.internal.Definition;
 import io.parley.view.ClosedBounds;
 import io.parley.view.ViewDefinition;
+import io.parley.view.columns.IndexClosedException;
 import io.parley.view.index.Counts;
 import io.parley.view.index.Indexer;
 import io.parley.view.index.RemovalSet;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -105,9 +107,13 @@ public final class View {
     if (complete || (partial && indexer.hasApplied(erasures))) {
       ViewReader reader =
           indexer.reader(complete ? target : VersionVector.EMPTY).orElseThrow(this::behind);
-      T value = query.apply(reader);
-      if (reader.isCurrent()) {
-        return new Result<>(value, !complete);
+      try {
+        T value = query.apply(reader);
+        if (reader.isCurrent()) {
+          return new Result<>(value, !complete);
+        }
+      } catch (IndexClosedException e) {
+        throw behind(e);
       }
     }
     throw behind();
@@ -129,19 +135,39 @@ public final class View {
   }
 
   /**
-   * Commits what a statement has decided about rows that were read.
+   * Applies what a statement has decided about rows that were read.
    *
    * @throws ViewBehindException if those rows are no longer the current ones
    */
   public void apply(ViewReader readFrom, Ruling ruling) {
+    change(() -> served().apply(readFrom, ruling));
+  }
+
+  /**
+   * Call it before retention learns what was read; see {@link Indexer#secure}.
+   *
+   * @throws ViewBehindException if the rows are no longer the current ones
+   */
+  public void secure(ViewReader readFrom) {
+    change(() -> served().secure(readFrom));
+  }
+
+  private void change(BooleanSupplier change) {
     stepping.lock();
     try {
-      if (!served().apply(readFrom, ruling)) {
+      if (!change.getAsBoolean()) {
         throw new ViewBehindException(about("it is being read again; try again in a moment"));
       }
+    } catch (IndexClosedException e) {
+      throw behind(e);
     } finally {
       stepping.unlock();
     }
+  }
+
+  /** The size of its index in the database. It costs no query. */
+  public long bytes() {
+    return served == null ? 0 : served.bytes();
   }
 
   /** How far the log is read. */
@@ -153,6 +179,12 @@ public final class View {
   public Optional<ViewReader> reached(VersionVector cursor) {
     Indexer indexer = served();
     return indexer.reader(cursor).filter(reader -> indexer.isFilled());
+  }
+
+  private ViewBehindException behind(IndexClosedException cause) {
+    ViewBehindException behind = new ViewBehindException(about(cause.getMessage()));
+    behind.initCause(cause);
+    return behind;
   }
 
   private ViewBehindException behind() {
@@ -171,7 +203,7 @@ public final class View {
     for (long left = timeout.toNanos();
         step == Indexer.Step.MORE && left > 0;
         left = deadline - System.nanoTime()) {
-      step = step(target, left);
+      step = work(left, indexer -> step(indexer, target));
     }
     return step == Indexer.Step.DONE;
   }
@@ -179,12 +211,36 @@ public final class View {
   /** Takes one step of the background work, and returns whether more is due at once. */
   boolean advance() {
     VersionVector target = goal == null ? source.state().get().version() : goal;
-    Indexer.Step step = step(target, CATCH_UP.toNanos());
+    Indexer.Step step = work(CATCH_UP.toNanos(), indexer -> step(indexer, target));
     goal = step == Indexer.Step.MORE ? target : null;
     return step == Indexer.Step.MORE;
   }
 
-  private Indexer.Step step(VersionVector target, long waitNanos) {
+  /** As {@link Indexer#maintain}. It goes on while the log cannot be read, as an erasure must. */
+  boolean maintain(boolean endsRound) {
+    return Indexer.Step.MORE
+        == work(
+            CATCH_UP.toNanos(),
+            indexer -> indexer.maintain(endsRound) ? Indexer.Step.MORE : Indexer.Step.WAITING);
+  }
+
+  /** Commits what it has read, unless it is busy. */
+  void flush() {
+    work(
+        0,
+        indexer -> {
+          indexer.flush();
+          return Indexer.Step.DONE;
+        });
+  }
+
+  private Indexer.Step step(Indexer indexer, VersionVector target) {
+    Indexer.Step step = indexer.step(target);
+    problem = null;
+    return step;
+  }
+
+  private Indexer.Step work(long waitNanos, Function<Indexer, Indexer.Step> work) {
     try {
       if (served == null || !stepping.tryLock(waitNanos, TimeUnit.NANOSECONDS)) {
         return Indexer.Step.WAITING;
@@ -194,9 +250,7 @@ public final class View {
       return Indexer.Step.WAITING;
     }
     try {
-      Indexer.Step step = served.step(target);
-      problem = null;
-      return step;
+      return work.apply(served);
     } catch (RuntimeException e) {
       failed(e);
       return Indexer.Step.WAITING;
@@ -226,9 +280,9 @@ public final class View {
     }
   }
 
-  /** Whether the view has no row that these erasures cover. */
-  boolean hasApplied(RemovalSet.Erasures erasures) {
-    return served == null || served.hasApplied(erasures);
+  /** As {@link Indexer#hasPurged}. */
+  boolean hasPurged(RemovalSet.Erasures erasures) {
+    return served == null || served.hasPurged(erasures);
   }
 
   Optional<String> warning() {

@@ -19,6 +19,7 @@ public final class ViewTask {
             executor,
             this::run,
             e -> LOG.log(System.Logger.Level.DEBUG, "The views will be advanced again", e));
+    views.onBacklog(task::ask);
   }
 
   private void run() {
@@ -27,12 +28,13 @@ public final class ViewTask {
     }
   }
 
-  /** Call it once a second; never waits. A second's entries share their commits and sums. */
+  /** Call it once a second; never waits. */
   public void tick() {
     task.ask();
   }
 
   public void stop(Duration deadline) {
     task.stop(deadline);
+    views.flush();
   }
 }

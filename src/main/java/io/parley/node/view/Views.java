@@ -1,6 +1,7 @@
 package io.parley.node.view;
 
 import io.parley.concurrent.CachedCells;
+import io.parley.crdt.VersionVector;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
@@ -11,13 +12,12 @@ import io.parley.replica.ExpiryCell;
 import io.parley.replica.Store;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.segment.Segments;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.index.Directory;
 import io.parley.view.index.Indexer;
 import io.parley.view.index.RemovalSet;
-import io.parley.view.rows.RowChanges;
-import io.parley.view.rows.SortedRows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +55,8 @@ public final class Views {
   private final CachedCells<ErasureCell, RemovalSet.Erasures> erasures;
   private final CachedCells<ExpiryCell, RemovalSet.Expiries> expiries;
   private final Indexer.Source source;
+  private final FreshEntries fresh;
+  private volatile Runnable onBacklog = () -> {};
 
   /** The list from which {@link #views} were made. */
   private volatile @Nullable List<Definition> known;
@@ -65,20 +67,32 @@ public final class Views {
   /** The definitions for which the directory was last put in order. For {@link #advance} alone. */
   private @Nullable List<Definition> retained;
 
-  /** Reads nothing before its first use. Pass it every commit. */
+  /**
+   * Reads nothing before its first use. Pass it every commit.
+   *
+   * @param rewrites see {@link Indexer.Source#rewrites}
+   */
   public Views(
-      DefinitionService definitions, Writes writer, Store store, WholeLog log, SortedRows rows) {
+      DefinitionService definitions,
+      Writes writer,
+      Store store,
+      WholeLog log,
+      Segments segments,
+      LongSupplier rewrites) {
     this.definitions = definitions;
     this.writer = writer;
     this.generation = log.local()::generation;
     this.erasures =
         new CachedCells<>(store, generation, ErasureCell.KIND, RemovalSet.Erasures::new);
     this.expiries = new CachedCells<>(store, generation, ExpiryCell.KIND, RemovalSet.Expiries::new);
+    this.fresh = new FreshEntries(generation, Runtime.getRuntime().maxMemory() / 16);
     this.source =
         new Indexer.Source(
-            rows,
-            new Directory(rows, generation, this::commit),
+            new Directory(segments),
             log.index(),
+            fresh,
+            rewrites,
+            this::isStillIn,
             writer::state,
             () -> new RemovalSet(erasures.get(), expiries.get()),
             view -> unguarded(view, log));
@@ -100,22 +114,21 @@ public final class Views {
     definitions.committed(changes);
     erasures.committed(changes);
     expiries.committed(changes);
+    if (views.isEmpty()) {
+      fresh.clear();
+    } else if (fresh.committed(changes)) {
+      onBacklog.run();
+    }
   }
 
-  private boolean commit(RowChanges changes, long readIn) {
+  /** The listener is told when many entries wait for the views. It must not block. */
+  void onBacklog(Runnable listener) {
+    onBacklog = listener;
+  }
+
+  private boolean isStillIn(long readIn) {
     try {
-      return writer
-          .submit(
-              Operation.local(
-                  batch -> {
-                    if (generation.getAsLong() != readIn) {
-                      return false;
-                    }
-                    batch.attach(changes);
-                    return true;
-                  }),
-              changes.weight())
-          .join();
+      return writer.submit(Operation.local(batch -> generation.getAsLong() == readIn), 0).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
@@ -221,7 +234,7 @@ public final class Views {
   }
 
   /**
-   * Takes one step for each view, and deletes some rows of former ones. Only one thread at a time
+   * Takes one step for each view, and deletes the indexes of former ones. Only one thread at a time
    * may call it. Without views it costs no query.
    *
    * @return whether more is due at once
@@ -241,15 +254,24 @@ public final class Views {
     for (View view : all) {
       more |= view.advance();
     }
-    // In this order, because a view that is built again leaves its rows to the sweep.
-    boolean applied = all.stream().allMatch(view -> view.hasApplied(due));
-    if (source.directory().sweep()) {
-      return true;
+    boolean endsRound = !more;
+    for (View view : all) {
+      more |= view.maintain(endsRound);
     }
-    if (applied) {
+    all.stream()
+        .filter(View::isServed)
+        .map(View::cursor)
+        .reduce(VersionVector::minimum)
+        .ifPresentOrElse(fresh::forget, fresh::clear);
+    if (all.stream().allMatch(view -> view.hasPurged(due))) {
       cleared = new Cleared(all.isEmpty() ? now : null, due);
     }
     return more;
+  }
+
+  /** Commits what the views have read. Call it when the background work has stopped. */
+  public void flush() {
+    views.values().forEach(View::flush);
   }
 
   private Set<String> servedNames() {

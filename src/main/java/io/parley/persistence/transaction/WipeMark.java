@@ -5,7 +5,6 @@ import io.parley.replica.BodyChange;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
-import io.parley.view.rows.RowChanges;
 import jakarta.persistence.EntityManager;
 import java.util.Optional;
 import java.util.UUID;
@@ -34,8 +33,6 @@ public enum WipeMark {
         || changes.entries().stream().anyMatch(WipeMark::isErased)
         || changes.attached(BodyChange.class).stream().anyMatch(c -> isErased(c.entry()))) {
       REQUESTS.set(em);
-      FILES.set(em);
-    } else if (changes.attached(RowChanges.class).stream().anyMatch(RowChanges::erases)) {
       FILES.set(em);
     }
   }

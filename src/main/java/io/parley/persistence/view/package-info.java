@@ -1,4 +1,4 @@
-/** Stores the rows of views. */
+/** What views need of the database beside their indexes. */
 @NullMarked
 package io.parley.persistence.view;
 

@@ -1,86 +1,210 @@
 package io.parley.view.index;
 
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.LogHead;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.view.Fates;
+import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
+import io.parley.view.columns.ViewIndex;
+import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.rows.Bytes;
-import io.parley.view.rows.Draft;
 import io.parley.view.rows.Key;
-import io.parley.view.rows.SortedRows;
-import io.parley.view.rows.SortedRows.Row;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** What is known of the stored rows of a view. It is read again after any failure. */
+/**
+ * A view's index, and what is known beside its documents. That is kept in memory and in the data of
+ * each commit. After any failure, both are read again from the last commit.
+ */
 final class Build {
+  private static final String FINGERPRINT = "fingerprint";
+  private static final String LOGS = "logs";
+  private static final String PURGED = "purged";
+  private static final String PROGRESS = "progress";
+
+  private static final Comparator<Span.Name> SPAN_ORDER =
+      Comparator.comparing(Span.Name::origin)
+          .thenComparing(Span.Name::stream)
+          .thenComparing(Span.Name::site, Comparator.nullsFirst(Comparator.naturalOrder()));
+
   /** A change of any of these outdates what was read. */
   record Basis(long generation, long narrowed, int zoneRules) {}
 
-  final Keys keys;
+  final ViewIndex index;
   final Basis basis;
   final ViewDefinition view;
   final PendingRemovals removals;
+  final Upkeep upkeep;
   final Map<Part, Counts> counts = new ConcurrentHashMap<>();
-  volatile VersionVector cursor;
+
+  /** By a period's start, the cursor of its last statement that the rows follow. */
+  final Map<Long, VersionVector> settled = new TreeMap<>();
+
+  volatile VersionVector cursor = VersionVector.EMPTY;
   volatile PeriodState state;
-  VersionVector storedCursor;
+
+  /** The erasures that cover no row. Nothing may read the build while it is null. */
+  volatile @Nullable Erasures hidden;
+
+  private final Key fingerprint;
+  private final NavigableMap<Long, Map<Span.Name, Span>> spans = new TreeMap<>();
+  private final NavigableMap<Long, Period> periods = new TreeMap<>();
+  private boolean hasNewTraces;
 
   /**
    * @param view has the bounds that apply if the build is empty
+   * @param erasures all that there are
    */
-  Build(Keys keys, Basis basis, ViewDefinition view, SortedRows rows, Erasures erasures) {
-    this.keys = keys;
+  Build(ViewIndex index, Key fingerprint, Basis basis, ViewDefinition view, Erasures erasures) {
+    this.index = index;
+    this.fingerprint = fingerprint;
     this.basis = basis;
-    boolean allApplied =
-        rows.get(keys.erasures()).filter(hash -> Arrays.equals(hash, hashOf(erasures))).isPresent();
-    this.removals = new PendingRemovals(rows, keys, allApplied ? erasures : Erasures.NONE);
-    for (Row row : rows.range(keys.counts(), keys.counts().end(), Integer.MAX_VALUE)) {
-      counts.put(Part.read(suffix(row, keys.counts())), Counts.decode(row.content()));
+    this.state = PeriodState.initial(view.closed());
+    Map<String, String> data = index.committed();
+    if (!data.isEmpty()) {
+      read(reader(data, PROGRESS));
     }
-    Map<Origin, Long> read = new HashMap<>();
-    for (Row row : rows.range(keys.cursors(), keys.cursors().end(), Integer.MAX_VALUE)) {
-      read.put(suffix(row, keys.cursors()).origin(), new Bytes.Reader(row.content()).natural());
-    }
-    this.storedCursor = VersionVector.of(read);
-    this.cursor = storedCursor;
-    this.state =
-        rows.get(keys.periodState())
-            .map(PeriodState::decode)
-            .orElse(PeriodState.initial(view.closed()));
+    Erasures purged =
+        Long.toString(erasures.hash).equals(data.get(PURGED)) ? erasures : Erasures.NONE;
+    this.removals = new PendingRemovals(index, purged);
+    this.upkeep = new Upkeep(index, cursor, purged);
     this.view = view.with(state.bounds());
   }
 
-  private static Bytes.Reader suffix(Row row, Key prefix) {
-    return new Bytes.Reader(row.key().without(prefix).bytes());
+  /** Whether a commit was made with this fingerprint, and from logs that these ones continue. */
+  static boolean fits(Map<String, String> data, Key fingerprint, ReplicaState logs) {
+    if (!fingerprint.toString().equals(data.get(FINGERPRINT))) {
+      return false;
+    }
+    for (Bytes.Reader in = reader(data, LOGS); in.hasMore(); ) {
+      OriginState now = logs.of(in.origin());
+      long version = in.natural();
+      long size = in.natural();
+      Hash root = Hash.of(in.key().bytes());
+      if (now.version() < version
+          || now.log().size() < size
+          || (now.log().size() == size && !now.log().root().equals(root))) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  private static byte[] hashOf(Erasures erasures) {
-    return new Bytes.Writer().fixed(erasures.hash).toBytes();
+  private static Bytes.Reader reader(Map<String, String> data, String name) {
+    return new Bytes.Reader(Base64.getDecoder().decode(Objects.requireNonNull(data.get(name))));
   }
 
-  /** Adds its progress to a commit. */
-  void store(Draft draft, VersionVector next, PeriodState nextState) {
-    Map<Origin, Long> moved = next.above(storedCursor);
-    draft.load(moved.keySet().stream().map(keys::cursor).toList());
-    moved.forEach(
-        (origin, version) ->
-            draft.put(keys.cursor(origin), new Bytes.Writer().natural(version).toBytes()));
-    if (removals.isEmpty()) {
-      putChanged(draft, keys.erasures(), hashOf(removals.taken().erasures()));
+  private static String text(Bytes.Writer out) {
+    return Base64.getEncoder().encodeToString(out.toBytes());
+  }
+
+  /**
+   * The data of a commit.
+   *
+   * @param purged the erasures of which its files hold nothing
+   */
+  Map<String, String> data(ReplicaState logs, Erasures purged) {
+    Bytes.Writer heads = new Bytes.Writer();
+    cursor
+        .asMap()
+        .forEach(
+            (origin, version) -> {
+              LogHead head = logs.of(origin).head();
+              heads.origin(origin).natural(version).natural(head.size()).bytes(head.root().bytes());
+            });
+    return Map.of(
+        FINGERPRINT, fingerprint.toString(),
+        LOGS, text(heads),
+        PURGED, Long.toString(purged.hash),
+        PROGRESS, text(progress()));
+  }
+
+  private Bytes.Writer progress() {
+    Bytes.Writer out = new Bytes.Writer().vector(cursor).bytes(state.encode());
+    out.natural(counts.size());
+    counts.forEach((part, its) -> part.write(out).bytes(its.encode()));
+    out.natural(settled.size());
+    settled.forEach((period, upTo) -> out.fixed(period).vector(upTo));
+    spans().forEach(span -> out.bytes(span.encode()));
+    return out;
+  }
+
+  private void read(Bytes.Reader in) {
+    cursor = in.vector();
+    state = PeriodState.decode(in.key().bytes());
+    for (int left = in.count(); left > 0; left--) {
+      counts.put(Part.read(in), Counts.decode(in.key().bytes()));
     }
-    if (view.period() != null) {
-      putChanged(draft, keys.periodState(), nextState.encode());
+    for (int left = in.count(); left > 0; left--) {
+      settled.put(in.fixed(), in.vector());
+    }
+    while (in.hasMore()) {
+      change(List.of(Span.decode(in.key().bytes())));
     }
   }
 
-  private static void putChanged(Draft draft, Key key, byte[] content) {
-    if (!Arrays.equals(content, draft.get(key))) {
-      draft.put(key, content);
+  /**
+   * Removes rows of about this weight that the pending erasures and expiries cover.
+   *
+   * @param unguarded see {@link Indexer.Source#unguarded}
+   */
+  void remove(int weight, long unguarded, Upkeep.Data data) {
+    Collection<PendingRemovals.Removal> removed = removals.next(weight);
+    RowWriter writer = new RowWriter(this);
+    writer.remove(removed, unguarded);
+    writer.finish();
+    if (removed.stream().anyMatch(one -> one.erasure() == null)) {
+      upkeep.expired();
     }
+    // After a crash, the log could not tell the periods of these entries again.
+    hasNewTraces |= view.period() != null && !removed.isEmpty();
+    if (hasNewTraces && removals.isEmpty()) {
+      upkeep.flush(cursor, data);
+      hasNewTraces = false;
+    }
+  }
+
+  /** As {@link ViewDefinition#periodAt}, which is too slow for each row. For the writing thread. */
+  Period periodAt(long time) {
+    Map.Entry<Long, Period> known = periods.floorEntry(time);
+    if (known != null && known.getValue().has(time)) {
+      return known.getValue();
+    }
+    Period period = view.periodAt(time);
+    periods.put(period.start(), period);
+    return period;
+  }
+
+  synchronized void change(Collection<Span> changes) {
+    for (Span change : changes) {
+      Map<Span.Name, Span> its =
+          spans.computeIfAbsent(change.period(), first -> new TreeMap<>(SPAN_ORDER));
+      if (its.merge(change.name(), change, Span::plus).fates().equals(Fates.NONE)) {
+        its.remove(change.name());
+      }
+    }
+  }
+
+  /** The earliest period first. */
+  synchronized List<Span> spans() {
+    return spans.values().stream().flatMap(its -> its.values().stream()).toList();
+  }
+
+  synchronized List<Span> spans(long period) {
+    return List.copyOf(spans.getOrDefault(period, Map.of()).values());
   }
 
   Counts counts(Predicate<String> streams) {

@@ -1,92 +1,89 @@
 package io.parley.view.index;
 
+import io.parley.replica.Stamp;
 import io.parley.view.Sighting;
 import io.parley.view.index.ViewRow.Identified;
 import io.parley.view.index.ViewRow.Status;
-import io.parley.view.rows.Bytes;
-import io.parley.view.rows.Key;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A view's entries with one identity. The log's order decides, unless a statement has decided. */
 final class Copies {
-  private static final Status[] STATUSES = Status.values();
+  private static final Comparator<Copy> LOG_ORDER =
+      Comparator.<Copy>comparingLong(copy -> copy.row.stamp().timestamp())
+          .thenComparing(copy -> copy.row.stamp().origin());
 
-  /**
-   * @param pinned the status that a statement has given it
-   */
-  private record Copy(Key position, Identified identified, @Nullable Status pinned) {}
+  /** A row while a step changes it. */
+  static final class Copy {
+    /** What the index has; null for a new row. */
+    final @Nullable ViewRow stored;
+
+    private final @Nullable Status storedPin;
+    ViewRow row;
+
+    /** The status that a statement has given it. */
+    @Nullable Status pinned;
+
+    boolean removed;
+
+    private Copy(@Nullable ViewRow stored, ViewRow row, @Nullable Status pinned) {
+      this.stored = stored;
+      this.storedPin = pinned;
+      this.row = row;
+      this.pinned = pinned;
+    }
+
+    static Copy added(ViewRow row) {
+      return new Copy(null, row, null);
+    }
+
+    static Copy stored(ViewRow row, @Nullable Status pinned) {
+      return new Copy(row, row, pinned);
+    }
+
+    boolean isChanged() {
+      return stored == null
+          || removed
+          || pinned != storedPin
+          || row.status() != stored.status()
+          || row.copied() != stored.copied();
+    }
+  }
 
   private final List<Copy> copies = new ArrayList<>(1);
 
-  Copies(byte @Nullable [] stored) {
-    for (var in = new Bytes.Reader(stored == null ? new byte[0] : stored); in.hasMore(); ) {
-      int pinned = in.count();
-      copies.add(
-          new Copy(in.key(), Identified.read(in), pinned == 0 ? null : STATUSES[pinned - 1]));
-    }
+  /** Call {@link #decide} after the last one. */
+  void add(Copy copy) {
+    copies.add(copy);
   }
 
-  void add(Key position, Identified identified) {
-    copies.add(new Copy(position, identified, null));
-    copies.sort((one, other) -> inLogOrder(one.position().bytes(), other.position().bytes()));
+  Optional<Copy> find(Stamp stamp) {
+    return copies.stream().filter(copy -> copy.row.stamp().equals(stamp)).findFirst();
   }
 
-  /** After the event's time, a position has the log's order, inverted. */
-  private static int inLogOrder(byte[] one, byte[] other) {
-    return Arrays.compareUnsigned(other, Long.BYTES, other.length, one, Long.BYTES, one.length);
-  }
-
-  void remove(Key position) {
-    copies.removeIf(copy -> copy.position().equals(position));
-  }
-
-  /** Fixes the status of a copy, whichever others come or go. */
-  void pin(Key position, Status status) {
-    copies.replaceAll(
-        copy ->
-            copy.position().equals(position)
-                ? new Copy(position, copy.identified(), status)
-                : copy);
-  }
-
-  /** In the log's order. */
-  List<Key> positions() {
-    return copies.stream().map(Copy::position).toList();
+  void remove(Copy copy) {
+    copies.remove(copy);
+    decide();
   }
 
   boolean hasContentOf(Sighting other) {
-    return copies.stream()
-        .anyMatch(one -> one.identified().sighting().content() == other.content());
+    return copies.stream().anyMatch(one -> one.row.sighting().content() == other.content());
   }
 
-  /** By position. */
-  Map<Key, Status> statuses() {
-    Map<Key, Status> statuses = new HashMap<>();
-    List<Sighting> earlier = new ArrayList<>();
+  /** Gives each copy its status. */
+  void decide() {
+    copies.sort(LOG_ORDER);
+    List<Sighting> earlier = new ArrayList<>(copies.size());
     for (Copy copy : copies) {
-      Status pinned = copy.pinned();
-      statuses.put(copy.position(), pinned == null ? copy.identified().status(earlier) : pinned);
-      earlier.add(copy.identified().sighting());
+      Identified identified = Objects.requireNonNull(copy.row.identified());
+      Status pinned = copy.pinned;
+      copy.row =
+          copy.row.with(pinned == null ? identified.status(earlier) : pinned, copies.size() > 1);
+      earlier.add(identified.sighting());
     }
-    return statuses;
-  }
-
-  /** Null if there is none. */
-  @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
-  byte @Nullable [] encode() {
-    Bytes.Writer out = new Bytes.Writer();
-    for (Copy copy : copies) {
-      Status pinned = copy.pinned();
-      copy.identified()
-          .write(
-              out.natural(pinned == null ? 0 : pinned.ordinal() + 1)
-                  .bytes(copy.position().bytes()));
-    }
-    return copies.isEmpty() ? null : out.toBytes();
   }
 }

@@ -1,129 +1,105 @@
 package io.parley.view.index;
 
-import io.parley.crdt.InvalidInputException;
 import io.parley.view.Measure;
-import io.parley.view.ViewLimits;
+import io.parley.view.query.Extent;
+import io.parley.view.query.Label;
 import io.parley.view.query.Selection;
-import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
-import io.parley.view.rows.Bytes;
-import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The first groups of one window. It drops later ones, so its memory is that of one page. */
+/** The first groups of a page of totals. It drops later ones, so its memory is that of one page. */
 final class Groups {
   private static final Comparator<@Nullable String> TEXTS =
       Comparator.nullsFirst(Comparator.naturalOrder());
 
-  private static final class Group {
-    final Sums sums;
-    final Map<Integer, Set<Key>> distinct = new HashMap<>();
-
-    Group(List<Measure> measures) {
-      sums = new Sums(measures);
+  /**
+   * Names a group.
+   *
+   * @param start of its window, or {@link Label#ALWAYS}
+   */
+  record Name(long start, List<@Nullable String> texts) implements Comparable<Name> {
+    @Override
+    public int compareTo(Name other) {
+      int order = Long.compare(start, other.start);
+      for (int i = 0; order == 0 && i < texts.size(); i++) {
+        order = TEXTS.compare(texts.get(i), other.texts.get(i));
+      }
+      return order;
     }
   }
 
   private final List<Measure> measures;
   private final TotalsQuery query;
-  private final List<Integer> unique;
-  private final @Nullable List<@Nullable String> after;
+  private final long first;
+  private final @Nullable Name after;
   private final int max;
-  private final TreeMap<List<@Nullable String>, Group> groups = new TreeMap<>(Groups::compare);
-  private int distinct;
+  final NavigableMap<Name, Sums> sums = new TreeMap<>();
 
   /** The least group that was dropped. */
-  private @Nullable List<@Nullable String> dropped;
+  private @Nullable Name dropped;
 
   /**
-   * @param after the last group of the page before
+   * @param first the start of the first window
+   * @param after the last group of the page before, if that is of the first window
    */
   Groups(
-      List<Measure> measures, TotalsQuery query, @Nullable List<@Nullable String> after, int max) {
+      List<Measure> measures,
+      TotalsQuery query,
+      long first,
+      @Nullable List<@Nullable String> after,
+      int max) {
     this.measures = measures;
     this.query = query;
-    this.unique =
-        query.values().stream().filter(i -> measures.get(i).kind() == Measure.Kind.UNIQUE).toList();
-    this.after = after;
+    this.first = first;
+    this.after = after == null ? null : new Name(first, after);
     this.max = max;
   }
 
-  private static int compare(List<@Nullable String> one, List<@Nullable String> other) {
-    for (int i = 0; i < one.size(); i++) {
-      int order = TEXTS.compare(one.get(i), other.get(i));
-      if (order != 0) {
-        return order;
-      }
+  /** Lets an action add to the sums of a cell's groups, as far as they are in the page. */
+  void add(Label label, Consumer<Sums> action) {
+    if (label.start() < first || (dropped != null && label.start() > dropped.start())) {
+      return;
     }
-    return 0;
+    forEachName(
+        label,
+        name -> {
+          if ((after == null || name.compareTo(after) > 0)
+              && (dropped == null || name.compareTo(dropped) < 0)) {
+            action.accept(sums.computeIfAbsent(name, one -> new Sums(measures)));
+            if (sums.size() > max) {
+              dropped = sums.pollLastEntry().getKey();
+            }
+          }
+        });
   }
 
-  void add(Cell cell) {
-    forEach(
-        cell.stream(),
-        cell.site(),
-        cell.key(),
-        cell.fields(),
-        group -> group.sums.add(cell.sums()));
-  }
-
-  void add(ViewRow row) {
-    forEach(
-        row.stream(),
-        row.site(),
-        row.reading().key(),
-        row.reading().fields(),
-        group -> add(group, row));
-    while (distinct > ViewLimits.DISTINCT) {
-      if (groups.size() == 1) {
-        throw new InvalidInputException(
-            ("A group has more than %d unique values, which is the limit. Ask for a shorter window,"
-                    + " or leave the value out with the parameter values")
-                .formatted(ViewLimits.DISTINCT));
-      }
-      dropLast();
+  /**
+   * The groups of a cell, if the query selects it. An entry is in a group for each element of an
+   * array, unless the query names one.
+   */
+  void forEachName(Label label, Consumer<Name> action) {
+    if (!query.selection().matches(label.stream(), label.site(), label.key(), label.fields())) {
+      return;
     }
-  }
-
-  private void add(Group group, ViewRow row) {
-    group.sums.add(row);
-    for (int index : unique) {
-      Set<Key> seen = group.distinct.computeIfAbsent(index, first -> new HashSet<>());
-      for (String value : row.reading().values().get(index)) {
-        distinct += seen.add(new Bytes.Writer().text(value).toHash(Keys.LONG_HASH)) ? 1 : 0;
-      }
-    }
-  }
-
-  /** An entry is in a group for each element of an array, unless the query names one. */
-  private void forEach(
-      String stream,
-      @Nullable String site,
-      @Nullable String key,
-      List<List<String>> fields,
-      Consumer<Group> action) {
-    List<List<String>> choices = new ArrayList<>();
+    List<List<String>> choices = new ArrayList<>(query.by().size());
     int combinations = 1;
     for (int index : query.by()) {
       String fixed =
           switch (index) {
-            case Selection.STREAM -> stream;
-            case Selection.SITE -> site;
-            case Selection.KEY -> key;
+            case Selection.STREAM -> label.stream();
+            case Selection.SITE -> label.site();
+            case Selection.KEY -> label.key();
             default -> query.selection().fields().get(index);
           };
       List<String> choice =
-          fixed != null ? List.of(fixed) : index < 0 ? List.of() : fields.get(index);
+          fixed != null ? List.of(fixed) : index < 0 ? List.of() : label.fields().get(index);
       choices.add(choice);
       combinations *= Math.max(1, choice.size());
     }
@@ -136,42 +112,28 @@ final class Groups {
           rest /= choice.size();
         }
       }
-      offer(Arrays.asList(texts), action);
+      action.accept(new Name(label.start(), Arrays.asList(texts)));
     }
   }
 
-  private void offer(List<@Nullable String> texts, Consumer<Group> action) {
-    if ((after == null || compare(texts, after) > 0)
-        && (dropped == null || compare(texts, dropped) < 0)) {
-      action.accept(groups.computeIfAbsent(texts, first -> new Group(measures)));
-      if (groups.size() > max) {
-        dropLast();
-      }
-    }
+  /** The group that follows the page; null if there is none. */
+  @Nullable Name next() {
+    return dropped;
   }
 
-  private void dropLast() {
-    Map.Entry<List<@Nullable String>, Group> last = groups.pollLastEntry();
-    dropped = last.getKey();
-    last.getValue().distinct.values().forEach(seen -> distinct -= seen.size());
+  /** The cells that can still change the page. */
+  Extent extent() {
+    return new Extent(
+        first, keyOf(after), dropped == null ? Long.MAX_VALUE : dropped.start(), keyOf(dropped));
   }
 
-  /** Whether the window has groups after these. */
-  boolean hasMore() {
-    return dropped != null;
+  /** The cells of the groups from one to another. */
+  Extent extent(Name from, Name to) {
+    return new Extent(from.start(), keyOf(from), to.start(), keyOf(to));
   }
 
-  List<Total> totals(long start, long end) {
-    List<Total> totals = new ArrayList<>();
-    groups.forEach(
-        (texts, group) -> {
-          List<@Nullable String> values = new ArrayList<>();
-          for (int index : query.values()) {
-            Set<Key> seen = group.distinct.get(index);
-            values.add(seen == null ? group.sums.text(index) : Integer.toString(seen.size()));
-          }
-          totals.add(new Total(start, end, texts, values));
-        });
-    return totals;
+  /** Null unless the groups are in the order of their keys. */
+  private @Nullable String keyOf(@Nullable Name name) {
+    return name == null || query.by().indexOf(Selection.KEY) != 0 ? null : name.texts().get(0);
   }
 }

@@ -5,23 +5,22 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
-import io.parley.replica.ErasureCell;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.view.ClosedBounds;
 import io.parley.view.ViewDefinition;
+import io.parley.view.columns.ViewIndex;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.rows.Bytes;
-import io.parley.view.rows.Draft;
 import io.parley.view.rows.Key;
-import io.parley.view.rows.RowChanges;
-import io.parley.view.rows.SortedRows;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -32,31 +31,40 @@ import org.jspecify.annotations.Nullable;
  * archive, and of its final statements. The order in which they arrive therefore changes no total
  * (I24).
  *
- * <p>Only one thread at a time may call {@link #step} and {@link #apply}. The other methods are
- * thread-safe.
+ * <p>Only one thread at a time may call {@link #step}, {@link #apply}, {@link #maintain}, {@link
+ * #secure} and {@link #flush}. The other methods are thread-safe.
  */
 public final class Indexer {
-  /** The writer commits a step, so this limits how long appends wait for it. */
-  private static final int STEP_ROWS = 8192;
+  /** A query waits for the step that is under way; see {@link RowWriter#weightOf}. */
+  private static final int STEP_WEIGHT = 16_384;
 
   private static final int PAGE_ENTRIES = 1024;
 
   private static final long STEP_BYTES = 1 << 20;
 
-  /** A cursor that has passed only other writes is stored after this many of them. */
-  private static final long UNSTORED_VERSIONS = 65_536;
+  /** Port: the entries of the latest commits, from memory. */
+  @FunctionalInterface
+  public interface Fresh {
+    /** The first of {@link LogIndex#entries}; none if only the log can tell. */
+    List<Entry> entries(EntryFilter filter, Origin origin, long after, long upTo, int max);
+  }
 
   /**
    * What it needs of the node.
    *
    * @param log reads through to the archive
+   * @param rewrites how often the store has removed or moved the end of a log
+   * @param stillIn whether the store has a generation, once the writer has finished what it is
+   *     doing
    * @param unguarded for a view's name, the timestamp up to which entries may have expired without
    *     waiting for its statements
    */
   public record Source(
-      SortedRows rows,
       Directory directory,
       LogIndex log,
+      Fresh fresh,
+      LongSupplier rewrites,
+      LongPredicate stillIn,
       Supplier<ReplicaState> state,
       Supplier<RemovalSet> removals,
       ToLongFunction<String> unguarded) {}
@@ -77,8 +85,7 @@ public final class Indexer {
 
   private final Source source;
   private volatile @Nullable Build build;
-  private volatile Erasures applied = Erasures.NONE;
-  private volatile @Nullable Keys filled;
+  private volatile boolean filled;
 
   /** Null until the statements have been read. A build keeps the bounds that it has until then. */
   private volatile @Nullable ClosedBounds bounds;
@@ -101,7 +108,7 @@ public final class Indexer {
     this.source = source;
   }
 
-  /** Makes at most one commit of rows. Removals go first, so they never wait for the archive. */
+  /** Adds or removes some rows. Removals go first, so they never wait for the archive. */
   public Step step(VersionVector target) {
     long generation = source.log().generation();
     RemovalSet removals = source.removals().get();
@@ -110,6 +117,8 @@ public final class Indexer {
     boolean known = now != null && !doubtful && now.basis.equals(basis) && isServing(now);
     doubtful = true;
     if (now == null || !known) {
+      // A database that was opened again may lack the pages that were not committed.
+      outdated |= now != null && now.index.isDamaged() && now.basis.generation() == generation;
       now = load(basis, removals.erasures(), outdated);
       if (now != null && !hasBounds(now)) {
         now = load(basis, removals.erasures(), true);
@@ -122,9 +131,12 @@ public final class Indexer {
     }
     now.removals.take(removals, now.counts.keySet());
     if (!now.removals.isEmpty()) {
-      return remove(now);
+      long unguarded = view.period() == null ? 0 : source.unguarded().applyAsLong(name);
+      now.remove(4 * STEP_WEIGHT, unguarded, dataOf(now));
+      doubtful = false;
+      return Step.MORE;
     }
-    applied = removals.erasures();
+    now.hidden = removals.erasures();
     // A read of the log that fails changes nothing.
     doubtful = false;
     return add(now, removals, target);
@@ -144,7 +156,7 @@ public final class Indexer {
   }
 
   private boolean isServing(Build now) {
-    return !retired && hasBounds(now) && source.directory().isOpen(now.keys);
+    return !retired && hasBounds(now) && now.index.isOpen();
   }
 
   private boolean hasBounds(Build now) {
@@ -159,25 +171,26 @@ public final class Indexer {
             .text(view.json().toString())
             .fixed(defined)
             .fixed(basis.zoneRules())
-            .natural(source.rows().rewrites())
+            .natural(source.rewrites().getAsLong())
             .fixed(erasures.narrowed)
             .toHash(Keys.LONG_HASH);
-    Keys keys =
-        source.directory().open(name, fingerprint, fresh, basis.generation(), () -> retired);
-    return keys == null ? null : new Build(keys, basis, definition(), source.rows(), erasures);
-  }
-
-  private Step remove(Build now) {
-    Draft draft = new Draft(source.rows());
-    RowWriter writer = new RowWriter(now.view, now.keys, draft);
-    boolean erasing = now.removals.isErasing();
-    Map<Key, Optional<ErasureCell>> removed = now.removals.next(now.counts.keySet(), STEP_ROWS);
-    writer.remove(removed, view.period() == null ? 0 : source.unguarded().applyAsLong(name));
-    if (erasing && !removed.isEmpty()) {
-      draft.erases();
+    ReplicaState logs = source.state().get();
+    ViewIndex index =
+        source
+            .directory()
+            .open(name, data -> !fresh && Build.fits(data, fingerprint, logs), () -> retired);
+    if (index == null) {
+      return null;
     }
-    commit(now, draft, writer, now.cursor, now.state);
-    return Step.MORE;
+    if (index.committed().isEmpty()) {
+      filled = false;
+      outdated = false;
+      // The number of rewrites must not be newer than the state from which the log is read.
+      if (!source.stillIn().test(basis.generation())) {
+        return null;
+      }
+    }
+    return new Build(index, fingerprint, basis, definition(), erasures);
   }
 
   private Step add(Build now, RemovalSet removals, VersionVector target) {
@@ -192,15 +205,19 @@ public final class Indexer {
       intake.passCut();
     }
     boolean waiting = false;
-    int rowsLeft = STEP_ROWS;
+    int weightLeft = STEP_WEIGHT;
     long bytesLeft = STEP_BYTES;
     for (Origin origin : end.above(start).keySet()) {
-      if (rowsLeft <= 0 || bytesLeft <= 0) {
+      if (weightLeft <= 0 || bytesLeft <= 0) {
         break;
       }
-      int max = Math.min(PAGE_ENTRIES, rowsLeft--);
+      int max = Math.min(PAGE_ENTRIES, weightLeft--);
       List<Entry> page =
-          source.log().search(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
+          source.fresh().entries(filter, origin, start.get(origin), end.get(origin), max);
+      if (page.isEmpty()) {
+        page =
+            source.log().search(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
+      }
       if (page.isEmpty()) {
         passed.put(origin, end.get(origin));
       }
@@ -213,70 +230,103 @@ public final class Indexer {
         }
         passed.put(origin, entry.version());
         bytesLeft -= entry.weight();
-        rowsLeft -= filter.matches(entry) ? intake.take(entry) : 0;
-        if (rowsLeft <= 0) {
+        weightLeft -= filter.matches(entry) ? intake.take(entry) : 0;
+        if (weightLeft <= 0 || bytesLeft <= 0) {
           break;
         }
       }
     }
     VersionVector cursor = start.merge(VersionVector.of(passed));
-    if (intake.isEmpty() && now.storedCursor.lacks(cursor) < UNSTORED_VERSIONS) {
-      now.cursor = cursor;
-    } else {
-      Draft draft = new Draft(source.rows());
-      RowWriter writer = new RowWriter(now.view, now.keys, draft);
-      intake.writeTo(writer);
-      commit(now, draft, writer, cursor, intake.state());
+    doubtful = true;
+    RowWriter writer = new RowWriter(now);
+    intake.writeTo(writer);
+    writer.finish();
+    if (intake.hasUncounted() && view.period() != null) {
+      now.upkeep.mayExpire();
     }
+    now.state = intake.state();
+    now.cursor = cursor;
+    doubtful = false;
     if (now.cursor.covers(end)) {
-      filled = now.keys;
+      filled = true;
       return Step.DONE;
     }
     return waiting && passed.isEmpty() ? Step.WAITING : Step.MORE;
   }
 
-  /** Makes at most one commit. Returns false if the ruling has not taken effect. */
+  /** Returns false if the ruling has not taken effect. It lasts from the next commit on. */
   public boolean apply(ViewReader readFrom, Ruling ruling) {
     Build now = readFrom.build;
-    if (doubtful || !now.equals(build) || now.basis.generation() != source.log().generation()) {
+    if (!isWritable(now)) {
       return false;
     }
-    Draft draft = new Draft(source.rows());
-    RowWriter writer = new RowWriter(now.view, now.keys, draft);
-    PeriodState state = now.state;
+    if (ruling instanceof Ruling.Compared compared) {
+      // Until a commit stores it, a restart only repeats the comparison.
+      now.state = now.state.following(now.state.statement(), now.state.serial(), compared.upTo());
+      return true;
+    }
+    doubtful = true;
+    RowWriter writer = new RowWriter(now);
     if (ruling instanceof Ruling.Pin pin) {
       writer.pin(pin.rows());
     } else if (ruling instanceof Ruling.Forget forget) {
       writer.periods.forget(forget.period(), forget.traces());
     } else if (ruling instanceof Ruling.Settle settle) {
-      writer.periods.settle(settle.period(), settle.cursor());
-      state = state.following(settle.statement(), settle.serial(), settle.compared());
-    } else if (ruling instanceof Ruling.Compared compared) {
-      // The next commit stores it. Until then, a restart only repeats the comparison.
-      now.state = state.following(state.statement(), state.serial(), compared.upTo());
-      return true;
+      now.settled.put(settle.period().start(), settle.cursor());
+      now.state = now.state.following(settle.statement(), settle.serial(), settle.compared());
     } else {
       outdated = true;
-      doubtful = true;
       return false;
     }
-    commit(now, draft, writer, now.cursor, state);
-    return !doubtful;
+    writer.finish();
+    now.upkeep.mayExpire();
+    doubtful = false;
+    return true;
   }
 
-  private void commit(
-      Build now, Draft draft, RowWriter writer, VersionVector cursor, PeriodState state) {
-    doubtful = true;
-    Map<Part, Counts> counts = writer.finish(now.counts);
-    now.store(draft, cursor, state);
-    RowChanges changes = draft.changes();
-    if (changes.isEmpty() || source.directory().commit(now.keys, changes, now.basis.generation())) {
-      now.state = state;
-      now.counts.putAll(counts);
-      now.counts.values().removeIf(Counts.NONE::equals);
-      now.cursor = cursor;
-      now.storedCursor = cursor;
-      doubtful = false;
+  private boolean isWritable(Build now) {
+    return !doubtful
+        && now.equals(build)
+        && now.index.isOpen()
+        && now.basis.generation() == source.log().generation();
+  }
+
+  private Upkeep.Data dataOf(Build now) {
+    return purged -> now.data(source.state().get(), purged);
+  }
+
+  /**
+   * Commits and purges as far as that is due, and returns whether more is.
+   *
+   * @param endsRound see {@link Upkeep#step}
+   */
+  public boolean maintain(boolean endsRound) {
+    Build now = build;
+    Erasures hidden = now == null ? null : now.hidden;
+    return now != null
+        && hidden != null
+        && isWritable(now)
+        && now.upkeep.step(now.cursor, hidden, endsRound, dataOf(now));
+  }
+
+  /**
+   * Commits what the rows know of entries that retention need not wait for, and the rulings (I21).
+   * Returns false if the rows are no longer the current ones.
+   */
+  public boolean secure(ViewReader readFrom) {
+    Build now = readFrom.build;
+    boolean writable = isWritable(now);
+    if (writable) {
+      now.upkeep.secure(now.cursor, dataOf(now));
+    }
+    return writable;
+  }
+
+  /** Commits all changes, so that the next start need not read them from the log. */
+  public void flush() {
+    Build now = build;
+    if (now != null && isWritable(now)) {
+      now.upkeep.flush(now.cursor, dataOf(now));
     }
   }
 
@@ -305,7 +355,21 @@ public final class Indexer {
 
   /** Whether these erasures cover no row of the current build. */
   public boolean hasApplied(Erasures erasures) {
-    return !retired && applied.includes(erasures);
+    Build now = build;
+    Erasures hidden = now == null ? null : now.hidden;
+    return !retired && hidden != null && hidden.includes(erasures);
+  }
+
+  /** Whether the database's rows hold nothing of the view that these erasures cover. */
+  public boolean hasPurged(Erasures erasures) {
+    Build now = build;
+    return !retired && (now == null ? Erasures.NONE : now.upkeep.swept).includes(erasures);
+  }
+
+  /** The size of its index. It costs no query. */
+  public long bytes() {
+    Build now = build;
+    return now == null ? 0 : now.index.bytes();
   }
 
   /** The counts of the selected streams. It costs no query. */
@@ -316,15 +380,14 @@ public final class Indexer {
 
   /** Whether the current build has ever reached the end of the log since the node's start. */
   public boolean isFilled() {
-    Build now = build;
-    return now != null && now.keys.equals(filled);
+    return filled;
   }
 
   /** Reads the current build; empty unless that has read the log this far. */
   public Optional<ViewReader> reader(VersionVector reached) {
     return Optional.ofNullable(build)
         .filter(now -> now.cursor.covers(reached.minimum(source.state().get().version())))
-        .filter(this::hasBounds)
-        .map(now -> new ViewReader(now, source.rows(), source.directory()));
+        .filter(now -> now.hidden != null && hasBounds(now))
+        .map(ViewReader::new);
   }
 }

@@ -21,6 +21,7 @@ final class Intake {
   private final List<ViewRow> added = new ArrayList<>();
   private final List<ViewRow> erased = new ArrayList<>();
   private PeriodState state;
+  private boolean uncounted;
 
   Intake(Build build, RemovalSet removals, Function<Entry, IdWindow> windows) {
     this.build = build;
@@ -30,7 +31,10 @@ final class Intake {
     this.state = build.state;
   }
 
-  /** Takes an entry of the view's streams, and returns about how many stored rows it changes. */
+  /**
+   * Takes an entry of the view's streams, and returns the {@link RowWriter#weightOf weight} of its
+   * row.
+   */
   int take(Entry entry) {
     boolean counts = entry.hasBody() && !removals.covers(entry);
     if (!counts && (build.view.period() == null || StatementStreams.includes(entry.stream()))) {
@@ -40,7 +44,8 @@ final class Intake {
       Optional<Reading> reading = reader.read(entry);
       reading.ifPresent(
           one -> (counts ? added : erased).add(ViewRow.of(build.view, entry, one, windows)));
-      return reading.map(RowWriter::rowsOf).orElse(0);
+      uncounted |= !counts || reading.isEmpty();
+      return reading.map(RowWriter::weightOf).orElse(0);
     }
     Absence absence = entry.absence();
     state =
@@ -57,8 +62,9 @@ final class Intake {
     }
   }
 
-  boolean isEmpty() {
-    return added.isEmpty() && erased.isEmpty() && state.equals(build.state);
+  /** Whether it has read an entry of the view's streams that gets no row. */
+  boolean hasUncounted() {
+    return uncounted || !state.equals(build.state);
   }
 
   void writeTo(RowWriter writer) {

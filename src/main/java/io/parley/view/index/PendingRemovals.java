@@ -3,54 +3,55 @@ package io.parley.view.index;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
+import io.parley.replica.Stamp;
+import io.parley.view.columns.Newest;
+import io.parley.view.columns.Snapshot;
+import io.parley.view.columns.ViewIndex;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.index.RemovalSet.Expiries;
 import io.parley.view.rows.Key;
-import io.parley.view.rows.SortedRows;
-import io.parley.view.rows.SortedRows.Row;
+import io.parley.view.rows.Position;
+import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows that new erasures and expiries cover. It assumes that each result is committed, so
+ * Finds the rows that new erasures and expiries cover. It assumes that each result is written, so
  * replace it after a failure.
  */
 final class PendingRemovals {
-  private static final int CHUNK = 64;
+  /** What a search counts as, even if it finds nothing to remove. */
+  private static final int SEARCH_WEIGHT = 16;
 
-  /** What a chunk counts as, even if it has nothing to remove. */
-  private static final int QUERY_ROWS = 16;
+  /** A search takes no more rows than would fit the step if they had this weight. */
+  private static final int ROW_WEIGHT = 16;
 
-  private final SortedRows rows;
-  private final Keys keys;
+  /**
+   * @param erasure null if the row has expired
+   */
+  record Removal(ViewRow row, @Nullable ErasureCell erasure) {}
+
+  private final ViewIndex index;
   private final Deque<ErasureCell> erasures = new ArrayDeque<>();
   private final Deque<Map.Entry<Part, ExpiryCell>> expiries = new ArrayDeque<>();
   private RemovalSet taken;
 
-  /** Where the first erasure and the first expiry go on. */
+  /** The position at which the first erasure goes on. */
   private @Nullable Key erasing;
-
-  private @Nullable Key expiring;
 
   /**
    * @param applied the erasures that cover no row
    */
-  PendingRemovals(SortedRows rows, Keys keys, Erasures applied) {
-    this.rows = rows;
-    this.keys = keys;
+  PendingRemovals(ViewIndex index, Erasures applied) {
+    this.index = index;
     this.taken = new RemovalSet(applied, Expiries.NONE);
-  }
-
-  /** The records that cover no row once nothing is pending. */
-  RemovalSet taken() {
-    return taken;
   }
 
   boolean isEmpty() {
@@ -58,6 +59,7 @@ final class PendingRemovals {
   }
 
   /** Queues the records that are new. */
+  @SuppressWarnings("ReferenceEquality") // The same object has the same records.
   void take(RemovalSet now, Set<Part> parts) {
     RemovalSet before = taken;
     taken = now;
@@ -74,69 +76,64 @@ final class PendingRemovals {
     }
   }
 
-  boolean isErasing() {
-    return !erasures.isEmpty();
+  /** The next rows for {@link RowWriter#remove}, which have about this weight. */
+  Collection<Removal> next(int weight) {
+    Map<Stamp, Removal> found = new LinkedHashMap<>();
+    return index.read(
+        snapshot -> {
+          boolean more = false;
+          for (int left = weight; left > 0 && !more && !isEmpty(); left -= SEARCH_WEIGHT) {
+            ErasureCell erasure = erasures.peekFirst();
+            int max = left / ROW_WEIGHT + 1;
+            List<ViewRow> rows = erasure == null ? expire(snapshot, max) : erase(snapshot, max);
+            for (ViewRow row : rows) {
+              found.putIfAbsent(row.stamp(), new Removal(row, erasure));
+              left -= RowWriter.weightOf(row.reading());
+            }
+            // A search would find the same rows again until they are removed.
+            more = rows.size() == max || erasing != null;
+          }
+          return found.values();
+        });
   }
 
-  /** The next entries for {@link RowWriter#remove}, which have about {@code max} stored rows. */
-  Map<Key, Optional<ErasureCell>> next(Set<Part> parts, int max) {
-    Map<Key, Optional<ErasureCell>> found = new LinkedHashMap<>();
-    for (int left = max; left > 0 && !isEmpty(); left -= QUERY_ROWS) {
-      Optional<ErasureCell> erasure = Optional.ofNullable(erasures.peekFirst());
-      List<ViewRow> covered = isErasing() ? erase(parts) : expire();
-      for (ViewRow row : covered) {
-        found.putIfAbsent(row.position(), erasure);
-        left -= RowWriter.rowsOf(row.reading());
-      }
-    }
-    return found;
-  }
-
-  private List<ViewRow> erase(Set<Part> parts) {
+  private List<ViewRow> erase(Snapshot snapshot, int max) throws IOException {
     ErasureCell erasure = erasures.getFirst();
     EntryRef entry = erasure.entry();
-    List<Key> positions;
+    List<ViewRow> rows;
     if (entry != null) {
-      List<Key> refs =
-          parts.stream()
-              .filter(part -> part.origin().equals(entry.origin()))
-              .map(part -> keys.ref(part, entry.version()))
-              .toList();
-      positions = contents(rows.get(refs));
+      rows = Documents.rows(snapshot.named(List.of(Keys.row(entry.origin(), entry.version()))));
     } else {
-      Key term = keys.keyed(erasure.target());
-      List<Row> postings = rows.range(erasing == null ? term : erasing, term.end(), CHUNK);
-      positions = postings.stream().map(row -> row.key().without(term)).toList();
-      erasing = postings.size() < CHUNK ? null : postings.get(CHUNK - 1).key().next();
+      var query =
+          new Newest.Query(
+              List.of(Keys.keyed(erasure.target())), false, any -> true, Long.MIN_VALUE);
+      Key start = erasing == null ? Position.before(Long.MAX_VALUE) : erasing;
+      rows = Documents.rows(Newest.find(snapshot, query, start, max));
+      erasing = rows.size() < max ? null : rows.get(max - 1).position().next();
     }
     if (erasing == null) {
       erasures.removeFirst();
     }
-    return read(positions, row -> row.isErasedBy(erasure));
+    return rows.stream().filter(row -> row.isErasedBy(erasure)).toList();
   }
 
-  private List<ViewRow> expire() {
+  private List<ViewRow> expire(Snapshot snapshot, int max) throws IOException {
     Part part = expiries.getFirst().getKey();
     ExpiryCell expiry = expiries.getFirst().getValue();
-    Key end = keys.ref(part, expiry.upTo().version() + 1);
-    List<Row> refs = rows.range(expiring == null ? keys.refs(part) : expiring, end, CHUNK);
-    List<ViewRow> covered = read(contents(refs), row -> expiry.covers(row.stamp()));
-    // Timestamps grow with versions, so no row is covered after one that is not.
-    expiring = covered.size() < CHUNK ? null : refs.get(CHUNK - 1).key().next();
-    if (expiring == null) {
+    long version = expiry.upTo().version();
+    List<ViewRow> rows =
+        Documents.rows(
+            snapshot.upTo(
+                Keys.part(part),
+                Keys.row(part.origin(), 0),
+                Keys.row(part.origin(), version),
+                version,
+                expiry.latest() == 0 ? Long.MAX_VALUE : expiry.latest(),
+                max));
+    if (rows.size() < max) {
       expiries.removeFirst();
     }
-    return covered;
-  }
-
-  private static List<Key> contents(List<Row> refs) {
-    return refs.stream().map(row -> new Key(row.content())).toList();
-  }
-
-  private List<ViewRow> read(List<Key> positions, Predicate<ViewRow> covered) {
-    return rows.get(positions.stream().map(keys.rows()::plus).toList()).stream()
-        .map(row -> ViewRow.decode(row.content()))
-        .filter(covered)
-        .toList();
+    // The fate of a row can depend on which of its copies are still there.
+    return rows.stream().sorted(Comparator.comparingLong(row -> row.stamp().version())).toList();
   }
 }

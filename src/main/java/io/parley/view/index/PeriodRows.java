@@ -7,23 +7,28 @@ import io.parley.replica.Stamp;
 import io.parley.view.Fate;
 import io.parley.view.Fates;
 import io.parley.view.Period;
+import io.parley.view.columns.Newest;
+import io.parley.view.columns.Snapshot;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
-import io.parley.view.rows.SortedRows;
-import io.parley.view.rows.SortedRows.Row;
+import io.parley.view.rows.Position;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a view by period, whatever their status. The view may advance meanwhile. */
+/**
+ * Reads the rows of a view by period, whatever their status. The view may advance between two
+ * calls. For one thread.
+ */
 public final class PeriodRows {
-  private static final int CHUNK = 2048;
+  private static final int CHUNK = 8192;
 
   /**
    * The rows of one origin, stream and site in one period. A removal does not narrow the bounds.
@@ -47,6 +52,13 @@ public final class PeriodRows {
       long last,
       long earliest,
       long latest) {
+    /** What tells it from the others. */
+    record Name(long period, Origin origin, String stream, @Nullable String site) {}
+
+    Name name() {
+      return new Name(period, origin, stream, site);
+    }
+
     static Span of(
         long period, Stamp stamp, String stream, @Nullable String site, Fates present, Fates gone) {
       return new Span(
@@ -114,13 +126,37 @@ public final class PeriodRows {
   }
 
   private final Build build;
-  private final Keys keys;
-  private final SortedRows rows;
+
+  /** While a scan is under way, all reads see the rows that it sees. */
+  private @Nullable Snapshot scanned;
 
   public PeriodRows(ViewReader reader) {
     this.build = reader.build;
-    this.keys = reader.keys;
-    this.rows = reader.rows;
+  }
+
+  /** Work on a snapshot. */
+  @FunctionalInterface
+  private interface Scan {
+    void run(Snapshot snapshot) throws IOException;
+  }
+
+  private void read(Scan scan) {
+    Snapshot outer = scanned;
+    try {
+      build.index.read(
+          outer,
+          snapshot -> {
+            scanned = snapshot;
+            scan.run(snapshot);
+            return true;
+          });
+    } finally {
+      scanned = outer;
+    }
+  }
+
+  private static Consumer<List<byte[]>> decoding(Consumer<List<ViewRow>> action) {
+    return chunk -> action.accept(Documents.rows(chunk));
   }
 
   public PeriodState state() {
@@ -134,55 +170,42 @@ public final class PeriodRows {
 
   /** Of all periods, the earliest first. */
   public List<Span> spans() {
-    return spans(keys.spans());
+    return build.spans();
   }
 
   public List<Span> spans(Period period) {
-    return spans(keys.spans(period.start()));
-  }
-
-  private List<Span> spans(Key prefix) {
-    List<Span> spans = new ArrayList<>();
-    chunks(
-        prefix, prefix.end(), chunk -> chunk.forEach(row -> spans.add(Span.decode(row.content()))));
-    return spans;
-  }
-
-  private void chunks(Key from, Key to, Consumer<List<Row>> action) {
-    for (Key at = from; ; ) {
-      List<Row> chunk = rows.range(at, to, CHUNK);
-      action.accept(chunk);
-      if (chunk.size() < CHUNK) {
-        return;
-      }
-      at = chunk.get(CHUNK - 1).key().next();
-    }
+    return build.spans(period.start());
   }
 
   /**
    * Reads a period in chunks.
    *
-   * @param key null for all rows. Otherwise those of other keys may be among them too
+   * @param key null for all rows, in any order. Otherwise the newest come first, and those of other
+   *     keys may be among them too
    */
   public void forEach(Period period, @Nullable String key, Consumer<List<ViewRow>> action) {
-    List<Key> terms = key == null ? List.of() : List.of(keys.keyed(ErasureCell.hashOf(key)));
-    RowScan scan =
-        new RowScan(rows, keys, terms, Keys.before(period.end()), Keys.before(period.start()));
-    while (scan.hasMore()) {
-      action.accept(scan.next(CHUNK));
+    if (key == null) {
+      read(snapshot -> snapshot.forEachRow(period.start(), period.end(), decoding(action)));
+      return;
     }
+    List<Key> terms = List.of(Keys.keyed(ErasureCell.hashOf(key)));
+    var query = new Newest.Query(terms, false, any -> true, period.start());
+    read(
+        snapshot -> {
+          for (Key at = Position.before(period.end()); ; ) {
+            List<ViewRow> chunk = Documents.rows(Newest.find(snapshot, query, at, CHUNK));
+            action.accept(chunk);
+            if (chunk.size() < CHUNK) {
+              return;
+            }
+            at = chunk.get(CHUNK - 1).position().next();
+          }
+        });
   }
 
   /** Reads the rows of a period that a cursor does not cover, in chunks. */
   public void forEachAfter(Period period, VersionVector cursor, Consumer<List<ViewRow>> action) {
-    ends(spans(period))
-        .above(cursor)
-        .forEach(
-            (origin, last) ->
-                listed(
-                    keys.inPeriod(period.start(), origin, cursor.get(origin) + 1),
-                    keys.inPeriod(period.start(), origin, last + 1),
-                    action));
+    between(cursor, ends(spans(period)), period.start(), period.end(), action);
   }
 
   /** The greatest versions in some spans. */
@@ -194,44 +217,44 @@ public final class PeriodRows {
   /** Reads the rows of all periods between two cursors, in chunks. */
   public void forEachBetween(
       VersionVector after, VersionVector upTo, Consumer<List<ViewRow>> action) {
-    for (Part part : build.counts.keySet()) {
-      long from = after.get(part.origin());
-      long to = upTo.get(part.origin());
-      if (from < to) {
-        listed(keys.ref(part, from + 1), keys.ref(part, to + 1), action);
-      }
-    }
+    between(after, upTo, Long.MIN_VALUE, Long.MAX_VALUE, action);
   }
 
-  private void listed(Key from, Key to, Consumer<List<ViewRow>> action) {
-    chunks(from, to, chunk -> action.accept(at(chunk.stream().map(row -> new Key(row.content())))));
+  private void between(
+      VersionVector after, VersionVector upTo, long from, long to, Consumer<List<ViewRow>> action) {
+    Map<Origin, Long> ends = upTo.above(after);
+    if (!ends.isEmpty()) {
+      read(
+          snapshot -> {
+            for (Origin origin : ends.keySet()) {
+              snapshot.forEachNamed(
+                  Keys.row(origin, after.get(origin) + 1),
+                  Keys.row(origin, upTo.get(origin) + 1),
+                  from,
+                  to,
+                  decoding(action));
+            }
+          });
+    }
   }
 
   /** Reads the traces of the entries that were gone before a statement had read them, in chunks. */
   public void forEachTrace(Period period, Consumer<List<Trace>> action) {
-    traces(keys.traces(period.start()), action);
+    if (spans(period).stream().anyMatch(span -> !span.gone().equals(Fates.NONE))) {
+      traces(Keys.traces(period.start()), action);
+    }
   }
 
   /** Reads the traces of counted entries that were erased, unless by their key in the view. */
   public void forEachErased(Period period, Consumer<List<Trace>> action) {
-    traces(keys.erasedTraces(period.start()), action);
+    traces(Keys.erasedTraces(period.start()), action);
   }
 
-  private void traces(Key prefix, Consumer<List<Trace>> action) {
-    chunks(
-        prefix,
-        prefix.end(),
-        chunk -> action.accept(chunk.stream().map(row -> Trace.decode(row.content())).toList()));
-  }
-
-  List<ViewRow> at(Stream<Key> positions) {
-    return get(positions.map(keys.rows()::plus).toList()).stream()
-        .map(row -> ViewRow.decode(row.content()))
-        .toList();
-  }
-
-  private List<Row> get(Collection<Key> wanted) {
-    return wanted.isEmpty() ? List.of() : rows.get(wanted);
+  private void traces(Key term, Consumer<List<Trace>> action) {
+    read(
+        snapshot ->
+            snapshot.forEachTrace(
+                term, chunk -> action.accept(chunk.stream().map(Trace::decode).toList())));
   }
 
   /** All copies of those rows that have any, by identity. */
@@ -241,16 +264,19 @@ public final class PeriodRows {
   }
 
   Map<Key, List<ViewRow>> withIdentities(Stream<Key> wanted) {
-    List<Key> identities = wanted.distinct().map(keys::identity).toList();
+    Set<Key> identities = wanted.collect(Collectors.toSet());
     Map<Key, List<ViewRow>> copies = new HashMap<>();
-    for (ViewRow copy :
-        at(
-            get(identities).stream()
-                .flatMap(row -> new Copies(row.content()).positions().stream()))) {
-      Key identity = copy.identity();
-      if (identity != null) {
-        copies.computeIfAbsent(identity, first -> new ArrayList<>()).add(copy);
-      }
+    if (!identities.isEmpty()) {
+      long[] hashes = identities.stream().mapToLong(Keys::bits).toArray();
+      read(
+          snapshot -> {
+            for (ViewRow copy : Documents.rows(snapshot.withIdentities(hashes))) {
+              Key identity = copy.identity();
+              if (identity != null && identities.contains(identity)) {
+                copies.computeIfAbsent(identity, first -> new ArrayList<>()).add(copy);
+              }
+            }
+          });
     }
     return copies;
   }

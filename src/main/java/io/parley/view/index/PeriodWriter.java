@@ -6,67 +6,61 @@ import io.parley.view.Fate;
 import io.parley.view.Fates;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
+import io.parley.view.columns.Document;
 import io.parley.view.index.PeriodRows.Span;
-import io.parley.view.rows.Bytes;
-import io.parley.view.rows.Draft;
 import io.parley.view.rows.Key;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the spans and traces of a view's periods in one commit. Without periods it does nothing.
- */
+/** Keeps the spans and traces of a view's periods in one step. Without periods it does nothing. */
 final class PeriodWriter {
+  private final Build build;
   private final ViewDefinition view;
-  private final Keys keys;
-  private final Draft draft;
-  private final Map<Key, Span> spans = new HashMap<>();
-  private final Map<Long, VersionVector> settled = new HashMap<>();
+  private final Map<Span.Name, Span> spans = new HashMap<>();
   private @Nullable Period last;
 
-  PeriodWriter(ViewDefinition view, Keys keys, Draft draft) {
-    this.view = view;
-    this.keys = keys;
-    this.draft = draft;
+  /** The traces for the step's write. */
+  final List<Document> added = new ArrayList<>();
+
+  final List<Key> deleted = new ArrayList<>();
+
+  PeriodWriter(Build build) {
+    this.build = build;
+    this.view = build.view;
   }
 
   private long periodOf(ViewRow row) {
     if (last == null || !last.has(row.reading().time())) {
-      last = view.periodAt(row.reading().time());
+      last = build.periodAt(row.reading().time());
     }
     return last.start();
   }
 
-  /** Where the row's position is listed in its period. */
-  List<Key> listing(ViewRow row) {
-    return view.period() == null
-        ? List.of()
-        : List.of(keys.inPeriod(periodOf(row), row.stamp().origin(), row.stamp().version()));
-  }
-
-  void count(ViewRow row, boolean added) {
+  void count(ViewRow row, int change) {
     if (view.period() != null) {
-      Fates change = Fates.of(row.status().fate(), added ? 1 : -1);
-      change(Span.of(periodOf(row), row.stamp(), row.stream(), row.site(), change, Fates.NONE));
+      Fates fates = Fates.of(row.status().fate(), change);
+      change(Span.of(periodOf(row), row.stamp(), row.stream(), row.site(), fates, Fates.NONE));
     }
   }
 
   private void change(Span span) {
-    spans.merge(
-        keys.span(span.period(), new Part(span.origin(), span.stream()), span.site()),
-        span,
-        Span::plus);
+    spans.merge(span.name(), span, Span::plus);
   }
 
   /** Takes note of a row that has left the view with this fate, unless a statement has read it. */
   void gone(ViewRow row, Fate fate) {
-    if (view.period() != null && !row.ref().isCoveredBy(settled(periodOf(row)))) {
+    if (view.period() == null) {
+      return;
+    }
+    long period = periodOf(row);
+    if (!row.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY))) {
       Trace trace = Trace.of(row, fate);
-      draft.insert(keys.traces(periodOf(row)).plus(Keys.of(row.stamp())), trace.encode());
-      count(periodOf(row), trace, 1);
+      added.add(Documents.of(trace, Keys.traces(period), period));
+      count(period, trace, 1);
     }
   }
 
@@ -76,9 +70,9 @@ final class PeriodWriter {
     boolean hidesLine =
         erasure.entry() == null && Objects.equals(row.entryKey(), row.reading().key());
     if (view.period() != null && row.status() == ViewRow.Status.COUNTED && !hidesLine) {
-      draft.insert(
-          keys.erasedTraces(periodOf(row)).plus(Keys.of(row.stamp())),
-          Trace.ofErased(row, erasure.absence().time()).encode());
+      long period = periodOf(row);
+      Trace trace = Trace.ofErased(row, erasure.absence().time());
+      added.add(Documents.of(trace, Keys.erasedTraces(period), period));
     }
   }
 
@@ -93,38 +87,18 @@ final class PeriodWriter {
             Fates.of(trace.fate(), change)));
   }
 
-  private VersionVector settled(long period) {
-    return settled.computeIfAbsent(
-        period,
-        start -> {
-          byte[] stored = draft.get(keys.settled(start));
-          return stored == null ? VersionVector.EMPTY : new Bytes.Reader(stored).vector();
-        });
-  }
-
-  void settle(Period period, VersionVector cursor) {
-    draft.put(keys.settled(period.start()), new Bytes.Writer().vector(cursor).toBytes());
-  }
-
+  /** Deletes those of the traces that still exist. */
   void forget(Period period, List<Trace> traces) {
-    Key prefix = keys.traces(period.start());
-    draft.load(traces.stream().map(one -> prefix.plus(Keys.of(one.stamp()))).toList());
-    for (Trace trace : traces) {
-      Key key = prefix.plus(Keys.of(trace.stamp()));
-      if (draft.get(key) != null) {
-        draft.delete(key);
-        count(period.start(), trace, -1);
-      }
+    Key term = Keys.traces(period.start());
+    List<Key> names = traces.stream().map(one -> Keys.trace(term, one.stamp())).toList();
+    for (byte[] content : build.index.read(snapshot -> snapshot.named(names))) {
+      Trace trace = Trace.decode(content);
+      deleted.add(Keys.trace(term, trace.stamp()));
+      count(period.start(), trace, -1);
     }
   }
 
   void finish() {
-    draft.load(spans.keySet());
-    spans.forEach(
-        (key, change) -> {
-          byte[] content = draft.get(key);
-          Span span = content == null ? change : change.plus(Span.decode(content));
-          draft.put(key, span.fates().equals(Fates.NONE) ? null : span.encode());
-        });
+    build.change(spans.values());
   }
 }

@@ -3,213 +3,161 @@ package io.parley.view.index;
 import io.parley.replica.ErasureCell;
 import io.parley.view.Fate;
 import io.parley.view.Reading;
-import io.parley.view.ViewDefinition;
+import io.parley.view.columns.Document;
+import io.parley.view.index.Copies.Copy;
 import io.parley.view.index.ViewRow.Status;
-import io.parley.view.rows.Draft;
 import io.parley.view.rows.Key;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/** Adds and removes rows in one commit, together with their postings, copies, sums and counts. */
+/** Collects the rows that one step adds, changes and removes, and then writes them together. */
 final class RowWriter {
-  private static final byte[] POSTING = new byte[0];
+  private final Build build;
+  private final Map<Key, Copies> identities = new HashMap<>();
 
-  private record Summand(Key key, Cell empty, ViewRow row, boolean added) {}
+  /** All rows that may change. */
+  private final List<Copy> touched = new ArrayList<>();
 
-  private final ViewDefinition view;
-  private final Keys keys;
-  private final Draft draft;
-  private final List<Summand> summands = new ArrayList<>();
-  private final Map<Part, Counts> counted = new HashMap<>();
   final PeriodWriter periods;
 
-  RowWriter(ViewDefinition view, Keys keys, Draft draft) {
-    this.view = view;
-    this.keys = keys;
-    this.draft = draft;
-    this.periods = new PeriodWriter(view, keys, draft);
+  RowWriter(Build build) {
+    this.build = build;
+    this.periods = new PeriodWriter(build);
   }
 
-  /** At most about how many stored rows change with one entry. */
-  static int rowsOf(Reading reading) {
-    return 7 + reading.fields().stream().mapToInt(List::size).sum();
+  /** About how many terms and columns the document of an entry has. */
+  static int weightOf(Reading reading) {
+    int weight = 7;
+    for (List<String> texts : reading.fields()) {
+      weight += texts.size();
+    }
+    return weight;
   }
 
   void add(List<ViewRow> added) {
-    draft.load(identities(added.stream()));
-    for (ViewRow one : added) {
-      Key position = one.position();
-      Map<Key, Status> statuses =
-          changeCopies(
-              one, copies -> copies.add(position, Objects.requireNonNull(one.identified())));
-      ViewRow row = one.with(statuses.getOrDefault(position, Status.COUNTED), statuses.size() > 1);
-      periods.listing(row).forEach(key -> draft.insert(key, position.bytes()));
-      draft.insert(keys.rows().plus(position), row.encode());
-      draft.insert(keys.ref(row.part(), row.stamp().version()), position.bytes());
-      terms(row).forEach(term -> draft.insert(term.plus(position), POSTING));
-      count(row, true);
+    load(added);
+    for (ViewRow row : added) {
+      Copy copy = Copy.added(row);
+      touched.add(copy);
+      copiesOf(row).ifPresent(copies -> copies.add(copy));
     }
+    identities.values().forEach(Copies::decide);
   }
 
   /**
-   * Removes rows by their positions, each with its erasure, or without one if it has expired.
+   * Removes rows, each with its erasure, or without one if it has expired.
    *
    * @param unguarded see {@link Indexer.Source#unguarded}
    */
-  void remove(Map<Key, Optional<ErasureCell>> removed, long unguarded) {
-    Set<Key> positions = removed.keySet();
-    draft.load(positions.stream().map(keys.rows()::plus).toList());
-    draft.load(identities(positions.stream().map(this::row)));
-    for (Map.Entry<Key, Optional<ErasureCell>> one : removed.entrySet()) {
-      Key position = one.getKey();
+  void remove(Collection<PendingRemovals.Removal> removed, long unguarded) {
+    // A row without copies needs no lookup.
+    load(removed.stream().map(PendingRemovals.Removal::row).filter(ViewRow::copied).toList());
+    for (PendingRemovals.Removal removal : removed) {
+      Optional<Copies> copies = copiesOf(removal.row()).filter(all -> removal.row().copied());
+      Copy copy =
+          copies.isPresent()
+              ? copies.get().find(removal.row().stamp()).orElseThrow()
+              : alone(removal.row());
       // An earlier removal may have changed its status.
-      ViewRow row = row(position);
-      draft.delete(keys.rows().plus(position));
-      draft.delete(keys.ref(row.part(), row.stamp().version()));
-      periods.listing(row).forEach(draft::delete);
-      terms(row).forEach(term -> draft.delete(term.plus(position)));
-      count(row, false);
-      changeCopies(row, copies -> copies.remove(position));
-      one.getValue()
-          .ifPresentOrElse(
-              erasure -> periods.erased(row, erasure),
-              () -> periods.gone(row, expired(row, unguarded)));
+      ViewRow row = copy.row;
+      copy.removed = true;
+      copies.ifPresent(all -> all.remove(copy));
+      ErasureCell erasure = removal.erasure();
+      if (erasure == null) {
+        boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
+        periods.gone(row, repeated ? Fate.REPEATED : expired(row, unguarded));
+      } else {
+        periods.erased(row, erasure);
+      }
     }
   }
 
+  private Copy alone(ViewRow row) {
+    Copy copy = Copy.stored(row, null);
+    touched.add(copy);
+    return copy;
+  }
+
   /** The fate of a row that has expired before a statement has read it. */
-  private Fate expired(ViewRow row, long unguarded) {
-    Key identity = row.identity();
-    if (row.copied()
-        && identity != null
-        && new Copies(draft.get(keys.identity(identity))).hasContentOf(row.sighting())) {
-      return Fate.REPEATED;
-    }
+  private static Fate expired(ViewRow row, long unguarded) {
     if (row.status() != Status.COUNTED) {
       return row.status().fate();
     }
     // If retention has waited, the row repeats one whose statement the rows do not follow yet.
-    return identity != null && row.stamp().timestamp() > unguarded ? Fate.REPEATED : Fate.LOST;
+    return row.identity() != null && row.stamp().timestamp() > unguarded
+        ? Fate.REPEATED
+        : Fate.LOST;
   }
 
   /** See {@link Ruling.Pin}. A row may have been removed meanwhile. */
   void pin(List<ViewRow> rows) {
-    draft.load(identities(rows.stream()));
-    rows.forEach(row -> changeCopies(row, copies -> copies.pin(row.position(), row.status())));
-  }
-
-  private ViewRow row(Key position) {
-    return ViewRow.decode(
-        Objects.requireNonNull(draft.get(keys.rows().plus(position)), "a view's row is missing"));
-  }
-
-  private List<Key> identities(Stream<ViewRow> rows) {
-    return rows.flatMap(row -> Stream.ofNullable(row.identity())).map(keys::identity).toList();
-  }
-
-  /** Gives the row's other copies their new statuses, and returns the statuses of all. */
-  private Map<Key, Status> changeCopies(ViewRow row, Consumer<Copies> change) {
-    Key identity = row.identity();
-    if (identity == null) {
-      return Map.of();
+    load(rows);
+    for (ViewRow row : rows) {
+      copiesOf(row)
+          .flatMap(copies -> copies.find(row.stamp()))
+          .ifPresent(copy -> copy.pinned = row.status());
     }
-    Key key = keys.identity(identity);
-    Copies copies = new Copies(draft.get(key));
-    Map<Key, Status> before = copies.statuses();
-    change.accept(copies);
-    draft.put(key, copies.encode());
-    Map<Key, Status> after = copies.statuses();
-    after.forEach(
-        (position, status) -> {
-          Status was = before.get(position);
-          if (was != null && (was != status || (before.size() > 1) != (after.size() > 1))) {
-            ViewRow other = row(position);
-            ViewRow changed = other.with(status, after.size() > 1);
-            draft.put(keys.rows().plus(position), changed.encode());
-            if (was != status) {
-              count(other, false);
-              count(changed, true);
-            }
-          }
-        });
-    return after;
+    identities.values().forEach(Copies::decide);
   }
 
-  /** The prefixes of a row's postings, which do not depend on its status. */
-  private Set<Key> terms(ViewRow row) {
-    Set<Key> terms = new HashSet<>();
-    Stream.concat(Stream.ofNullable(row.entryKey()), Stream.ofNullable(row.reading().key()))
-        .distinct()
-        .forEach(key -> terms.add(keys.keyed(ErasureCell.hashOf(key))));
-    String site = row.site();
-    if (site != null) {
-      terms.add(keys.site(site));
-    }
-    List<List<String>> fields = row.reading().fields();
-    for (int i = 0; i < fields.size(); i++) {
-      for (String value : fields.get(i)) {
-        terms.add(keys.field(i, value));
+  private Optional<Copies> copiesOf(ViewRow row) {
+    return Optional.ofNullable(row.identity()).map(identities::get);
+  }
+
+  /** Reads the stored rows with the identities of these. Call it at most once. */
+  private void load(List<ViewRow> rows) {
+    for (ViewRow row : rows) {
+      Key identity = row.identity();
+      if (identity != null) {
+        identities.computeIfAbsent(identity, first -> new Copies());
       }
     }
-    return terms;
-  }
-
-  /** Adds or removes all that depends on a row's status. */
-  private void count(ViewRow row, boolean added) {
-    counted.merge(row.part(), Counts.of(row.status(), added ? 1 : -1), Counts::plus);
-    periods.count(row, added);
-    if (row.status().isListed()) {
-      Key posting = keys.listed().plus(row.position());
-      if (added) {
-        draft.insert(posting, POSTING);
-      } else {
-        draft.delete(posting);
-      }
-    } else if (row.status() == Status.COUNTED) {
-      for (Grain grain : Grain.values()) {
-        Cell cell = Cell.of(grain, row, view.values());
-        long start = grain.window.start(row.reading().time(), view.zone());
-        summands.add(new Summand(keys.cells(grain, start).plus(cell.id()), cell, row, added));
-      }
+    long[] hashes = identities.keySet().stream().mapToLong(Keys::bits).toArray();
+    for (byte[] content : build.index.withIdentities(hashes)) {
+      Copy copy = Copy.stored(Documents.row(content), Documents.pinned(content));
+      copiesOf(copy.row)
+          .ifPresent(
+              copies -> {
+                copies.add(copy);
+                touched.add(copy);
+              });
     }
   }
 
-  /**
-   * Writes the sums and counts.
-   *
-   * @return the new counts of the parts that have changed
-   */
-  Map<Part, Counts> finish(Map<Part, Counts> before) {
-    draft.load(summands.stream().map(Summand::key).toList());
-    Map<Key, Cell> cells = new HashMap<>();
-    for (Summand one : summands) {
-      Sums sums = cells.computeIfAbsent(one.key(), key -> stored(key, one.empty())).sums();
-      if (one.added()) {
-        sums.add(one.row());
-      } else {
-        sums.remove(one.row());
+  /** Writes the documents, and then the counts and spans, so that those are never ahead. */
+  void finish() {
+    Documents documents = new Documents(build.view);
+    List<Key> deleted = new ArrayList<>(periods.deleted);
+    List<Document> added = new ArrayList<>();
+    Map<Part, Counts> counts = new HashMap<>();
+    for (Copy copy : touched) {
+      ViewRow stored = copy.stored;
+      if (copy.isChanged() && stored != null) {
+        deleted.add(Keys.row(stored.stamp()));
+        count(counts, stored, -1);
+      }
+      if (copy.isChanged() && !copy.removed) {
+        added.add(documents.of(copy.row, copy.pinned));
+        count(counts, copy.row, 1);
+        if (copy.row.status() != Status.COUNTED) {
+          build.upkeep.mayExpire();
+        }
       }
     }
-    cells.forEach((key, cell) -> draft.put(key, cell.sums().count() == 0 ? null : cell.encode()));
+    added.addAll(periods.added);
+    build.upkeep.written(added.size(), deleted.size());
+    build.index.write(deleted, added);
+    counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));
+    counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
     periods.finish();
-    counted.replaceAll((part, change) -> before.getOrDefault(part, Counts.NONE).plus(change));
-    draft.load(counted.keySet().stream().map(keys::counts).toList());
-    counted.forEach(
-        (part, counts) ->
-            draft.put(keys.counts(part), counts.equals(Counts.NONE) ? null : counts.encode()));
-    return counted;
   }
 
-  private Cell stored(Key key, Cell empty) {
-    byte[] content = draft.get(key);
-    return content == null ? empty : Cell.decode(content, view.values());
+  private void count(Map<Part, Counts> counts, ViewRow row, int change) {
+    counts.merge(row.part(), Counts.of(row.status(), change), Counts::plus);
+    periods.count(row, change);
   }
 }

@@ -2,30 +2,19 @@ package io.parley.view.index;
 
 import io.parley.view.Measure;
 import io.parley.view.Measure.Kind;
-import io.parley.view.rows.Bytes;
+import io.parley.view.query.Subtotal;
 import io.parley.view.rows.Key;
 import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The values of some entries, except those that are {@code unique}. The result depends only on
- * which entries it has, and not on what was added and removed before.
+ * which entries it has, and not on their order.
  */
 public final class Sums {
-  /** Of equal numbers, such as 1.0 and 1.00, the one with fewer places is the lesser. */
-  private static final Comparator<BigDecimal> ORDER =
-      Comparator.<BigDecimal>naturalOrder().thenComparingInt(BigDecimal::scale);
-
   private static final class Value {
     @Nullable BigDecimal number;
-
-    /** For a sum: how many numbers have each count of decimal places. It shows the greatest. */
-    final TreeMap<Integer, Long> scales = new TreeMap<>();
 
     @Nullable Key position;
     @Nullable String latest;
@@ -34,7 +23,6 @@ public final class Sums {
   private final List<Measure> measures;
   private final Value[] values;
   private long count;
-  private boolean stale;
 
   public Sums(List<Measure> measures) {
     this.measures = measures;
@@ -48,11 +36,6 @@ public final class Sums {
     return count;
   }
 
-  /** Whether a minimum, maximum or latest value was removed. Only the rows tell the next one. */
-  boolean isStale() {
-    return stale;
-  }
-
   public void add(ViewRow row) {
     count++;
     for (int i = 0; i < values.length; i++) {
@@ -61,12 +44,19 @@ public final class Sums {
         if (kind == Kind.LATEST) {
           offerLatest(values[i], row.position(), text);
         } else if (kind.readsNumbers()) {
-          BigDecimal number = new BigDecimal(text);
-          offer(kind, values[i], number);
-          if (kind == Kind.SUM) {
-            values[i].scales.merge(number.scale(), 1L, Long::sum);
-          }
+          offer(kind, values[i], new BigDecimal(text));
         }
+      }
+    }
+  }
+
+  void add(Subtotal subtotal) {
+    count += subtotal.count();
+    for (Subtotal.Figure figure : subtotal.figures()) {
+      if (figure instanceof Subtotal.Amount amount) {
+        offer(measures.get(amount.index()).kind(), values[amount.index()], amount.number());
+      } else if (figure instanceof Subtotal.Latest latest) {
+        offerLatest(values[latest.index()], latest.position(), latest.text());
       }
     }
   }
@@ -82,61 +72,18 @@ public final class Sums {
       if (more.position != null) {
         offerLatest(value, more.position, more.latest);
       }
-      more.scales.forEach((scale, numbers) -> value.scales.merge(scale, numbers, Long::sum));
     }
   }
 
-  private void offer(Kind kind, Value value, BigDecimal number) {
-    BigDecimal present = value.number;
-    if (kind == Kind.SUM) {
-      value.number = present == null ? number : present.add(number);
-    } else if (!stale
-        && (present == null || (ORDER.compare(number, present) < 0) == (kind == Kind.MIN))) {
-      value.number = number;
-    }
+  private static void offer(Kind kind, Value value, BigDecimal number) {
+    value.number = value.number == null ? number : kind.combine(value.number, number);
   }
 
-  private void offerLatest(Value value, Key position, @Nullable String text) {
-    if (!stale && (value.position == null || position.compareTo(value.position) < 0)) {
+  private static void offerLatest(Value value, Key position, @Nullable String text) {
+    if (value.position == null || position.compareTo(value.position) < 0) {
       value.position = position;
       value.latest = text;
     }
-  }
-
-  /** Removes a row that was added. */
-  void remove(ViewRow row) {
-    count--;
-    for (int i = 0; i < values.length; i++) {
-      Kind kind = measures.get(i).kind();
-      for (String text : row.reading().values().get(i)) {
-        if (kind == Kind.SUM) {
-          subtract(values[i], new BigDecimal(text));
-        } else if (kind == Kind.LATEST) {
-          stale |= row.position().equals(values[i].position);
-        } else if (kind.readsNumbers()) {
-          @SuppressWarnings("BigDecimalEquals") // A result keeps its scale, so 1.0 is not 1.00.
-          boolean isExtreme = new BigDecimal(text).equals(values[i].number);
-          stale |= isExtreme;
-        }
-      }
-    }
-    for (int i = 0; stale && i < values.length; i++) {
-      if (measures.get(i).kind() != Kind.SUM) {
-        // They may be what was erased.
-        values[i] = new Value();
-      }
-    }
-    stale &= count > 0;
-  }
-
-  private static void subtract(Value value, BigDecimal number) {
-    value.scales.compute(number.scale(), (scale, numbers) -> numbers == 1 ? null : numbers - 1);
-    value.number =
-        value.scales.isEmpty()
-            ? null
-            : Objects.requireNonNull(value.number)
-                .subtract(number)
-                .setScale(value.scales.lastKey());
   }
 
   /** One of the view's values; null if no entry has it. */
@@ -153,7 +100,7 @@ public final class Sums {
     return values[index].position;
   }
 
-  /** From each value's {@link #text} and {@link #position}. No row can be removed from it. */
+  /** From each value's {@link #text} and {@link #position}. */
   public static Sums of(
       List<Measure> measures,
       long count,
@@ -168,43 +115,6 @@ public final class Sums {
       } else if (measures.get(i).kind() == Kind.LATEST) {
         sums.values[i].latest = text;
         sums.values[i].position = positions.get(i);
-      }
-    }
-    return sums;
-  }
-
-  Bytes.Writer write(Bytes.Writer out) {
-    out.natural(count).natural(stale ? 1 : 0);
-    for (Value value : values) {
-      BigDecimal number = value.number;
-      out.bytes(number == null ? null : number.unscaledValue().toByteArray());
-      if (number != null) {
-        out.natural(number.scale()).natural(value.scales.size());
-        value.scales.forEach((scale, numbers) -> out.natural(scale).natural(numbers));
-      }
-      out.text(value.latest);
-      if (value.position != null) {
-        out.bytes(value.position.bytes());
-      }
-    }
-    return out;
-  }
-
-  static Sums read(Bytes.Reader in, List<Measure> measures) {
-    Sums sums = new Sums(measures);
-    sums.count = in.natural();
-    sums.stale = in.natural() == 1;
-    for (Value value : sums.values) {
-      byte[] unscaled = in.bytes();
-      if (unscaled != null) {
-        value.number = new BigDecimal(new BigInteger(unscaled), in.count());
-        for (int left = in.count(); left > 0; left--) {
-          value.scales.put(in.count(), in.natural());
-        }
-      }
-      value.latest = in.text();
-      if (value.latest != null) {
-        value.position = in.key();
       }
     }
     return sums;

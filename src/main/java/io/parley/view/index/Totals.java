@@ -1,74 +1,73 @@
 package io.parley.view.index;
 
-import io.parley.replica.ErasureCell;
+import io.parley.crdt.InvalidInputException;
 import io.parley.view.Measure;
+import io.parley.view.ViewDefinition;
+import io.parley.view.ViewLimits;
 import io.parley.view.Window;
+import io.parley.view.columns.Distinct;
+import io.parley.view.columns.Snapshot;
+import io.parley.view.columns.Subtotals;
+import io.parley.view.query.Extent;
+import io.parley.view.query.Label;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
+import io.parley.view.query.Shape;
+import io.parley.view.query.Subtotal;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import io.parley.view.rows.Bytes;
-import io.parley.view.rows.Key;
-import io.parley.view.rows.SortedRows.Row;
+import java.io.IOException;
 import java.nio.BufferUnderflowException;
-import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes one page of totals. It adds up the cells that lie wholly in a window, and reads rows
- * only for what they leave.
+ * Computes one page of totals. One pass finds its groups and sums, and another each unique value.
  */
 final class Totals {
-  private static final int CHUNK = 2048;
-
-  /** A page ends after the window in which it has done the work of reading this many rows (I8). */
-  private static final int MAX_WORK = 1_000_000;
-
-  private static final int WORK_OF_A_QUERY = 50;
-
-  /** For more keys with stale cells, one scan of the window is cheaper than their postings. */
-  private static final int MAX_STALE_KEYS = 64;
-
-  /** The stale cells of one window. */
-  private record Stale(Set<Key> ids, Set<@Nullable String> keys) {}
-
   private final ViewReader reader;
   private final ViewReader.ClosedPeriods closed;
-  private final Keys keys;
-  private final ZoneId zone;
-  private final List<Measure> measures;
+  private final ViewDefinition view;
   private final TotalsQuery query;
   private final Selection selection;
-  private final List<Grain> grains;
-  private final boolean needsExtremes;
-  private long work;
+  private final Shape shape;
+  private long rowsRead;
 
   Totals(ViewReader reader, TotalsQuery query, ViewReader.ClosedPeriods closed) {
     this.closed = closed;
     this.reader = reader;
-    this.keys = reader.keys;
-    this.zone = reader.view.zone();
-    this.measures = reader.view.values();
+    this.view = reader.view;
     this.query = query;
     this.selection = query.selection();
-    List<Measure.Kind> kinds = query.values().stream().map(i -> measures.get(i).kind()).toList();
-    this.needsExtremes = !List.of(Measure.Kind.COUNT, Measure.Kind.SUM).containsAll(kinds);
-    this.grains =
-        kinds.contains(Measure.Kind.UNIQUE)
-            ? List.of()
-            : Grain.serving(
-                selection.needsKey() || query.by().contains(Selection.KEY),
-                selection.needsFields() || query.by().stream().anyMatch(index -> index >= 0));
+    this.shape =
+        new Shape(
+            ViewReader.terms(selection),
+            query.window(),
+            selection.needsKey() || query.by().contains(Selection.KEY),
+            Stream.of(query.by(), selection.fields().keySet(), selection.missing())
+                .flatMap(Collection::stream)
+                .filter(index -> index >= 0)
+                .distinct()
+                .sorted()
+                .toList());
+  }
+
+  /** Reads the rows from one time up to before another. */
+  @FunctionalInterface
+  private interface Range {
+    void read(long from, long to) throws IOException;
   }
 
   /** Where a page begins: at a time, and perhaps after a group of that time's window. */
@@ -101,174 +100,181 @@ final class Totals {
 
   ResultPage<Total> page(@Nullable String after, int limit) {
     Place place = after == null ? new Place(selection.from(), null) : Place.parse(after, query);
-    List<Total> totals = new ArrayList<>();
+    if (place.time() >= selection.to()) {
+      return new ResultPage<>(List.of(), null);
+    }
+    Groups groups = new Groups(view.values(), query, startOf(place.time()), place.after(), limit);
+    return reader.index.read(
+        snapshot -> {
+          addSums(snapshot, groups);
+          List<Groups.Name> names = List.copyOf(groups.sums.keySet());
+          Map<Integer, List<@Nullable String>> unique = new HashMap<>();
+          for (int index : new TreeSet<>(query.values())) {
+            if (view.values().get(index).kind() == Measure.Kind.UNIQUE && !names.isEmpty()) {
+              unique.put(index, countUnique(snapshot, groups, names, index));
+            }
+          }
+          return new ResultPage<>(totals(groups, unique), next(groups));
+        });
+  }
+
+  private long startOf(long time) {
     Window window = query.window();
-    for (OptionalLong first = firstTime(place.time());
-        first.isPresent();
-        first = firstTime(place.time())) {
-      if (totals.size() == limit || work > MAX_WORK) {
-        return new ResultPage<>(totals, place.token());
-      }
-      long start = window == null ? selection.from() : reader.view.start(window, first.getAsLong());
-      long end = window == null ? selection.to() : reader.view.end(window, start);
-      long from = Math.max(start, selection.from());
-      Groups groups =
-          new Groups(
-              measures, query, from <= place.time() ? place.after() : null, limit - totals.size());
-      addWithClosed(groups, from, Math.min(end, selection.to()));
-      totals.addAll(groups.totals(start, end));
-      if (groups.hasMore()) {
-        return new ResultPage<>(
-            totals, new Place(from, totals.get(totals.size() - 1).group()).token());
-      }
-      place = new Place(end, null);
-    }
-    return new ResultPage<>(totals, null);
+    return window == null ? Label.ALWAYS : view.start(window, time);
   }
 
-  /** The first time from this one on that lies in an hour with entries. */
-  private OptionalLong firstTime(long time) {
-    if (time >= selection.to()) {
-      return OptionalLong.empty();
-    }
-    OptionalLong hour = firstWindow(Grain.HOURS, Window.HOUR.start(time, zone), selection.to());
-    return LongStream.concat(
-            hour.stream().map(start -> Math.max(time, start)),
-            closed.periods().tailMap(time).keySet().stream().limit(1).mapToLong(Long::longValue))
-        .min();
+  private long endOf(long start) {
+    Window window = query.window();
+    return window == null ? selection.to() : view.end(window, start);
   }
 
-  private void addWithClosed(Groups groups, long from, long to) {
-    long at = from;
-    for (Map.Entry<Long, Long> period : closed.periods().subMap(from, to).entrySet()) {
-      add(groups, at, period.getKey(), grains);
-      closed
-          .source()
-          .read(
-              period.getKey(),
-              cell -> {
-                ViewReader.requireWithinLimit(++work);
-                if (selection.matches(cell.stream(), cell.site(), cell.key(), cell.fields())) {
-                  groups.add(cell);
-                }
-              },
-              row -> {
-                if (selection.matches(
-                    row.stream(), row.site(), row.reading().key(), row.reading().fields())) {
-                  groups.add(row);
-                }
-              });
-      at = period.getValue();
-    }
-    add(groups, at, to, grains);
-  }
-
-  private OptionalLong firstWindow(Grain grain, long from, long to) {
-    count(0);
-    return reader.rows.range(keys.cells(grain, from), keys.cells(grain, to), 1).stream()
-        .mapToLong(row -> startOf(grain, row))
-        .findFirst();
-  }
-
-  private void count(int rowsOfQuery) {
-    work += WORK_OF_A_QUERY + rowsOfQuery;
-    ViewReader.requireWithinLimit(work);
-  }
-
-  private long startOf(Grain grain, Row cell) {
-    return new Bytes.Reader(cell.key().without(keys.cells(grain)).bytes()).fixed();
-  }
-
-  private void add(Groups groups, long from, long to, List<Grain> usable) {
-    if (from >= to) {
-      return;
-    }
-    if (usable.isEmpty()) {
-      addRows(groups, reader.terms(selection), from, to, row -> true);
-      return;
-    }
-    Grain grain = usable.get(0);
-    List<Grain> finer = usable.subList(1, usable.size());
-    long first = grain.window.start(from, zone) == from ? from : grain.window.end(from, zone);
-    long last = grain.window.start(to, zone);
-    if (first >= last) {
-      add(groups, from, to, finer);
-      return;
-    }
-    add(groups, from, first, finer);
-    addCells(groups, grain, first, last);
-    add(groups, last, to, finer);
-  }
-
-  private void addCells(Groups groups, Grain grain, long from, long to) {
-    Map<Long, Stale> stale = new HashMap<>();
-    Consumer<Row> add =
-        row -> {
-          Cell cell = Cell.decode(row.content(), measures);
-          if (!selection.matches(cell.stream(), cell.site(), cell.key(), cell.fields())) {
-            return;
+  private List<Total> totals(Groups groups, Map<Integer, List<@Nullable String>> unique) {
+    List<Total> totals = new ArrayList<>();
+    groups.sums.forEach(
+        (name, sums) -> {
+          List<@Nullable String> values = new ArrayList<>();
+          for (int index : query.values()) {
+            List<@Nullable String> counts = unique.get(index);
+            values.add(counts == null ? sums.text(index) : counts.get(totals.size()));
           }
-          if (needsExtremes && cell.sums().isStale()) {
-            Stale ofWindow =
-                stale.computeIfAbsent(
-                    startOf(grain, row), start -> new Stale(new HashSet<>(), new HashSet<>()));
-            ofWindow.ids().add(cell.id());
-            ofWindow.keys().add(cell.key());
-          } else {
-            groups.add(cell);
-          }
+          long start = query.window() == null ? selection.from() : name.start();
+          totals.add(new Total(start, endOf(name.start()), name.texts(), values));
+        });
+    return totals;
+  }
+
+  private @Nullable String next(Groups groups) {
+    Groups.Name following = groups.next();
+    if (following == null) {
+      return null;
+    }
+    Groups.Name last = groups.sums.lastKey();
+    return following.start() == last.start()
+        ? new Place(Math.max(last.start(), selection.from()), last.texts()).token()
+        : new Place(endOf(last.start()), null).token();
+  }
+
+  /** Passes over the selected times: the closed periods that are wanted, and the rest. */
+  private void read(Supplier<Extent> wanted, Range open, LongConsumer period) throws IOException {
+    long at = selection.from();
+    for (Map.Entry<Long, Long> one : closed.periods().subMap(at, selection.to()).entrySet()) {
+      if (at < one.getKey()) {
+        open.read(at, one.getKey());
+      }
+      long start = startOf(one.getKey());
+      if (start >= wanted.get().first() && start <= wanted.get().last()) {
+        period.accept(one.getKey());
+      }
+      at = one.getValue();
+    }
+    if (at < selection.to()) {
+      open.read(at, selection.to());
+    }
+  }
+
+  private void addSums(Snapshot snapshot, Groups groups) throws IOException {
+    Subtotals subtotals =
+        new Subtotals(
+            view,
+            shape,
+            query.values(),
+            new Subtotals.Target() {
+              @Override
+              public void add(Subtotal subtotal) {
+                groups.add(subtotal.label(), sums -> sums.add(subtotal));
+              }
+
+              @Override
+              public Extent extent() {
+                return groups.extent();
+              }
+
+              @Override
+              public void count(long rows) {
+                Totals.this.count(rows);
+              }
+            });
+    read(
+        groups::extent,
+        (from, to) -> subtotals.add(snapshot, from, to),
+        period -> {
+          long start = startOf(period);
+          closed
+              .source()
+              .read(
+                  period,
+                  cell -> {
+                    count(1);
+                    groups.add(
+                        new Label(start, cell.stream(), cell.site(), cell.key(), cell.fields()),
+                        sums -> sums.add(cell.sums()));
+                  },
+                  row -> groups.add(labelOf(start, row), sums -> sums.add(row)));
+        });
+  }
+
+  private static Label labelOf(long start, ViewRow row) {
+    return new Label(start, row.stream(), row.site(), row.reading().key(), row.reading().fields());
+  }
+
+  /** Groups that have too many values together are counted in halves. */
+  private List<@Nullable String> countUnique(
+      Snapshot snapshot, Groups groups, List<Groups.Name> names, int index) throws IOException {
+    List<@Nullable String> counts = new ArrayList<>();
+    try {
+      Distinct distinct = distinct(snapshot, groups, names, index);
+      for (int group = 0; group < names.size(); group++) {
+        OptionalInt count = distinct.count(group);
+        counts.add(count.isPresent() ? Integer.toString(count.getAsInt()) : null);
+      }
+    } catch (Distinct.FullException e) {
+      if (names.size() == 1) {
+        throw new InvalidInputException(
+            ("A group has more than %d unique values, which is the limit. Ask for a shorter window,"
+                    + " or leave the value out with the parameter values")
+                .formatted(ViewLimits.UNIQUE),
+            e);
+      }
+      int half = names.size() / 2;
+      counts.addAll(countUnique(snapshot, groups, names.subList(0, half), index));
+      counts.addAll(countUnique(snapshot, groups, names.subList(half, names.size()), index));
+    }
+    return counts;
+  }
+
+  private Distinct distinct(Snapshot snapshot, Groups groups, List<Groups.Name> names, int index)
+      throws IOException {
+    Map<Groups.Name, Integer> numbers = new HashMap<>();
+    names.forEach(name -> numbers.put(name, numbers.size()));
+    Function<Label, int[]> groupsOf =
+        label -> {
+          IntStream.Builder found = IntStream.builder();
+          groups.forEachName(label, name -> found.add(numbers.getOrDefault(name, -1)));
+          return found.build().filter(number -> number >= 0).toArray();
         };
-    if (selection.needsKey()) {
-      for (OptionalLong start = firstWindow(grain, from, to);
-          start.isPresent();
-          start = firstWindow(grain, start.getAsLong() + 1, to)) {
-        Key ofKey = keys.cells(grain, start.getAsLong()).plus(Keys.hash(selection.key()));
-        forEach(ofKey, ofKey.end(), add);
-      }
-    } else {
-      forEach(keys.cells(grain, from), keys.cells(grain, to), add);
-    }
-    stale.forEach((start, cells) -> addStale(groups, grain, start, cells));
+    Distinct distinct = new Distinct(view, index, names.size());
+    Extent extent = groups.extent(names.get(0), names.get(names.size() - 1));
+    read(
+        () -> extent,
+        (from, to) -> count(distinct.add(snapshot, shape, from, to, extent, groupsOf)),
+        period -> {
+          long start = startOf(period);
+          closed
+              .source()
+              .read(
+                  period,
+                  cell -> {},
+                  row -> {
+                    for (int group : groupsOf.apply(labelOf(start, row))) {
+                      distinct.add(group, row.reading().values().get(index));
+                    }
+                  });
+        });
+    return distinct;
   }
 
-  private void forEach(Key from, Key to, Consumer<Row> action) {
-    for (Key at = from; ; ) {
-      List<Row> chunk = reader.rows.range(at, to, CHUNK);
-      count(chunk.size());
-      chunk.forEach(action);
-      if (chunk.size() < CHUNK) {
-        return;
-      }
-      at = chunk.get(CHUNK - 1).key().next();
-    }
-  }
-
-  private void addStale(Groups groups, Grain grain, long start, Stale cells) {
-    long end = grain.window.end(start, zone);
-    Predicate<ViewRow> isStale = row -> cells.ids().contains(Cell.of(grain, row, List.of()).id());
-    if (cells.keys().contains(null) || cells.keys().size() > MAX_STALE_KEYS) {
-      addRows(groups, reader.terms(selection), start, end, isStale);
-      return;
-    }
-    for (String key : cells.keys()) {
-      if (key != null) {
-        List<Key> terms = List.of(keys.keyed(ErasureCell.hashOf(key)));
-        addRows(groups, terms, start, end, isStale.and(row -> key.equals(row.reading().key())));
-      }
-    }
-  }
-
-  private void addRows(
-      Groups groups, List<Key> terms, long from, long to, Predicate<ViewRow> wanted) {
-    RowScan scan = new RowScan(reader.rows, keys, terms, Keys.before(to), Keys.before(from));
-    while (scan.hasMore()) {
-      List<ViewRow> chunk = scan.next(CHUNK);
-      count(chunk.size());
-      for (ViewRow row : chunk) {
-        if (ViewReader.counts(selection, row) && wanted.test(row)) {
-          groups.add(row);
-        }
-      }
-    }
+  private void count(long rows) {
+    rowsRead += rows;
+    ViewReader.requireWithinLimit(rowsRead);
   }
 }

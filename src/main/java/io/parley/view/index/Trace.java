@@ -3,6 +3,7 @@ package io.parley.view.index;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
 import io.parley.view.Fate;
+import io.parley.view.Reading;
 import io.parley.view.rows.Bytes;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -23,7 +24,11 @@ public record Trace(
 
   /** For a counted row, whose group must not return to the totals through a statement. */
   static Trace ofErased(ViewRow row, long time) {
-    int group = groupOf(Cell.of(Grain.DAYS_BY_ALL, row, List.of()));
+    Reading reading = row.reading();
+    int group =
+        groupOf(
+            new Cell(
+                row.stream(), row.site(), reading.key(), reading.fields(), new Sums(List.of())));
     return new Trace(row.stamp(), row.stream(), row.site(), Fate.ERASED, group, time);
   }
 

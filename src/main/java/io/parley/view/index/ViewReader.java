@@ -9,18 +9,22 @@ import io.parley.view.EventTime;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
+import io.parley.view.columns.Newest;
+import io.parley.view.columns.ViewIndex;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import io.parley.view.rows.Key;
-import io.parley.view.rows.SortedRows;
+import io.parley.view.rows.Position;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Answers queries from one build of a view. Each takes {@link ResultPage#next} as {@code after}.
  */
 public final class ViewReader {
-  private static final int MAX_CHUNK = 1024;
+  private static final int MAX_CHUNK = 16_384;
 
   private static final int MAX_OMITTED = 10_000;
 
@@ -54,21 +58,17 @@ public final class ViewReader {
 
   final Build build;
   final ViewDefinition view;
-  final Keys keys;
-  final SortedRows rows;
-  private final Directory directory;
+  final ViewIndex index;
 
-  ViewReader(Build build, SortedRows rows, Directory directory) {
+  ViewReader(Build build) {
     this.build = build;
     this.view = build.view;
-    this.keys = build.keys;
-    this.rows = rows;
-    this.directory = directory;
+    this.index = build.index;
   }
 
-  /** Ask after a query. If not, its rows were being deleted, and its result is wrong. */
+  /** Ask after a query. If not, its rows were being given up, and its result may be wrong. */
   public boolean isCurrent() {
-    return directory.isOpen(keys);
+    return index.isOpen();
   }
 
   /** Ascending by window, and then by group. */
@@ -87,17 +87,12 @@ public final class ViewReader {
 
   /** The counted entries, newest first by their own times. */
   public ResultPage<ViewRow> search(Selection selection, @Nullable String after, int limit) {
-    return page(selection, terms(selection), row -> counts(selection, row), after, limit);
+    return page(selection, terms(selection), true, row -> counts(selection, row), after, limit);
   }
 
   /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
   public ResultPage<ViewRow> rejected(Selection selection, @Nullable String after, int limit) {
-    return page(
-        selection,
-        List.of(keys.listed()),
-        row -> row.status().isListed() && selection.streams().test(row.stream()),
-        after,
-        limit);
+    return page(selection, List.of(Keys.LISTED), false, row -> true, after, limit);
   }
 
   /**
@@ -143,27 +138,30 @@ public final class ViewReader {
 
   /** The rows that it has of these entries, each given with the time of its event. */
   public List<ViewRow> rowsOf(List<Map.Entry<Stamp, Long>> entries) {
-    return new PeriodRows(this)
-        .at(entries.stream().map(one -> Keys.position(one.getValue(), one.getKey())).distinct());
+    Set<Map.Entry<Stamp, Long>> wanted = Set.copyOf(entries);
+    List<Key> names = wanted.stream().map(one -> Keys.row(one.getKey())).toList();
+    return Documents.rows(index.read(snapshot -> snapshot.named(names))).stream()
+        .filter(row -> wanted.contains(Map.entry(row.stamp(), row.reading().time())))
+        .toList();
   }
 
-  static boolean counts(Selection selection, ViewRow row) {
+  private static boolean counts(Selection selection, ViewRow row) {
     Reading reading = row.reading();
     return row.status() == ViewRow.Status.COUNTED
         && selection.matches(row.stream(), row.site(), reading.key(), reading.fields());
   }
 
-  List<Key> terms(Selection selection) {
+  static List<Key> terms(Selection selection) {
     List<Key> terms = new ArrayList<>();
     String key = selection.key();
     if (key != null) {
-      terms.add(keys.keyed(ErasureCell.hashOf(key)));
+      terms.add(Keys.keyed(ErasureCell.hashOf(key)));
     }
     String site = selection.site();
     if (site != null) {
-      terms.add(keys.site(site));
+      terms.add(Keys.site(site));
     }
-    selection.fields().forEach((index, value) -> terms.add(keys.field(index, value)));
+    new TreeMap<>(selection.fields()).forEach((at, value) -> terms.add(Keys.field(at, value)));
     return terms;
   }
 
@@ -175,37 +173,37 @@ public final class ViewReader {
   private ResultPage<ViewRow> page(
       Selection selection,
       List<Key> terms,
+      boolean counted,
       Predicate<ViewRow> wanted,
       @Nullable String after,
       int limit) {
-    Key from = Keys.before(selection.to());
+    Key from = Position.before(selection.to());
     Key resumed = after == null ? from : new Key(bytesOf(after));
-    RowScan scan =
-        new RowScan(
-            rows,
-            keys,
-            terms,
-            resumed.compareTo(from) > 0 ? resumed : from,
-            Keys.before(selection.from()));
-    List<ViewRow> found = new ArrayList<>();
-    int chunk = Math.min(limit + 1, MAX_CHUNK);
-    for (long examined = 0; scan.hasMore(); examined += chunk) {
-      requireWithinLimit(examined);
-      for (ViewRow row : scan.next(chunk)) {
-        if (wanted.test(row)) {
-          if (found.size() == limit) {
-            return new ResultPage<>(found, after(found.get(limit - 1)));
+    var query = new Newest.Query(terms, counted, selection.streams(), selection.from());
+    return index.read(
+        snapshot -> {
+          List<ViewRow> found = new ArrayList<>();
+          Key at = resumed.compareTo(from) > 0 ? resumed : from;
+          int chunk = Math.min(limit + 1, MAX_CHUNK);
+          for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
+            List<ViewRow> rows = Documents.rows(Newest.find(snapshot, query, at, chunk));
+            for (ViewRow row : rows) {
+              if (wanted.test(row)) {
+                if (found.size() == limit) {
+                  return new ResultPage<>(found, after(found.get(limit - 1)));
+                }
+                found.add(row);
+              }
+              if (++examined > MAX_EXAMINED) {
+                return new ResultPage<>(found, after(row));
+              }
+            }
+            if (rows.size() < chunk) {
+              return new ResultPage<>(found, null);
+            }
+            at = rows.get(chunk - 1).position().next();
           }
-          found.add(row);
-        }
-        // A token has its row's time, so it must be of a row that the caller may read.
-        if (examined >= MAX_EXAMINED && selection.streams().test(row.stream())) {
-          return new ResultPage<>(found, after(row));
-        }
-      }
-      chunk = Math.min(2 * chunk, MAX_CHUNK);
-    }
-    return new ResultPage<>(found, null);
+        });
   }
 
   static void requireWithinLimit(long rowsRead) {

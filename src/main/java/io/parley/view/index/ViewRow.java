@@ -15,6 +15,7 @@ import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Position;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -162,6 +163,9 @@ public record ViewRow(
   /** The first copy of an identity is counted, unless it is rejected. */
   public ViewRow with(Status next, boolean hasCopies) {
     Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
+    if (actual == status && hasCopies == copied) {
+      return this;
+    }
     return new ViewRow(
         stamp,
         sequence,
@@ -185,7 +189,7 @@ public record ViewRow(
   }
 
   Key position() {
-    return Keys.position(reading.time(), stamp);
+    return Position.of(reading.time(), stamp);
   }
 
   boolean isErasedBy(ErasureCell erasure) {
@@ -200,19 +204,17 @@ public record ViewRow(
   }
 
   @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
-  byte[] encode() {
+  Bytes.Writer write(Bytes.Writer out) {
     boolean sameKey = Objects.equals(entryKey, reading.key());
-    Bytes.Writer out =
-        new Bytes.Writer()
-            .origin(stamp.origin())
-            .natural(stamp.version())
-            .fixed(stamp.timestamp())
-            .natural(sequence)
-            .text(stream)
-            .text(site)
-            .bytes(digest.bytes())
-            .text(entryKey)
-            .bytes(identity == null ? null : identity.bytes());
+    out.origin(stamp.origin())
+        .natural(stamp.version())
+        .fixed(stamp.timestamp())
+        .natural(sequence)
+        .text(stream)
+        .text(site)
+        .bytes(digest.bytes())
+        .text(entryKey)
+        .bytes(identity == null ? null : identity.bytes());
     if (identified != null) {
       identified.write(out);
     }
@@ -223,11 +225,10 @@ public record ViewRow(
     if (!sameKey) {
       out.text(reading.key());
     }
-    return out.lists(reading.fields()).lists(reading.values()).text(reading.rejection()).toBytes();
+    return out.lists(reading.fields()).lists(reading.values()).text(reading.rejection());
   }
 
-  static ViewRow decode(byte[] bytes) {
-    Bytes.Reader in = new Bytes.Reader(bytes);
+  static ViewRow read(Bytes.Reader in) {
     Stamp stamp = new Stamp(in.origin(), in.natural(), in.fixed());
     long sequence = in.natural();
     String stream = in.name();

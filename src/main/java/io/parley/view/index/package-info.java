@@ -1,4 +1,4 @@
-/** The rows of views in a sorted map, and the totals and searches over them. */
+/** The rows of views, how they follow the log, and the totals and searches over them. */
 @NullMarked
 package io.parley.view.index;
 

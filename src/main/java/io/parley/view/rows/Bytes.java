@@ -19,8 +19,17 @@ public final class Bytes {
   private Bytes() {}
 
   public static final class Writer {
-    private byte[] bytes = new byte[128];
+    private byte[] bytes;
     private int size;
+
+    public Writer() {
+      this(64);
+    }
+
+    /** It grows beyond this size as needed. */
+    public Writer(int capacity) {
+      bytes = new byte[capacity];
+    }
 
     private void reserve(int more) {
       if (size + more > bytes.length) {
@@ -64,10 +73,13 @@ public final class Bytes {
 
     public Writer lists(List<List<String>> lists) {
       natural(lists.size());
-      for (List<String> texts : lists) {
-        natural(texts.size());
-        texts.forEach(this::text);
-      }
+      lists.forEach(this::texts);
+      return this;
+    }
+
+    public Writer texts(List<String> texts) {
+      natural(texts.size());
+      texts.forEach(this::text);
       return this;
     }
 
@@ -153,13 +165,17 @@ public final class Bytes {
     public List<List<String>> lists() {
       List<List<String>> lists = new ArrayList<>();
       for (int left = count(); left > 0; left--) {
-        List<String> texts = new ArrayList<>(1);
-        for (int items = count(); items > 0; items--) {
-          texts.add(name());
-        }
-        lists.add(texts);
+        lists.add(texts());
       }
       return lists;
+    }
+
+    public List<String> texts() {
+      List<String> texts = new ArrayList<>(1);
+      for (int left = count(); left > 0; left--) {
+        texts.add(name());
+      }
+      return texts;
     }
 
     public VersionVector vector() {

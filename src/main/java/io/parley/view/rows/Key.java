@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The key of a row, or a part of one. Keys are ordered as unsigned bytes. */
+/** A name, term, hash or position. Keys are ordered as unsigned bytes. */
 public final class Key implements Comparable<Key> {
   private final byte[] bytes;
 
@@ -24,25 +24,9 @@ public final class Key implements Comparable<Key> {
     return new Key(both);
   }
 
-  /** What follows a prefix. */
-  public Key without(Key prefix) {
-    return new Key(Arrays.copyOfRange(bytes, prefix.bytes.length, bytes.length));
-  }
-
   /** The least key after this one. */
   public Key next() {
     return new Key(Arrays.copyOf(bytes, bytes.length + 1));
-  }
-
-  /** The least key after all that begin with this one. */
-  public Key end() {
-    int last = bytes.length - 1;
-    while (bytes[last] == -1) {
-      last--;
-    }
-    byte[] end = Arrays.copyOf(bytes, last + 1);
-    end[last]++;
-    return new Key(end);
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** The sorted map in which views keep their rows, and the encoding of its keys and contents. */
+/** The encoding of a view's rows, and of the keys by which they are found and ordered. */
 @NullMarked
 package io.parley.view.rows;
 

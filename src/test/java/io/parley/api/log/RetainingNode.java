@@ -22,7 +22,8 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.view.rows.MemoryRows;
+import io.parley.segment.MemoryPages;
+import io.parley.segment.Segments;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
@@ -85,7 +86,9 @@ final class RetainingNode {
   /** The erasures of a node without views. */
   static ErasureWrites erasures(DataServices data, Writes writer, MemoryStore store) {
     DefinitionService definitions = new DefinitionService(data.cells(), store, () -> 0);
-    Views views = new Views(definitions, writer, store, data.wholeLog(), new MemoryRows());
+    Views views =
+        new Views(
+            definitions, writer, store, data.wholeLog(), new Segments(new MemoryPages()), () -> 0);
     return new ErasureWrites(
         data,
         views,

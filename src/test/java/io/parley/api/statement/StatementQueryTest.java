@@ -25,10 +25,11 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.segment.MemoryPages;
+import io.parley.segment.Segments;
 import io.parley.statement.Records;
 import io.parley.view.SampleCopy;
 import io.parley.view.ViewDefinition;
-import io.parley.view.rows.MemoryRows;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,14 +60,14 @@ class StatementQueryTest {
           store.index(),
           null,
           network::time);
-  private final MemoryRows rows = new MemoryRows();
   private final Views views =
       new Views(
           new DefinitionService(data.cells(), store, store.index()::generation),
           writes,
           store,
           data.wholeLog(),
-          rows);
+          new Segments(new MemoryPages()),
+          () -> 0);
   private final Statements statements =
       new Statements(
           new Statements.Parts(
@@ -82,7 +83,6 @@ class StatementQueryTest {
   void fill() {
     store.afterCommit(
         changes -> {
-          rows.committed(changes);
           views.committed(changes);
         });
     define("usage.*");

@@ -33,8 +33,9 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.segment.MemoryPages;
+import io.parley.segment.Segments;
 import io.parley.view.SampleCopy;
-import io.parley.view.rows.MemoryRows;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
@@ -74,14 +75,14 @@ class ViewRoutesTest {
           store.index(),
           null,
           network::time);
-  private final MemoryRows rows = new MemoryRows();
   private final Views views =
       new Views(
           new DefinitionService(data.cells(), store, store.index()::generation),
           writes,
           store,
           data.wholeLog(),
-          rows);
+          new Segments(new MemoryPages()),
+          () -> 0);
   private final Statements statements =
       new Statements(
           new Statements.Parts(
@@ -98,7 +99,6 @@ class ViewRoutesTest {
   void define() {
     store.afterCommit(
         changes -> {
-          rows.committed(changes);
           views.committed(changes);
         });
     assertEquals(201, Definitions.putStatus(commit(definitions().put("usage", bytes(DEFINITION)))));

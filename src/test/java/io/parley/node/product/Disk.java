@@ -16,10 +16,8 @@ record Disk(
 
   Disk {
     store.afterCommit(
-        changes -> {
-          views.committed(changes);
-          changes.attached(LocalRecord.class).forEach(one -> records.put(one.key(), one.text()));
-        });
+        changes ->
+            changes.attached(LocalRecord.class).forEach(one -> records.put(one.key(), one.text())));
   }
 
   static Disk empty() {

@@ -3,6 +3,8 @@ package io.parley.node.view;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.parley.it.support.JsonText;
 import io.parley.local.LocalNetwork;
@@ -89,6 +91,8 @@ class StoredViewsTest {
 
   private static List<JsonObject> eraseFirstAuthor(ViewNode node, List<JsonObject> commits) {
     String author = commits.get(0).getString("author");
+    node.views.flush();
+    assertTrue(node.stores(author));
     node.erase(author);
     node.finishViews();
     assertFalse(node.stores(author));
@@ -96,20 +100,18 @@ class StoredViewsTest {
   }
 
   @Test
-  void h2ReplaysTheRowsAfterAKill() throws IOException {
+  void h2KeepsTheRowsAfterAKill() throws IOException {
     List<JsonObject> rest;
-    List<String> keys;
     try (Database database = Database.h2(folder)) {
       ViewNode node = ViewNode.on(database.store(), "a", network);
       load(node, commits());
       assertMonthlyTotals(commits(), node);
       rest = eraseFirstAuthor(node, commits());
-      keys = node.storedRows().stream().map(row -> row.key().toString()).toList();
       database.crash();
     }
     try (Database database = Database.h2(folder)) {
       ViewNode node = ViewNode.on(database.store(), "a", network);
-      assertEquals(keys, node.storedRows().stream().map(row -> row.key().toString()).toList());
+      node.searching = () -> fail("the log is read again");
       assertMonthlyTotals(rest, node);
     }
   }
@@ -136,6 +138,8 @@ class StoredViewsTest {
       peer.append("s", "given up", null, "{}");
       network.settle();
       assertEquals(2, node.search("v", "", 10).size());
+      node.views.flush();
+      assertTrue(node.stores("given up"));
       network.cutOff("b");
       Replica.open("a", store, 1, Duration.ofMinutes(1), new Random(1))
           .truncate(common.origin(), common.version(), common.timestamp());

@@ -17,7 +17,7 @@ import io.parley.node.writer.Writes;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.StoredKeys;
 import io.parley.persistence.log.JpaLogTiles;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -31,16 +31,15 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
+import io.parley.segment.MemoryPages;
+import io.parley.segment.Pages;
+import io.parley.segment.Segments;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.QueryParser;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Total;
-import io.parley.view.rows.Key;
-import io.parley.view.rows.MemoryRows;
-import io.parley.view.rows.RowChanges;
-import io.parley.view.rows.SortedRows;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -54,9 +53,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** A node of a local network with views, whose commits of rows can fail. */
+/** A node of a local network with views, whose commits can fail. */
 public final class ViewNode implements Writes {
   public enum Failure {
     NONE,
@@ -65,15 +65,22 @@ public final class ViewNode implements Writes {
   }
 
   public final LocalNode local;
-  final SortedRows rows;
+  final Segments segments;
+  private final LongSupplier rewrites;
   public final DataServices data;
   public final Store store;
   private final LocalNetwork network;
   public Views views;
   public Failure next = Failure.NONE;
 
-  /** The commits to which {@link #next} applies. */
-  public Predicate<Changes> failing = changes -> !changes.attached(RowChanges.class).isEmpty();
+  /** The commits to which {@link #next} applies. Null stands for the writes of the views' pages. */
+  public Predicate<Changes> failing;
+
+  /** Runs before each search of the log. */
+  Runnable searching = () -> {};
+
+  /** Null unless the node is in memory. */
+  MemoryPages pages;
 
   /** Runs before each write of the views. */
   public Runnable meanwhile = () -> {};
@@ -91,19 +98,26 @@ public final class ViewNode implements Writes {
       LocalNetwork network,
       Store own,
       LogIndex index,
-      SortedRows rows,
+      JpaStore database,
       BiFunction<Writes, LogIndex, ArchiveReader> archive) {
     this.network = network;
-    this.rows = rows;
+    this.pages = database == null ? new MemoryPages() : null;
+    this.segments =
+        database == null ? new Segments(proxy(Pages.class, this::onPages)) : database.segments();
+    this.rewrites = database == null ? () -> 0 : new Rewrites(database.reads());
     this.store = proxy(Store.class, (proxy, method, arguments) -> onStore(own, method, arguments));
     // As with a database, each load begins a generation.
     LogIndex reloading =
         proxy(
             LogIndex.class,
-            (proxy, method, arguments) ->
-                method.getName().equals("generation")
-                    ? (Object) loads
-                    : call(index, method, arguments));
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("search")) {
+                searching.run();
+              }
+              return method.getName().equals("generation")
+                  ? (Object) loads
+                  : call(index, method, arguments);
+            });
     StoredKeys unused = proxy(StoredKeys.class, (proxy, method, arguments) -> null);
     Settings settings = Settings.read(name -> Optional.empty(), id);
     this.data =
@@ -126,23 +140,16 @@ public final class ViewNode implements Writes {
   /** A node whose database has had these commits. */
   public static ViewNode restored(String id, LocalNetwork network, List<Changes> dump) {
     MemoryStore store = new MemoryStore();
-    MemoryRows rows = new MemoryRows();
     List<Changes> history = new ArrayList<>();
-    store.afterCommit(((Consumer<Changes>) rows::committed).andThen(history::add));
+    store.afterCommit(history::add);
     dump.forEach(store::write);
-    ViewNode node = new ViewNode(id, network, store, store.index(), rows, (writes, index) -> null);
+    ViewNode node = new ViewNode(id, network, store, store.index(), null, (writes, index) -> null);
     node.history = history;
     return node;
   }
 
   public static ViewNode on(JpaStore store, String id, LocalNetwork network) {
-    return new ViewNode(
-        id,
-        network,
-        store,
-        store.index(),
-        new StoredViewRows(store.reads()),
-        (writes, index) -> null);
+    return new ViewNode(id, network, store, store.index(), store, (writes, index) -> null);
   }
 
   /** As above, with reads that go through to an archive. */
@@ -154,7 +161,7 @@ public final class ViewNode implements Writes {
         network,
         store,
         store.index(),
-        new StoredViewRows(store.reads()),
+        store,
         (writes, index) ->
             new ArchiveReader(
                 archive, replica, index, tiles, writes::state, writes::lostWrites, Runnable::run));
@@ -172,6 +179,19 @@ public final class ViewNode implements Writes {
     }
   }
 
+  private Object onPages(Object proxy, Method method, Object[] arguments) throws Throwable {
+    Failure failure = Failure.NONE;
+    if (failing == null && method.getName().equals("write")) {
+      failure = next;
+      next = Failure.NONE;
+    }
+    Object result = failure == Failure.BEFORE_COMMIT ? null : call(pages, method, arguments);
+    if (failure != Failure.NONE) {
+      throw new StoreException("the commit has failed", null);
+    }
+    return result;
+  }
+
   private Object onStore(Store own, Method method, Object[] arguments) throws Throwable {
     if (method.getName().equals("load")) {
       loads++;
@@ -181,7 +201,7 @@ public final class ViewNode implements Writes {
     }
     Changes changes = (Changes) arguments[0];
     Failure failure = Failure.NONE;
-    if (failing.test(changes)) {
+    if (failing != null && failing.test(changes)) {
       failure = next;
       next = Failure.NONE;
     }
@@ -198,8 +218,9 @@ public final class ViewNode implements Writes {
 
   /** Forgets all that is not stored. */
   public void restartViews() {
+    segments.close();
     var definitions = new DefinitionService(data.cells(), store, () -> loads);
-    views = new Views(definitions, this, store, data.wholeLog(), rows);
+    views = new Views(definitions, this, store, data.wholeLog(), segments, rewrites);
   }
 
   @Override
@@ -301,12 +322,11 @@ public final class ViewNode implements Writes {
     return all;
   }
 
-  /** The rows of all builds, without the directory's. */
-  List<SortedRows.Row> storedRows() {
-    return rows.range(new Key(new byte[] {1}), new Key(new byte[] {-1, -1}), Integer.MAX_VALUE);
-  }
-
+  /** Whether a committed segment has a text, even in a deleted document. It restarts the views. */
   boolean stores(String text) {
-    return storedRows().stream().anyMatch(row -> new String(row.content(), UTF_8).contains(text));
+    restartViews();
+    return segments.sizes().keySet().stream()
+        .anyMatch(
+            index -> StoredTexts.of(segments, index).stream().anyMatch(one -> one.contains(text)));
   }
 }

@@ -65,12 +65,19 @@ class ViewSimulationTest {
       case 2 -> node.erase("k" + random.nextInt(6));
       case 3, 4 -> eraseAnEntry(node);
       case 5 -> retain(node);
-      case 6 -> node.restartViews();
+      case 6 -> restart(node);
       case 7 -> node.next = pick(random, ViewNode.Failure.values());
       case 8, 9, 10, 11, 12 -> network.round();
       case 13, 14, 15, 16, 17, 18, 19 -> advance(node);
       default -> append(node);
     }
+  }
+
+  private void restart(ViewNode node) {
+    if (random.nextBoolean()) {
+      node.views.flush();
+    }
+    node.restartViews();
   }
 
   private void append(ViewNode node) {
@@ -140,14 +147,5 @@ class ViewSimulationTest {
     Counts counts = node.views.get(VIEW).status(stream -> true).counts();
     assertEquals(model.listed.size(), counts.conflicts() + counts.rejected());
     assertEquals(node.search(VIEW, "", 1000).size(), counts.entries());
-    assertEquals(withoutProgress(nodes.get(0)), withoutProgress(node), "no row is left over");
-  }
-
-  /** The keys without the build's number, except those of the cursor and the erasures' hash. */
-  private static List<String> withoutProgress(ViewNode node) {
-    return node.storedRows().stream()
-        .filter(row -> row.key().bytes()[1] != 'A' && row.key().bytes()[1] != 'C')
-        .map(row -> row.key().toString().substring(2))
-        .toList();
   }
 }

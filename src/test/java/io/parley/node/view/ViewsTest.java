@@ -13,10 +13,14 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.replica.CellKinds;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.StoreException;
 import io.parley.replica.StreamPattern;
+import io.parley.retention.StreamPolicy;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -76,13 +80,20 @@ class ViewsTest {
     node.define("v", LATEST);
     node.finishViews();
     node.append("s.a", null, null, "{'v':1}");
+    ErasureCell erasure = erase("nobody");
+    node.restartViews();
     View view = node.views.get("v");
-    node.next = ViewNode.Failure.BEFORE_COMMIT;
+    node.searching =
+        () -> {
+          throw new StoreException("the read has failed", null);
+        };
     var behind = assertThrows(ViewBehindException.class, () -> view.read(false, reader -> 0));
-    assertTrue(behind.getMessage().contains("the commit has failed"), behind.getMessage());
-    assertEquals(List.of("view \"v\": the commit has failed"), node.views.warnings());
-    node.next = ViewNode.Failure.BEFORE_COMMIT;
+    assertTrue(behind.getMessage().contains("the read has failed"), behind.getMessage());
+    assertEquals(List.of("view \"v\": the read has failed"), node.views.warnings());
     assertTrue(view.read(true, reader -> 0).partial());
+    node.finishViews();
+    assertTrue(node.views.hasApplied(erasure));
+    node.searching = () -> {};
     assertEquals(List.of(List.of("1")), values(""));
     assertEquals(List.of(), node.views.warnings());
   }
@@ -93,6 +104,8 @@ class ViewsTest {
     node.append("s.a", "bob", null, "{'v':'public'}");
     appendMany(3000);
     node.finishViews();
+    node.views.flush();
+    assertTrue(node.stores("secret"));
     ErasureCell erasure = erase("ann");
     assertTrue(node.views.advance());
     assertFalse(node.views.hasApplied(erasure));
@@ -108,14 +121,14 @@ class ViewsTest {
     node.define("v", LATEST);
     appendMany(3000);
     node.finishViews();
+    node.views.flush();
     node.write(node.views.deleting("v"));
     ErasureCell erasure = erase("ann");
     node.restartViews();
-    assertTrue(node.views.advance());
     assertFalse(node.views.hasApplied(erasure));
     node.finishViews();
     assertTrue(node.views.hasApplied(erasure));
-    assertEquals(List.of(), node.storedRows());
+    assertEquals(Map.of(), node.segments.sizes());
     assertThrows(UnknownNameException.class, () -> node.views.get("v"));
   }
 
@@ -125,6 +138,7 @@ class ViewsTest {
     node.append("s.a", null, null, "{'v':'old','w':'new'}");
     View first = node.views.get("v");
     node.finishViews();
+    node.views.flush();
     var before = node.state().version();
     node.define("v", LATEST);
     assertEquals(before, node.state().version());
@@ -141,28 +155,78 @@ class ViewsTest {
     erase("ann");
     for (String spared : List.of("s.x", "s.y")) {
       node.finishViews();
-      var before = node.storedRows().get(0).key();
+      node.views.flush();
+      assertTrue(node.stores("bob"));
       ErasureCell present = node.data.retention().erasures().get(0);
       node.local.write(batch -> batch.write(stamp -> present.sparing(List.of(spared), stamp)));
       assertEquals(List.of(List.of("1")), values(""));
-      assertNotEquals(before, node.storedRows().get(0).key());
+      assertFalse(node.stores("bob"), "the new build has not been committed yet");
     }
   }
 
   @Test
-  void i8AStepTakesFewerEntriesIfEachHasManyRows() {
+  void i8AStepTakesFewerEntriesIfEachHasManyTerms() {
     node.define("v", LATEST);
     String wide = IntStream.range(0, 256).boxed().toList().toString();
     for (int i = 0; i < 100; i++) {
       node.append("s.a", "ann", null, "{'v':1,'f':" + wide + "}");
     }
     assertTrue(node.views.advance());
-    assertTrue(node.storedRows().size() < 10_000);
+    long entries = node.views.get("v").status(stream -> true).counts().entries();
+    assertTrue(entries > 0 && entries < 100, () -> entries + " entries");
+  }
+
+  @Test
+  void freshEntriesComeFromMemoryUntilAnErasure() {
+    node.define("v", LATEST);
     node.finishViews();
-    int all = node.storedRows().size();
+    int[] searches = {0};
+    node.searching = () -> searches[0]++;
+    node.append("s.a", "bob", null, "{'v':'fresh'}");
+    assertEquals(List.of(List.of("fresh")), values(""));
+    assertEquals(0, searches[0]);
+    node.append("s.a", "ann", null, "{'v':'secret'}");
     erase("ann");
-    assertTrue(node.views.advance());
-    assertTrue(all - node.storedRows().size() < 20_000);
+    network.clean();
+    assertEquals(List.of(List.of("fresh")), values(""));
+    assertNotEquals(0, searches[0]);
+  }
+
+  @Test
+  void anErasureAlsoRemovesTheBytesOfRowsThatHaveExpired() {
+    node.define("v", LATEST);
+    for (int i = 0; i < 30; i++) {
+      node.append("s.b", "bob", null, "{'v':'public'}");
+    }
+    node.append("s.a", "ann", null, "{'v':'secret'}");
+    node.append("s.a", "bob", null, "{'v':'public'}");
+    node.finishViews();
+    node.views.flush();
+    RetentionLimits one = new RetentionLimits(0, 1, 0);
+    node.local.write(
+        batch -> {
+          new StreamPolicy("s.a", one, RetentionLimits.NONE, true).write(batch);
+          return true;
+        });
+    network.clean();
+    assertEquals(List.of(), node.search("v", "key=ann", 10));
+    node.views.flush();
+    assertTrue(node.stores("secret"));
+    ErasureCell erasure = erase("ann");
+    node.finishViews();
+    assertTrue(node.views.hasApplied(erasure));
+    assertFalse(node.stores("secret"));
+  }
+
+  @Test
+  void theBackgroundWorkCommitsWithinSomeRounds() {
+    node.define("v", LATEST);
+    node.append("s.a", null, null, "{'v':'kept'}");
+    for (int round = 0; round < 10; round++) {
+      node.finishViews();
+    }
+    assertTrue(node.views.get("v").bytes() > 0);
+    assertTrue(node.stores("kept"));
   }
 
   @Test

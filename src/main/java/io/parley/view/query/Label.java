@@ -1,0 +1,20 @@
+package io.parley.view.query;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rows of a <b>cell</b> have in common. The key and the fields that the {@link Shape} does
+ * not have are left empty.
+ *
+ * @param start of the window
+ */
+public record Label(
+    long start,
+    String stream,
+    @Nullable String site,
+    @Nullable String key,
+    List<List<String>> fields) {
+  /** The start of the only window of a query that has none. */
+  public static final long ALWAYS = Long.MIN_VALUE;
+}
