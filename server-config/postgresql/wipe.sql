@@ -72,7 +72,7 @@ CALL pg_temp.await_older_transactions();
 VACUUM FULL parley_entry, parley_entry_key, parley_identity, parley_cut_identity,
     parley_source_range, parley_source_producer, parley_idempotent_answer,
     parley_cell, parley_chunk, parley_state, parley_state_chunk, parley_missing_chunk,
-    parley_stream, parley_view_row, parley_segment_page, parley_local_record, parley_audit, parley_event, parley_user, pg_statistic;
+    parley_stream, parley_segment_page, parley_local_record, parley_audit, parley_event, parley_user, pg_statistic;
 
 -- A checkpoint deletes the files of the write-ahead log that end before it began.
 DO $$

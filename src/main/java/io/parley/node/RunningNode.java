@@ -53,7 +53,7 @@ import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.transaction.WipeMark;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.persistence.wipe.StoredMarks;
 import io.parley.replica.Replica;
 import io.parley.replica.Stamp;
@@ -257,7 +257,8 @@ final class RunningNode implements AutoCloseable {
             writer,
             store,
             data.wholeLog(),
-            new StoredViewRows(store.reads()));
+            store.segments(),
+            new Rewrites(store.reads()));
     this.viewTask = new ViewTask(views, executor);
     this.statements =
         new Statements(

@@ -16,7 +16,6 @@ import io.parley.persistence.log.TileWriter;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
 import io.parley.persistence.transaction.WipeMark;
-import io.parley.persistence.view.StoredViewRows;
 import io.parley.replica.BodyChange;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
@@ -24,7 +23,6 @@ import io.parley.replica.LocalRecord;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.Pruning;
-import io.parley.view.rows.RowChanges;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,7 +92,6 @@ final class ChangeWriter {
     answers.forEach(answer -> em.persist(new IdempotentAnswerRow(answer)));
     GlobalCheckpoints.write(em, commit.checkpoints());
     LocalRecords.write(em, changes.attached(LocalRecord.class));
-    changes.attached(RowChanges.class).forEach(rows -> StoredViewRows.write(em, rows));
     WipeMark.write(em, changes);
   }
 

@@ -21,7 +21,7 @@ import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.Changes;
@@ -368,7 +368,7 @@ public final class JpaStore implements Store, StreamNames {
   private void rewrite(Consumer<SuffixWriter> change) {
     commits.rewrite(
         em -> {
-          StoredViewRows.rewritten(em);
+          Rewrites.count(em);
           change.accept(new SuffixWriter(em, origins, indexWriter));
         });
     summaries.clear();

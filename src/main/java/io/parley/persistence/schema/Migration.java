@@ -48,7 +48,8 @@ public final class Migration {
           "V20__cut_identities.sql",
           "V21__producers.sql",
           "V22__views.sql",
-          "V23__segments.sql");
+          "V23__segments.sql",
+          "V26__views_in_segments.sql");
 
   private static final String FOLDER = "db/migration/";
 

@@ -32,7 +32,7 @@ public record PostgresDatabase(
           + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in"
           + " ('parley_entry', 'parley_entry_key', 'parley_identity', 'parley_stream_run',"
           + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer', 'parley_cut_identity',"
-          + " 'parley_view_row', 'parley_segment_page')";
+          + " 'parley_segment_page')";
 
   /**
    * The content of these tables is compressed already, and trying again would cost most of a write.
