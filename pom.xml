@@ -82,7 +82,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
-    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-core|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
+    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
     <classes.index>${project.build.directory}/index/classes</classes.index>
     <outside.war>cli|client|local|run|verify</outside.war>
@@ -232,6 +232,11 @@
     <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-codecs</artifactId>
       <version>${lucene.version}</version>
     </dependency>
     <dependency>
@@ -1164,6 +1169,7 @@
                 <indexed jar="${org.apache.httpcomponents.client5:httpclient5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5-h2:jar}"/>
+                <indexed jar="${org.apache.lucene:lucene-codecs:jar}"/>
                 <indexed jar="${org.apache.lucene:lucene-core:jar}"/>
                 <indexed jar="${io.micrometer:micrometer-core:jar}"/>
                 <indexed jar="${com.nimbusds:nimbus-jose-jwt:jar}"/>
@@ -1755,9 +1761,14 @@
         <parley.bench/>
         <!-- For retention and expiry: entries kept, appends at the first and the second reading, registers. -->
         <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
-        <!-- For views: the number of events. -->
+        <!-- For metering, upgrade, views and statements: the number of events. -->
         <parley.bench.events>1000000</parley.bench.events>
         <parley.bench.databases>H2,PostgreSQL</parley.bench.databases>
+        <!-- For metering and upgrade; see src/docs/benchmarks.md. -->
+        <parley.bench.nodes>1</parley.bench.nodes>
+        <parley.bench.other/>
+        <parley.bench.close>false</parley.bench.close>
+        <parley.bench.kill>false</parley.bench.kill>
       </properties>
       <build>
         <plugins>
@@ -1789,6 +1800,11 @@
                     <argument>-Dparley.bench.sizes=${parley.bench.sizes}</argument>
                     <argument>-Dparley.bench.events=${parley.bench.events}</argument>
                     <argument>-Dparley.bench.databases=${parley.bench.databases}</argument>
+                    <argument>-Dparley.bench.nodes=${parley.bench.nodes}</argument>
+                    <argument>-Dparley.bench.other=${parley.bench.other}</argument>
+                    <argument>-Dparley.bench.close=${parley.bench.close}</argument>
+                    <argument>-Dparley.bench.kill=${parley.bench.kill}</argument>
+                    <argument>-Dit.maven.home=${maven.home}</argument>
                     <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>
                     <classpath/>

@@ -8,13 +8,12 @@
     <jta-data-source>jdbc/parley</jta-data-source>
     <class>io.parley.persistence.log.OriginRow</class>
     <class>io.parley.persistence.log.EntryRow</class>
+    <class>io.parley.persistence.log.BlockRow</class>
     <class>io.parley.persistence.log.LogStartRow</class>
     <class>io.parley.persistence.log.TileRow</class>
     <class>io.parley.persistence.index.StreamRow</class>
     <class>io.parley.persistence.index.UnsizedEntryRow</class>
     <class>io.parley.persistence.index.StreamRunRow</class>
-    <class>io.parley.persistence.index.EntryKeyRow</class>
-    <class>io.parley.persistence.index.IdentityRow</class>
     <class>io.parley.persistence.index.SourceRangeRow</class>
     <class>io.parley.persistence.head.SigningRow</class>
     <class>io.parley.persistence.cell.CellRow</class>

@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.node.export.NodeExports;
+import io.parley.segment.Segments;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,6 +16,7 @@ final class NodeComponents {
     return new Components(
         new Component("the store")
             .metrics(all -> NodeGauges.registerDatabase(all, node.database))
+            .start(Segments::prepareClose)
             .problems(node.database::problems)
             .warnings(node.database::warnings)
             .stop(deadline -> node.database.close()),
@@ -36,6 +38,11 @@ final class NodeComponents {
         // The first flush has nothing to write. It loads the classes that the last one needs.
         new Component("the audit").start(node.audit::flush).stop(deadline -> node.audit.flush()),
         new Component("housekeeping").tick(node.housekeeping::tick).stop(node.housekeeping::stop),
+        new Component("the database's size")
+            .metrics(all -> NodeGauges.registerDisk(all, node.disk))
+            .start(node.disk::measureIfDue)
+            .tick(node.disk::tick)
+            .stop(node.disk::stop),
         new Component("the scrub")
             .metrics(node.integrity::register)
             .tick(node.integrity::tick)

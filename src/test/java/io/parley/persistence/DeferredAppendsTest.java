@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.persistence.log.StoredEntries;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
+import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -19,7 +21,6 @@ import io.parley.replica.WriteBatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -76,11 +77,8 @@ class DeferredAppendsTest {
 
   /** Behind the store's back, so that nothing is flushed. */
   private long rows() throws SQLException {
-    try (Connection connection = database.connection();
-        Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("select count(*) from parley_entry")) {
-      row.next();
-      return row.getLong(1);
+    try (Connection connection = database.connection()) {
+      return StoredEntries.sizes(connection).size();
     }
   }
 
@@ -108,12 +106,13 @@ class DeferredAppendsTest {
   }
 
   @Test
-  void onlyTheLookupOfADeferredIdFlushes() throws SQLException {
+  void theLookupOfAnIdNeedsNoFlush() throws SQLException {
     append(1);
     Hash deferred = append("again").header().identity();
     assertEquals(Map.of(), store.index().locate(Set.of(Identity.of("new").hash("orders"))));
+    LogIndex.Location found = store.index().locate(Set.of(deferred)).get(deferred).get(0);
     assertEquals(1, rows());
-    assertEquals(1, store.index().locate(Set.of(deferred)).get(deferred).get(0).sequence());
+    assertEquals(1, store.index().entry(found).sequence());
   }
 
   @Test
@@ -154,7 +153,6 @@ class DeferredAppendsTest {
     assertThrows(StoreException.class, this::entries);
     database.execute("alter table parley_entry drop constraint refuse");
     assertThrows(StoreException.class, this::entries);
-    assertThrows(StoreException.class, () -> store.index().locate(Set.of(Hash.sha256())));
     assertThrows(StoreException.class, store::relieve);
     assertThrows(StoreException.class, () -> append(1));
     assertNothingIsLost();

@@ -73,7 +73,25 @@ class PostgresTest {
 
   @Nested
   @Tag(Tier.FULL)
+  class Blocks extends BlockStoreTest {
+    @Override
+    Database create(Path folder) throws SQLException {
+      return Database.postgres();
+    }
+  }
+
+  @Nested
+  @Tag(Tier.FULL)
   class Pruned extends PrunedStoreTest {
+    @Override
+    Address address() throws SQLException {
+      return Address.postgres();
+    }
+  }
+
+  @Nested
+  @Tag(Tier.FULL)
+  class Lookup extends LookupTest {
     @Override
     Address address() throws SQLException {
       return Address.postgres();

@@ -30,17 +30,26 @@ public record PostgresDatabase(
   private static final String UNTUNED =
       "select relname from pg_class where reloptions is null and pg_has_role(relowner, 'usage')"
           + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in"
-          + " ('parley_entry', 'parley_entry_key', 'parley_identity', 'parley_stream_run',"
+          + " ('parley_entry', 'parley_stream_run',"
           + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer', 'parley_cut_identity',"
-          + " 'parley_segment_page')";
+          + " 'parley_segment_page', 'parley_entry_block')";
 
   /**
    * The content of these tables is compressed already, and trying again would cost most of a write.
    */
   private static final String COMPRESSING =
-      "select relname from pg_class c join pg_attribute on attrelid = c.oid"
-          + " where attname = 'content' and attstorage = 'x' and pg_has_role(relowner, 'usage')"
-          + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in ('parley_segment_page')";
+      "select relname || ' alter ' || attname from pg_class c join pg_attribute on attrelid = c.oid"
+          + " where atttypid = 'bytea'::regtype and attstorage = 'x' and pg_has_role(relowner, 'usage')"
+          + " and relnamespace = quote_ident(current_schema())::regnamespace"
+          + " and relname in ('parley_segment_page', 'parley_entry_block')";
+
+  /**
+   * Entries pass through this table on their way into blocks. If a vacuum shrank it, PostgreSQL could
+   * cache plans that scan it whole, and keep them while it fills with dead rows.
+   */
+  private static final String SHRINKING =
+      "select relname from pg_class where oid = 'parley_entry'::regclass and pg_has_role(relowner, 'usage')"
+          + " and coalesce(reloptions::text, '') not like '%vacuum_truncate%'";
 
   /**
    * By default, autovacuum waits for a fifth of a table to die, and is throttled below our rate.
@@ -84,6 +93,16 @@ public record PostgresDatabase(
         });
   }
 
+  /** The size of Parley's tables with their indexes. The write-ahead log is the whole server's. */
+  public static long tableBytes(Reads reads) {
+    String sql =
+        "select coalesce(sum(pg_total_relation_size(oid)), 0) from pg_class"
+            + " where relkind = 'r' and starts_with(relname, 'parley_') and pg_table_is_visible(oid)";
+    return reads
+        .withoutEntries()
+        .read("the size of tables", em -> Statements.query(em, sql, row -> row.getLong(1)).get(0));
+  }
+
   /** Lets autovacuum keep up with retention. Tables that already have options keep them. */
   public static void tune(Transactions transactions, DatabaseHealth health) {
     try {
@@ -93,8 +112,11 @@ public record PostgresDatabase(
             for (String table : Statements.query(em, UNTUNED, row -> row.getString(1))) {
               Statements.update(em, "alter table " + table + AUTOVACUUM);
             }
-            for (String table : Statements.query(em, COMPRESSING, row -> row.getString(1))) {
-              Statements.update(em, "alter table " + table + " alter content set storage external");
+            for (String table : Statements.query(em, SHRINKING, row -> row.getString(1))) {
+              Statements.update(em, "alter table " + table + " set (vacuum_truncate = false)");
+            }
+            for (String column : Statements.query(em, COMPRESSING, row -> row.getString(1))) {
+              Statements.update(em, "alter table " + column + " set storage external");
             }
           });
     } catch (RuntimeException e) {
