@@ -35,6 +35,11 @@ public final class ViewTask {
 
   public void stop(Duration deadline) {
     task.stop(deadline);
-    views.flush();
+    try {
+      views.flush();
+    } catch (LinkageError e) {
+      // Payara loads no classes during undeployment.
+      LOG.log(System.Logger.Level.DEBUG, "The views will read their last entries again", e);
+    }
   }
 }
