@@ -24,7 +24,6 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
-import io.parley.replica.RepairStore.Row;
 import io.parley.replica.StreamPattern;
 import io.parley.sink.webhook.HttpPoster;
 import java.io.IOException;

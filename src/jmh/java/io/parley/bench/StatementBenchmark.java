@@ -16,7 +16,6 @@ import io.parley.persistence.view.Rewrites;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
-import io.parley.replica.RepairStore.Row;
 import io.parley.statement.Summary;
 import io.parley.view.ViewDefinition;
 import java.lang.management.ManagementFactory;

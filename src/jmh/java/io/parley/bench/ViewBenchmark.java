@@ -16,7 +16,6 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
-import io.parley.replica.RepairStore.Row;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.index.ViewRow;

@@ -218,7 +218,6 @@ public final class ViewNode implements Writes {
 
   /** Forgets all that is not stored. */
   public void restartViews() {
-    segments.close();
     var definitions = new DefinitionService(data.cells(), store, () -> loads);
     views = new Views(definitions, this, store, data.wholeLog(), segments, rewrites);
   }
@@ -326,6 +325,7 @@ public final class ViewNode implements Writes {
   boolean stores(String text) {
     restartViews();
     return segments.sizes().keySet().stream()
+        .filter(index -> index.startsWith("view."))
         .anyMatch(
             index -> StoredTexts.of(segments, index).stream().anyMatch(one -> one.contains(text)));
   }
