@@ -17,7 +17,7 @@ import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.persistence.Address;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -95,7 +95,8 @@ final class SinkBenchmark {
             node.writer,
             node.store,
             data.wholeLog(),
-            new StoredViewRows(node.store.reads()));
+            node.store.segments(),
+            new Rewrites(node.store.reads()));
     node.onCommit = views::committed;
     sinks =
         new Sinks(

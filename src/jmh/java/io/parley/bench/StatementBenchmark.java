@@ -12,7 +12,7 @@ import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.persistence.log.JpaLogTiles;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
@@ -89,7 +89,8 @@ final class StatementBenchmark {
             node.writer,
             node.store,
             data.wholeLog(),
-            new StoredViewRows(node.store.reads()));
+            node.store.segments(),
+            new Rewrites(node.store.reads()));
     node.onCommit = views::committed;
     Statements statements =
         new Statements(

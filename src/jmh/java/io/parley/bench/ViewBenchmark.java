@@ -9,7 +9,7 @@ import io.parley.node.view.View;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
-import io.parley.persistence.view.StoredViewRows;
+import io.parley.persistence.view.Rewrites;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -141,7 +141,8 @@ final class ViewBenchmark {
             node.writer,
             node.store,
             data.wholeLog(),
-            new StoredViewRows(node.store.reads()));
+            node.store.segments(),
+            new Rewrites(node.store.reads()));
     node.onCommit = views::committed;
     Write<?> definition = views.defining("usage", ViewDefinition.parse(DEFINITION));
     node.write(1, definition.bytes(), i -> definition.operation());
