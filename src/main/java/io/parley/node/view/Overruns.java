@@ -87,4 +87,16 @@ public final class Overruns {
         .max()
         .orElse(0);
   }
+
+  /**
+   * When such an entry last expired; or 0. Any entry before that may be lost, even one later than
+   * {@link #since}: a conflict is not waited for, but counts once its rival is gone.
+   */
+  static long latest(Views views, String view) {
+    return views.closingRecords().stream()
+        .filter(record -> record.name().equals(name(view)))
+        .mapToLong(record -> Math.max(record.time(), upTo(record)))
+        .max()
+        .orElse(0);
+  }
 }

@@ -86,7 +86,7 @@ public final class Views {
 
   /** Before a view's first statement, a node that lacks its definition may expire anything. */
   private long unguarded(String view, WholeLog log) {
-    return hasStatements(view, log) ? Overruns.since(this, view, 0) : Long.MAX_VALUE;
+    return hasStatements(view, log) ? Overruns.latest(this, view) : Long.MAX_VALUE;
   }
 
   /** Whether the log has entries of a view's statements, here or in the archive. */
