@@ -80,7 +80,7 @@ public final class Reconciliation {
     Period period = statement.period();
     VersionVector cursor = statement.summary().cursor();
     VersionVector compared = state.compared().minimum(cursor);
-    if (rows.hasRivals() || history.lacking().contains(statement)) {
+    if (rows.hasRivals() || history.lacking().contains(statement) || statement.hasLeftOutRivals()) {
       History.Chunks chunks = History.after(rows, period, chain.cursorBefore(statement));
       if (pin(chunks, statement) < statement.summary().figures().entries()) {
         // A billed entry is gone, and its rivals may be anywhere.

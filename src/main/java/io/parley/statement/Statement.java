@@ -2,6 +2,8 @@ package io.parley.statement;
 
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
 import io.parley.view.Period;
 import jakarta.json.JsonObjectBuilder;
 import org.jspecify.annotations.Nullable;
@@ -36,5 +38,11 @@ public record Statement(
   /** The JSON of a seal for it, which a customer may see. */
   public JsonObjectBuilder newSeal() {
     return Records.of(Records.SEAL, id()).addAll(heading().title());
+  }
+
+  /** Whether it has left out entries for their rivals, which may be gone by now. */
+  public boolean hasLeftOutRivals() {
+    Fates fates = summary.account().total();
+    return fates.count(Fate.REPEATED) + fates.count(Fate.CONFLICT) > 0;
   }
 }

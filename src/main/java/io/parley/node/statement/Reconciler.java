@@ -5,6 +5,7 @@ import io.parley.node.view.View;
 import io.parley.node.view.ViewBehindException;
 import io.parley.statement.History;
 import io.parley.statement.Reconciliation;
+import io.parley.statement.Statement;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.ViewReader;
 import java.time.Duration;
@@ -34,7 +35,10 @@ final class Reconciler {
    */
   void follow(ViewReader read, History history, VersionVector upTo, boolean background) {
     PeriodRows rows = new PeriodRows(read);
-    if (!background && !rows.hasRivals() && history.lacking().isEmpty()) {
+    if (!background
+        && !rows.hasRivals()
+        && history.lacking().isEmpty()
+        && history.chain().all().stream().noneMatch(Statement::hasLeftOutRivals)) {
       // No statement can disagree with the log's order.
       return;
     }
