@@ -6,6 +6,7 @@ import io.parley.node.view.View;
 import io.parley.statement.Chain;
 import io.parley.statement.ErasedGroups;
 import io.parley.statement.Line;
+import io.parley.statement.ReadHeaders;
 import io.parley.statement.Statement;
 import io.parley.view.Fate;
 import io.parley.view.Measure;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * For one request.
  */
 public final class ClosedTotals {
+  private final Statements.Parts parts;
   private final Ledger ledger;
   private final Chain chain;
   private final StatementReader reader;
@@ -46,7 +48,13 @@ public final class ClosedTotals {
   private boolean partial;
   private boolean includesErased;
 
-  ClosedTotals(Ledger ledger, Chain chain, StatementReader reader, TotalsQuery query) {
+  ClosedTotals(
+      Statements.Parts parts,
+      Ledger ledger,
+      Chain chain,
+      StatementReader reader,
+      TotalsQuery query) {
+    this.parts = parts;
     this.ledger = ledger;
     this.chain = chain;
     this.reader = reader;
@@ -152,7 +160,12 @@ public final class ClosedTotals {
   private void readStatement(
       PeriodRows rows, Statement statement, Consumer<Cell> cells, Consumer<ViewRow> single) {
     RemovalSet removals = ledger.views.removals();
-    ErasedGroups erased = new ErasedGroups(statement, chain, rows, removals.erasures());
+    ErasedGroups erased =
+        new ErasedGroups(
+            statement,
+            new ReadHeaders(statement, chain, parts.log().index(), parts.writer().state()),
+            rows,
+            removals.erasures());
     MissingLines missing = new MissingLines(statement, removals);
     String key = selection.key();
     if (key != null) {
@@ -207,5 +220,6 @@ public final class ClosedTotals {
         cells.accept(group);
       }
     }
+    partial |= erased.mayHideTooMuch();
   }
 }

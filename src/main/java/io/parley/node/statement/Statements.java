@@ -151,7 +151,7 @@ public final class Statements implements StatementHolds {
   /** For a view with a period. It may block and fail as {@link #books} does. */
   public ClosedTotals totals(View view, TotalsQuery query) {
     Ledger ledger = ledger(view);
-    return new ClosedTotals(ledger, chain(ledger), reader, query);
+    return new ClosedTotals(parts, ledger, chain(ledger), reader, query);
   }
 
   /**

@@ -383,10 +383,8 @@ final class Comparison {
     boolean isBilled = counted(event, billed, "a statement").isPresent();
     List<Copy> copies = copiesOf(candidates(event), sale);
     unless(!copies.isEmpty(), "totals count the rival that was billed", sale, "of", event);
-    // Nothing ties an entry to its line once it has expired, so a later erasure goes unmarked.
     unless(
-        (isBilled && (includesErased || copies.stream().anyMatch(one -> one.erasedAfterExpiry)))
-            || copies.stream().anyMatch(one -> one.state != State.ERASED),
+        (isBilled && includesErased) || copies.stream().anyMatch(one -> one.state != State.ERASED),
         "totals have no erased sale",
         event);
     Optional<Copy> first =

@@ -48,9 +48,6 @@ final class Model {
     /** How many entries headquarters has stored for it. */
     int stored;
 
-    /** Whether its shop has erased it when headquarters no longer had its body. */
-    boolean erasedAfterExpiry;
-
     /** Whether a restore has taken it from the cluster that acknowledged it. */
     boolean rolledBack;
 

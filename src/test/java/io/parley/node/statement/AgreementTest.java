@@ -7,155 +7,32 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.api.view.ViewQuery;
-import io.parley.crdt.VersionVector;
-import io.parley.it.support.JsonText;
-import io.parley.local.LocalNetwork;
 import io.parley.node.view.SiteReports;
 import io.parley.node.view.SiteReports.Shortfall;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
-import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
-import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Heading;
 import io.parley.statement.IdentityBlock;
 import io.parley.statement.Records;
 import io.parley.statement.Summary;
-import io.parley.view.EventTime;
 import io.parley.view.Fate;
 import io.parley.view.ViewDefinition;
 import jakarta.json.JsonObject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Totals, statements and a period's account tell the same story where features meet. */
-class AgreementTest {
-  private static final String JANUARY = "2027-01";
-  private static final String FEBRUARY = "2027-02";
-  private static final RetentionLimits A_SECOND = new RetentionLimits(1_000_000, 0, 0);
-  private static final String DATED =
-      "{'streams':'use.*','time':'/t','period':'month','fields':{'mail':'/mail'},"
-          + "'values':{'n':{'sum':'/n'},'users':{'unique':'/n'}}}";
-  private static final String UNDATED =
-      "{'streams':'use.*','period':'day','values':{'n':{'sum':'/n'}}}";
-
-  private final LocalNetwork network =
-      new LocalNetwork(EventTime.micros(Instant.parse("2027-03-01T12:00:00Z")), 1);
-  private final List<StatementNode> nodes = new ArrayList<>();
-  private final StatementNode a = join("a");
-
-  private StatementNode join(String id) {
-    StatementNode one = new StatementNode(id, network);
-    one.node
-        .data
-        .wholeLog()
-        .local()
-        .identities()
-        .policy()
-        .retain(Duration.ofMinutes(1), VersionVector.EMPTY, VersionVector.EMPTY);
-    nodes.add(one);
-    network.settle();
-    return one;
-  }
-
-  private void define(String json) {
-    a.node.define(VIEW, json);
-    pass(Duration.ZERO);
-  }
-
-  private static Entry sale(
-      StatementNode at, String stream, String key, String id, String day, Object n) {
-    return at.node.append(
-        stream,
-        key,
-        id,
-        "{'t':'%sT10:00:00Z','n':%s,'mail':'%s@example.org'}".formatted(day, n, key));
-  }
-
-  private Entry sale(String id, String day, Object n) {
-    return sale(a, "use.a", "acme", id, day, n);
-  }
-
-  private void pass(Duration time) {
-    nodes.forEach(StatementNode::advance);
-    network.advanceTo(network.time() + TimeUnit.MICROSECONDS.convert(time));
-    for (int round = 0; round < 12; round++) {
-      network.round();
-      nodes.forEach(StatementNode::advance);
-    }
-  }
-
-  private void expire(String stream) {
-    a.limit(stream, A_SECOND, NONE);
-    pass(Duration.ofMinutes(2));
-  }
-
-  private void erase(Entry entry) {
-    a.advance();
-    a.node.write(
-        a.node
-            .data
-            .retention()
-            .erasing(entry.origin(), entry.sequence(), "asked", null, state -> null));
-    pass(Duration.ZERO);
-  }
-
-  private Summary close(String period) {
-    return a.close(period, true).statement().summary();
-  }
-
-  private String billed(String period) {
-    return close(period).figures().values().get(0);
-  }
-
-  private static JsonObject totals(StatementNode at, String query) {
-    Map<String, List<String>> parameters = new HashMap<>();
-    Stream.of(query.split("&"))
-        .map(pair -> pair.split("=", 2))
-        .forEach(pair -> parameters.put(pair[0], List.of(pair[1])));
-    byte[] json =
-        new ViewQuery(
-                at.node.views,
-                at.statements,
-                at.node.data.wholeLog(),
-                EntryFilter.ALL,
-                VIEW,
-                parameters)
-            .totals();
-    return JsonText.object(new String(json, UTF_8));
-  }
-
-  private static String total(StatementNode at) {
-    return totals(at, "values=n")
-        .getJsonArray("items")
-        .getJsonObject(0)
-        .getJsonObject("values")
-        .getString("n");
-  }
-
-  private String account(String period) {
-    return a.status(period).account().total().toString();
-  }
-
-  private long stored(String stream) {
-    return a.node.data.wholeLog().local().streams().get(stream).entries();
-  }
-
+class AgreementTest extends SalesFixture {
   @ParameterizedTest
   @ValueSource(strings = {"exists", "has expired", "is erased"})
   void aReusedIdCountsWhateverBecameOfTheFirstEntry(String first) {
@@ -336,6 +213,20 @@ class AgreementTest {
   }
 
   @Test
+  void aConflictThatAHardLimitTakesWithItsRivalIsNoRepeat() {
+    define(DATED);
+    close(JANUARY);
+    sale("1", "2027-01-05", 10);
+    pass(Duration.ofDays(1));
+    sale("1", "2027-01-05", 11);
+    pass(Duration.ofMinutes(1));
+    assertEquals("unbilled 1, conflicts 1", account(JANUARY));
+    a.limit("use.a", NONE, A_SECOND);
+    pass(Duration.ofMinutes(2));
+    assertEquals("lost 2", account(JANUARY));
+  }
+
+  @Test
   void anEntryThatWasErasedBeforeTheViewReadItIsUnknownAndNotZero() {
     sale(a, "use.a", "gone", null, "2027-01-05", 2);
     sale(null, "2027-01-05", 8);
@@ -377,37 +268,6 @@ class AgreementTest {
     assertEquals("lost unknown", a.status(FEBRUARY).account().of("york").toString());
     assertTrue(close(FEBRUARY).partial());
     assertFalse(a.close(FEBRUARY, false).created());
-  }
-
-  @Test
-  void erasedCustomersStayOutOfTheTotalsWhenTheirPeriodExpires() {
-    define(DATED);
-    sale(a, "use.a", "by-key", null, "2027-01-05", 1);
-    Entry single = sale(a, "use.a", "by-entry", null, "2027-01-05", 2);
-    Entry oneOfTwo = sale(a, "use.b", "acme", null, "2027-01-05", 4);
-    sale(a, "use.b", "acme", null, "2027-01-05", 8);
-    sale(null, "2027-01-05", 16);
-    close(JANUARY);
-    a.node.erase("by-key");
-    erase(single);
-    expire("use.*");
-    JsonObject totals = totals(a, "by=key,mail&values=n");
-    assertFalse(totals.toString().contains("by-"), totals::toString);
-    assertFalse(totals.containsKey("includesErased"));
-    assertEquals("28", total(a));
-    assertEquals(0, stored(oneOfTwo.stream()));
-  }
-
-  @Test
-  void totalsSayThatAStatementStillIncludesAnErasedEntry() {
-    define(DATED);
-    Entry oneOfTwo = sale(null, "2027-01-05", 4);
-    sale(null, "2027-01-05", 8);
-    close(JANUARY);
-    erase(oneOfTwo);
-    assertEquals("8", total(a));
-    expire("use.a");
-    assertTrue(totals(a, "values=n").getBoolean("includesErased"));
   }
 
   @Test
