@@ -39,4 +39,10 @@ public interface NodeLog {
 
   /** The first entry above the cut that was appended after a time, up to a version. */
   Optional<Entry> firstAfter(Origin origin, long time, long upTo);
+
+  /** As {@link #firstAfter}, but also from the archive if the cut is later than that time. */
+  Optional<Entry> anyFirstAfter(Origin origin, long time, long upTo);
+
+  /** The version of the cut, or where the archive begins if the cut is later than a time. */
+  long startSince(Origin origin, long time);
 }

@@ -66,6 +66,22 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   }
 
   @Override
+  public Optional<Entry> anyFirstAfter(Origin origin, long time, long upTo) {
+    EntryFilter later = new EntryFilter(List.of(), null, time + 1, Long.MAX_VALUE);
+    long start = startSince(origin, time);
+    return start >= upTo || upTo > state().version(origin)
+        ? Optional.empty()
+        : parts.groups().log().index().headers(later, origin, start, upTo, 1).stream().findFirst();
+  }
+
+  @Override
+  public long startSince(Origin origin, long time) {
+    return parts.store().start(origin).filter(cut -> cut.timestamp() > time).isPresent()
+        ? parts.groups().log().index().cuts(state(), EntryFilter.ALL).get(origin)
+        : state().cuts().get(origin);
+  }
+
+  @Override
   public Optional<Entry> anyHeader(EntryRef ref) {
     return ref.isCoveredBy(state().cuts())
         ? parts

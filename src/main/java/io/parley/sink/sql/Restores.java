@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -113,9 +114,15 @@ final class Restores {
       throws SQLException {
     ReplicaState here = log.state();
     long end = here.version(origin);
-    boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), here);
+    long seen =
+        positions.read().orElseThrow().cursors().values().stream()
+            .mapToLong(cursor -> cursor.times().get(origin))
+            .filter(time -> time > 0)
+            .max()
+            .orElse(Long.MAX_VALUE);
+    boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), here, seen);
     if (lostRows) {
-      end = lastInLog(origin, table, here);
+      end = lastInLog(origin, table, here, seen);
       table.detach(origin, end, Long.MAX_VALUE, Table.LOST);
       // An entry may have come again and been erased before its earlier row was known to be lost.
       Positions.Owner owner = positions.read().orElseThrow().owner();
@@ -128,7 +135,8 @@ final class Restores {
       long valid = Math.min(end, cursor.reached().get(origin));
       long time = cursor.times().get(origin);
       if (time > 0 && time < here.of(origin).timestamp()) {
-        valid = log.firstAfter(origin, time, valid).map(entry -> entry.version() - 1).orElse(valid);
+        valid =
+            log.anyFirstAfter(origin, time, valid).map(entry -> entry.version() - 1).orElse(valid);
       }
       if (lostRows || valid < cursor.reached().get(origin)) {
         positions.put(one.getKey(), cursor.lowered(origin, valid, here.of(origin).timestamp()));
@@ -139,11 +147,12 @@ final class Restores {
   }
 
   /** The version of the last row whose entry the log has. It then has all earlier ones too. */
-  private long lastInLog(Origin origin, Table table, ReplicaState here) throws SQLException {
+  private long lastInLog(Origin origin, Table table, ReplicaState here, long seen)
+      throws SQLException {
     for (long upTo = here.version(origin); upTo > 0; ) {
       List<Table.Mark> rows = table.marks(origin, upTo, ROWS_AT_ONCE);
       for (Table.Mark row : rows) {
-        if (isInLog(origin, row, here)) {
+        if (isInLog(origin, row, here, seen)) {
           return row.version();
         }
       }
@@ -152,10 +161,24 @@ final class Restores {
     return 0;
   }
 
-  private boolean isInLog(Origin origin, Table.Mark row, ReplicaState here) {
-    return row.version() <= here.version(origin)
-        && log.header(new EntryRef(origin, row.version()))
-            .map(entry -> entry.digest().hex().equals(row.digest()))
-            .orElseGet(() -> row.version() <= log.state().cuts().get(origin));
+  /**
+   * The archive is asked only if entries were cut that the table has not seen, because only those
+   * can have taken the versions of lost ones.
+   *
+   * @param seen the origin's time when the table last heard of it
+   */
+  private boolean isInLog(Origin origin, Table.Mark row, ReplicaState here, long seen) {
+    if (row.version() > here.version(origin)) {
+      return false;
+    }
+    EntryRef ref = new EntryRef(origin, row.version());
+    return log.header(ref)
+        .or(
+            () ->
+                row.version() > log.startSince(origin, seen)
+                    ? log.anyHeader(ref)
+                    : Optional.empty())
+        .map(entry -> entry.digest().hex().equals(row.digest()))
+        .orElseGet(() -> row.version() <= log.startSince(origin, seen));
   }
 }

@@ -56,15 +56,38 @@ class SiteArchiveTest {
     }
   }
 
+  @Test
+  void aTableFollowsARestoreWhoseReusedVersionsAreArchivedAndCut() throws Exception {
+    try (Company company = open()) {
+      Cluster hq = company.hq;
+      Cluster.Backup backup = hq.backup();
+      sell(company, hq.first(), "lost");
+      company.tableIsDown = true;
+      hq.restore(backup);
+      append(hq.first(), "ann", "bob", "cy");
+      archiveAndCut(company, hq);
+      company.rest();
+      assertEquals(
+          List.of("ann", "bob", "cy", "lost"),
+          company.table().stream().map(Answers.Item::key).sorted().toList());
+      assertEquals(1, hq.first().sinks.status(Company.SINK).loss().rows());
+    }
+  }
+
   private static Company open() throws Exception {
     ChangingZone.set(0, true);
     return new Company(new Setup(1, 1, 1, false, false, Set.of()), one -> {});
   }
 
   private static void sell(Company company, Server shop, String... keys) {
+    append(shop, keys);
+    company.rest();
+  }
+
+  private static void append(Server node, String... keys) {
     for (String key : keys) {
       byte[] sale = "{\"sale\":1,\"amount\":1}".getBytes(UTF_8);
-      shop.change(
+      node.change(
           batch ->
               batch.append(
                   new NewEntry(
@@ -73,7 +96,6 @@ class SiteArchiveTest {
                       sale,
                       new EntryAttributes(key, null, null))));
     }
-    company.rest();
   }
 
   private static void archiveAndCut(Company company, Cluster cluster) {
@@ -87,6 +109,8 @@ class SiteArchiveTest {
         .first()
         .change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
     company.clock.pass(Duration.ofMinutes(3));
+    // The cut comes before the rest ends an outage.
+    company.run(8);
     company.rest();
   }
 
