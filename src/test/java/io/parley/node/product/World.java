@@ -59,6 +59,9 @@ final class World implements AutoCloseable {
 
   private int offset;
 
+  /** Whether all nodes of headquarters were restored since the last comparison. */
+  private boolean restored;
+
   /** Adds a line to the trace for each step that does something. */
   World(Setup setup, List<String> trace) throws SQLException {
     ChangingZone.set(0, true);
@@ -165,6 +168,12 @@ final class World implements AutoCloseable {
 
   private void rest() {
     company.rest();
+    if (restored) {
+      // An idle sink asks now and then whether writes are lost, and the answer takes gossip rounds.
+      company.run(10);
+      company.rest();
+      restored = false;
+    }
     if (!company.hasView(hq.first())) {
       say("define the view again");
       comparison.releaseHold();
@@ -225,7 +234,6 @@ final class World implements AutoCloseable {
     if (!own.isEmpty()) {
       Copy copy = any(own);
       Appended place = tills.places.get(copy);
-      copy.erasedAfterExpiry = copy.stored > 0 && !comparison.withBodies(hq).contains(copy);
       say("erase an entry of sale %d at %s", copy.sale.number(), shop.name);
       eraseEntry(shop.first(), place.origin(), place.sequence(), copy.sale.number());
     }
@@ -266,6 +274,7 @@ final class World implements AutoCloseable {
   /** A log is cut in blocks, once all of a block's entries have expired or are archived. */
   private void cut(Cluster cluster) {
     say("archive everything at %s, and fill a block of each log", cluster.name);
+
     RetentionLimits none = RetentionLimits.NONE;
     RetentionLimits soon = new RetentionLimits(1, 0, 0);
     cluster.signs = true;
@@ -351,6 +360,7 @@ final class World implements AutoCloseable {
     comparison.table.restoring();
     Saved saved = backups.get(hq);
     hq.restore(saved.backup());
+    restored = true;
     model.copies.forEach(one -> one.stored = saved.stored().getOrDefault(one, 0));
     model.restore(Company.HQ, saved.time());
     comparison.restored(saved.finals());
