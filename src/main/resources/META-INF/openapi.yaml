@@ -9336,7 +9336,7 @@ components:
             rejected: {type: integer, format: int64, description: The entries that the view cannot read and that may belong to the selection}
             conflicts: {type: integer, format: int64, description: The entries that have the identity of a counted entry and other content}
             expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
-        includesErased: {type: boolean, description: 'True if figures from a statement include entries that were erased since. Otherwise absent'}
+        includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
     ViewEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
