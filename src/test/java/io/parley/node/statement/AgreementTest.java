@@ -214,11 +214,15 @@ class AgreementTest extends SalesFixture {
 
   @Test
   void aConflictThatAHardLimitTakesWithItsRivalIsNoRepeat() {
+    StatementNode b = join("b");
     define(DATED);
     close(JANUARY);
+    pass(Duration.ZERO);
+    network.split(List.of(Set.of("b")));
     sale("1", "2027-01-05", 10);
-    pass(Duration.ofDays(1));
-    sale("1", "2027-01-05", 11);
+    pass(Duration.ofSeconds(1));
+    sale(b, "use.a", "acme", "1", "2027-01-05", 11);
+    network.split(List.of());
     pass(Duration.ofMinutes(1));
     assertEquals("unbilled 1, conflicts 1", account(JANUARY));
     a.limit("use.a", NONE, A_SECOND);
