@@ -1,6 +1,5 @@
 package io.parley.statement;
 
-
 import io.parley.statement.Line.Detail;
 import io.parley.view.Measure;
 import io.parley.view.ViewDefinition;

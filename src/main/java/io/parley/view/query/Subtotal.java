@@ -1,6 +1,5 @@
 package io.parley.view.query;
 
-
 import io.parley.view.rows.Key;
 import java.math.BigDecimal;
 import java.util.List;
