@@ -9,6 +9,9 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LogIndex.Location;
+import io.parley.replica.LogIndex.SequenceRange;
+import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.LogMark;
 import io.parley.replica.LogStart;
 import io.parley.replica.ReplicaState;
@@ -163,9 +166,9 @@ final class ArchiveIndex implements LogIndex {
       if (cut != null && at < Math.min(upTo, cut.version())) {
         long block = last.sequence() / Tile.WIDTH;
         if (last.timestamp() < filter.from()) {
-          at =
-              logs.search(cut, block + 1, one -> one.timestamp() >= filter.from()).get(0).version()
-                  - 1;
+          Entry next = logs.search(cut, block + 1, one -> one.timestamp() >= filter.from()).get(0);
+          // If the range ends within the last block, the search finds that block again.
+          at = Math.max(at, next.version() - 1);
           continue;
         }
         readAhead.after(cut, block, candidate);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
@@ -71,6 +72,23 @@ class SiteArchiveTest {
           List.of("ann", "bob", "cy", "lost"),
           company.table().stream().map(Answers.Item::key).sorted().toList());
       assertEquals(1, hq.first().sinks.status(Company.SINK).loss().rows());
+    }
+  }
+
+  @Test
+  void aSearchByTimeEndsAtALimitWithinTheLastCutBlock() throws Exception {
+    try (Company company = open()) {
+      Server hq = company.hq.first();
+      append(hq, "ann");
+      archiveAndCut(company, company.hq);
+      Entry ann = served(hq).get(0);
+      EntryFilter later = new EntryFilter(List.of(), null, ann.timestamp() + 1, Long.MAX_VALUE);
+
+      // The next version is a policy's, so the range ends between two entries.
+      assertTrue(ann.version() + 1 < hq.state().cuts().get(ann.origin()), "cut");
+      assertEquals(
+          List.of(),
+          hq.data.wholeLog().index().headers(later, ann.origin(), 0, ann.version() + 1, 1));
     }
   }
 

@@ -191,7 +191,7 @@ final class World implements AutoCloseable {
       comparison.releaseHold();
       var unused = company.close(node, period, force);
       tick(random.nextInt(5));
-      if (company.hasView(node)) {
+      if (canAnswer(node)) {
         comparison.noteFinals(new Answers(node).allStatements());
       }
     }
@@ -214,12 +214,14 @@ final class World implements AutoCloseable {
         sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name)));
   }
 
+  /** A view waits for an entry that has arrived without its body, until its erasure has too. */
+  private boolean canAnswer(Server node) {
+    return company.hasView(node)
+        && node.views.get(Company.VIEW).reach(node.state().version()).isPresent();
+  }
+
   private void eraseFound(Server node) {
-    List<JsonObject> found =
-        company.hasView(node)
-                && node.views.get(Company.VIEW).reach(node.state().version()).isPresent()
-            ? new Answers(node).search()
-            : List.of();
+    List<JsonObject> found = canAnswer(node) ? new Answers(node).search() : List.of();
     if (!found.isEmpty()) {
       JsonObject entry = any(found);
       int number = Integer.parseInt(entry.getJsonObject("fields").getString("sale"));
