@@ -2,8 +2,26 @@
 
 import {exact} from '../../client.js';
 
-/** @typedef {Partial<Record<string, string | boolean>>} Measure such as {sum: '/amount', optional: true} */
-/** @typedef {{streams?: string[], where?: Record<string, string[]>, time?: string, zone?: string, period?: string, grace?: string, key?: string, fields?: Record<string, string>, values?: Record<string, Measure>}} Definition */
+/** @typedef {Partial<Record<string, string | boolean | number>> & {unit?: string, decimals?: number}} Measure such as {sum: '/amount', optional: true} */
+
+/**
+ * @typedef {object} Definition
+ * @property {string[]} [streams]
+ * @property {Record<string, string[]>} [where]
+ * @property {Record<string, string>} [computed] formulas by their names
+ * @property {string} [filter]
+ * @property {string} [time]
+ * @property {string} [zone]
+ * @property {string} [period]
+ * @property {{day?: number | string, time?: string}} [periodStart]
+ * @property {string} [since]
+ * @property {string} [grace]
+ * @property {string} [key]
+ * @property {Record<string, string>} [fields]
+ * @property {string[]} [text]
+ * @property {Record<string, Measure>} [values]
+ */
+
 /** @typedef {{path: string, value: string}} Condition conditions with one path are alternatives */
 /** @typedef {{name: string, path: string}} Field */
 /** @typedef {Field & {kind: string, optional: boolean}} Value */
