@@ -33,7 +33,7 @@ record Notes(
     Rewinds rewinds,
     @Nullable LateSkips lateSkips,
     Target.Loss loss) {
-  private static final String KIND = "sink-note";
+  static final String KIND = "sink-note";
   private static final String PAUSE = ".pause";
   private static final String FAILURE = ".failure";
   private static final String OVERRUN = ".overrun";

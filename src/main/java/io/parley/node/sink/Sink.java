@@ -98,7 +98,16 @@ final class Sink {
   }
 
   private Notes notes(@Nullable Group group) {
-    return Notes.of(parts.views().definitions(), name, group == null ? 0 : group.cell().began());
+    return Notes.of(parts.views().definitions(), name, epoch(group));
+  }
+
+  /** When the sink was created or last rewound; 0 without a group. */
+  static long epoch(@Nullable Group group) {
+    return group == null ? 0 : group.cell().began();
+  }
+
+  private Optional<String> missedRows(@Nullable Group group) {
+    return new MissedSearches(parts).warning(setup, epoch(group));
   }
 
   /** Only one thread at a time may call it. */
@@ -115,6 +124,7 @@ final class Sink {
                     notes.outage().filter(one -> !notes.paused()).map(SinkStatus.Failure::message))
             .or(notes::lossWarning)
             .or(this::blindSpot)
+            .or(() -> missedRows(group))
             .map(text -> "sink \"" + name + "\": " + text)
             .orElse(null);
     sending =
@@ -351,7 +361,10 @@ final class Sink {
         group == null ? new GroupLag.Lag(0, 0, false) : parts.lag().of(group).total(),
         group == null ? 0 : group.partition(0).parked().size(),
         notes.failure(),
-        problem == null ? erasureProblem : problem,
+        Optional.ofNullable(problem)
+            .or(() -> Optional.ofNullable(erasureProblem))
+            .or(() -> missedRows(group))
+            .orElse(null),
         notes.overrun(),
         notes.rewinds().skipped(),
         notes.loss(),

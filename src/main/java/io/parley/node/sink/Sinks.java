@@ -195,6 +195,7 @@ public final class Sinks {
                 stored.add(put.operation().stage(batch));
                 boolean created = stored.get(0).created();
                 createGroup(batch, name, request, created);
+                MissedSearches.defined(batch, name, definition);
                 if (created) {
                   // An older release may have deleted a sink of this name, and left notes.
                   Notes.delete(batch, name);
@@ -281,6 +282,7 @@ public final class Sinks {
               .formatted(
                   name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
     }
+    SinkDefinition definition = sink == null ? null : sink.setup().definition();
     Write<Definition> delete = definitions.deleting(KIND, name);
     return new Write<>(
         batch -> {
@@ -289,7 +291,11 @@ public final class Sinks {
               () -> {
                 deleted.add(delete.operation().stage(batch));
                 Notes.delete(batch, name);
-                if (Group.find(batch::named, groupOf(name), batch.now()).isPresent()) {
+                Optional<Group> group = Group.find(batch::named, groupOf(name), batch.now());
+                if (definition != null) {
+                  MissedSearches.deleted(batch, name, definition, Sink.epoch(group.orElse(null)));
+                }
+                if (group.isPresent()) {
                   Groups.delete(batch, groupOf(name));
                 }
               });

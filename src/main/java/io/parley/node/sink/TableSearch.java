@@ -21,6 +21,9 @@ record TableSearch(Sinks.Parts parts, Targets targets) {
         all.stream()
             .filter(query -> expiries.latest(one -> one.name().equals(query.stream())) > 0)
             .toList();
+    if (!new MissedSearches(parts).record(queries)) {
+      return Optional.empty();
+    }
     Set<RowQuery.Found> found = new LinkedHashSet<>();
     for (Sink sink : sinks) {
       SinkDefinition definition = sink.setup().definition();

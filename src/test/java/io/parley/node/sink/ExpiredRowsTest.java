@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,54 @@ class ExpiredRowsTest {
         assertEquals(List.of("1", "2"), database.sql("SELECT `sequence` FROM `t` ORDER BY 1"));
         assertEquals(List.of(), a.sinks.warnings());
       }
+    }
+
+    @Test
+    void aSinkThatIsDefinedAgainWarnsOfTheSearchThatItHasMissed(@TempDir Path secrets)
+        throws SQLException {
+      try (Warehouse database = open()) {
+        a = new SinkNode("a", network, secrets, null, database.source);
+        network.settle();
+        RetentionService retention = a.node.data.retention();
+        retention.expiredRows().findWith(queries -> a.sinks.findRows(queries));
+        String sink = "{'streams':'use','sql':{'dataSource':'jdbc/dwh','table':'t'}}";
+        a.put("dwh", sink);
+        a.node.append("use", "ann", "1", "{'n':1}");
+        run();
+        a.limit(RetentionLimits.NONE, new RetentionLimits(1, 0, 0));
+        run();
+        a.limit(RetentionLimits.NONE, RetentionLimits.NONE);
+
+        a.node.write(a.sinks.deleting("dwh", true));
+        Entry again = a.node.append("use", "ann", "1", "{'n':1}");
+        a.node.write(retention.erasing(retention.target(EntryRef.of(again)), "asked", null));
+        assertTrue(finish(retention.erasures()));
+        a.put("dwh", sink.replace("'t'", "'other'"));
+        run();
+        assertEquals(List.of(), a.sinks.warnings(), "another table has missed nothing");
+
+        for (int i = 0; i < 2; i++) {
+          defineAgain(sink);
+          assertEquals(List.of("0"), database.sql("SELECT `sequence` FROM `t`"));
+          assertTrue(a.sinks.warnings().toString().contains("while it was deleted"));
+          assertTrue(a.sinks.status("dwh").problem().contains("rewind the sink"));
+        }
+
+        a.node.erase("ann");
+        a.rewind("dwh");
+        run();
+        assertEquals(List.of(), database.sql("SELECT `sequence` FROM `t`"));
+        assertEquals(List.of(), a.sinks.warnings());
+        defineAgain(sink);
+        assertEquals(List.of(), a.sinks.warnings(), "it has missed nothing since");
+      }
+    }
+
+    private void defineAgain(String sink) {
+      a.node.write(a.sinks.deleting("dwh", true));
+      a.put("dwh", sink);
+      a.restart();
+      run();
     }
 
     private boolean finish(List<ErasureCell> erasures) {
