@@ -8104,6 +8104,7 @@ components:
               count: {type: integer, format: int64}
               erasable: {type: boolean}
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
+        copiesUnknown: {type: boolean, description: 'Present if the entry had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), of a key (`keyHash`, optionally `stream`), or of a site's entry whose copy is no longer in the log (`site` and `stream`)

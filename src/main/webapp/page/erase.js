@@ -8,7 +8,7 @@ import {button, checkbox, facts, field, input, originName} from './ui.js';
 /** @import {Absence, Row} from './entry.js' */
 /** @import {View} from './view.js' */
 /** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]} & Impact} Result */
-/** @typedef {{unbilled: {view: string, period: string, entries: number}[], remaining?: Place[], incompleteViews: string[]}} Impact */
+/** @typedef {{unbilled: {view: string, period: string, entries: number}[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean}} Impact */
 /** @typedef {{view: string, in: string, field?: string, count: number, erasable: boolean}} Place */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
@@ -28,7 +28,8 @@ function stillHeld(place) {
  * What an erasure has taken from views and statements, and what it has left there.
  * @type {(impact: Impact) => string[]}
  */
-const warnings = ({unbilled, remaining = [], incompleteViews}) => [
+const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown}) => [
+  ...(copiesUnknown ? ['It had no body any more, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body.'] : []),
   ...unbilled.map(one => `This takes ${count(one.entries, 'entry', 'entries')} from period ${one.period} of view ${one.view} that no statement has billed.`),
   ...remaining.map(stillHeld),
   ...(remaining.some(place => place.erasable) ? ['To erase those too, repeat this for all streams and with mentions.'] : []),

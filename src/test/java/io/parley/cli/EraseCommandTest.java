@@ -49,6 +49,13 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
+  void itWarnsThatTheCopiesOfAnExpiredEntryAreUnknown() {
+    cluster.next(
+        "/log/entries/o/1/payload", json(200, "{'entries':0,'more':false,'copiesUnknown':true}"));
+    parley("erase --entry o/1 --reason r").expect(0, "warning: the entry had no body", "its key");
+  }
+
+  @Test
   void itNamesMentionsAndErasesThemOnRequest() {
     piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"period\":\"month\"}", "views define v").expect(0);
     piped("{\"k\":\"ann\"}\n".repeat(1001), "append a").expect(0);

@@ -94,11 +94,13 @@ public final class ErasureWrites {
   }
 
   private static JsonObjectBuilder json(Erasures.Result result, Impact impact) {
-    return RetentionJson.result(result)
-        .add(
-            "unbilled",
-            Json.array(List.copyOf(impact.unbilled().entrySet()), ErasureWrites::unbilled))
-        .add("incompleteViews", Json.strings(List.copyOf(impact.incomplete())));
+    JsonObjectBuilder json =
+        RetentionJson.result(result)
+            .add(
+                "unbilled",
+                Json.array(List.copyOf(impact.unbilled().entrySet()), ErasureWrites::unbilled))
+            .add("incompleteViews", Json.strings(List.copyOf(impact.incomplete())));
+    return impact.copiesUnknown() ? json.add("copiesUnknown", true) : json;
   }
 
   private static JsonObjectBuilder unbilled(Map.Entry<Impact.ViewPeriod, Long> count) {

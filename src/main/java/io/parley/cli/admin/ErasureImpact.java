@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What an erasure's result says about views and statements. */
+/** What an erasure's result says about copies, views and statements. */
 final class ErasureImpact {
   private ErasureImpact() {}
 
@@ -48,6 +48,11 @@ final class ErasureImpact {
    */
   static List<String> warnings(Fields result, boolean mentions, boolean oneStream) {
     List<String> lines = new ArrayList<>();
+    if (result.flag("copiesUnknown")) {
+      lines.add(
+          "warning: the entry had no body any more, so this could not look for its equal copies or for its original at a site");
+      lines.add("note: to erase those, erase its key or a copy that still has its body");
+    }
     for (Fields count : result.objects("unbilled")) {
       lines.add(
           "warning: this takes %s from period %s of view %s that no statement has billed"

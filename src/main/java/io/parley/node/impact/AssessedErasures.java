@@ -58,7 +58,8 @@ public record AssessedErasures(
       }
     }
     return new Assessed(
-        retention.erasing(target, reason, by), new Impact(unbilled, Map.of(), search.incomplete));
+        retention.erasing(target, reason, by),
+        new Impact(unbilled, Map.of(), search.incomplete, entries.isEmpty()));
   }
 
   private Map<ViewPeriod, Long> unbilled(View view, Search search, Set<EntryRef> copies) {
@@ -120,7 +121,7 @@ public record AssessedErasures(
             .toList();
     return new Assessed(
         later.isEmpty() ? write : followed(write, later),
-        new Impact(unbilled, mentions.remaining, search.incomplete));
+        new Impact(unbilled, mentions.remaining, search.incomplete, false));
   }
 
   private static Write<Erasures.Result> followed(

@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param unbilled the number of counted entries that it takes and that no statement has billed
  * @param remaining the number of entries or lines that still hold the key afterwards
  * @param incomplete the views that could not be searched to the end, whose numbers may be too low
+ * @param copiesUnknown whether it names an entry without a body, whose copies cannot be recognised
  */
 public record Impact(
-    Map<ViewPeriod, Long> unbilled, Map<Place, Long> remaining, Collection<String> incomplete) {
+    Map<ViewPeriod, Long> unbilled,
+    Map<Place, Long> remaining,
+    Collection<String> incomplete,
+    boolean copiesUnknown) {
 
   /** A period of a view, by their names. */
   public record ViewPeriod(String view, String period) {}

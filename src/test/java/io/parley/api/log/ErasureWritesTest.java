@@ -97,6 +97,32 @@ class ErasureWritesTest {
   }
 
   @Test
+  void theResultSaysThatTheCopiesOfAnExpiredEntryAreUnknown() {
+    Entry first = a.append("s", null, "id", "1");
+    limit(new RetentionLimits(1, 0, 0));
+    for (int i = 0; i < 12; i++) {
+      network.round();
+    }
+    limit(RetentionLimits.NONE);
+    Entry again = a.append("s", null, "id", "1");
+    assertEquals(List.of("1"), payloads(a), "the first has expired");
+
+    assertTrue(erase(first).getBoolean("copiesUnknown", false));
+    assertTrue(erase(first).getBoolean("copiesUnknown", false), "a retry is told too");
+    assertEquals(List.of("1"), payloads(a));
+    assertFalse(erase(again).containsKey("copiesUnknown"));
+    assertEquals(List.of(), payloads(a));
+  }
+
+  private void limit(RetentionLimits hardLimit) {
+    a.local.write(
+        batch -> {
+          new StreamPolicy("s", RetentionLimits.NONE, hardLimit, true).write(batch);
+          return true;
+        });
+  }
+
+  @Test
   void aCopyFromANodeThatWasCutOffGoesWhenItArrives() {
     ViewNode b = ViewNode.inMemory("b", network);
     network.settle();
