@@ -5695,7 +5695,10 @@ paths:
       - $ref: '#/components/parameters/viewKey'
       - $ref: '#/components/parameters/viewSite'
       - $ref: '#/components/parameters/missing'
-      - {name: window, in: query, description: 'A calendar unit in the view''s time zone. Default: one total for all time', schema: {type: string, enum: [hour, day, month, year]}}
+      - $ref: '#/components/parameters/viewFilter'
+      - $ref: '#/components/parameters/words'
+      - {name: sort, in: query, description: 'Names of values, names in `by`, and `start`, separated by commas, each with `-` in front for descending. It ranks all totals, so `limit` gives the top ones. A later page gets 400 if new entries have moved a total across its beginning', schema: {type: string, example: -revenue}}
+      - {name: window, in: query, description: 'A calendar unit in the view''s time zone. Default: one total for all time', schema: {type: string, enum: [minute, hour, day, week, month, quarter, year]}}
       - {name: by, in: query, description: '`key`, `stream`, `site` and names of fields, separated by commas', schema: {type: string}}
       - {name: values, in: query, description: 'Names of values, separated by commas. Default: all', schema: {type: string}}
       - {name: limit, in: query, description: 'The maximum number of totals in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
@@ -5707,7 +5710,7 @@ paths:
       - $ref: '#/components/parameters/cursor'
       responses:
         '200':
-          description: A page, ascending by window and group; all pages as CSV
+          description: A page, ascending by window and group unless it is sorted; all pages as CSV
           content:
             application/json: {schema: {$ref: '#/components/schemas/TotalsPage'}}
             text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
@@ -5741,6 +5744,8 @@ paths:
       - $ref: '#/components/parameters/viewKey'
       - $ref: '#/components/parameters/viewSite'
       - $ref: '#/components/parameters/missing'
+      - $ref: '#/components/parameters/viewFilter'
+      - $ref: '#/components/parameters/words'
       - {name: order, in: query, schema: {type: string, enum: [desc]}}
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
@@ -5811,7 +5816,7 @@ paths:
       description: Needs the right to read every stream that the view can match. A view without a period gives 400.
       parameters:
       - $ref: '#/components/parameters/view'
-      - {name: state, in: query, description: Only periods in this state, schema: {type: string, enum: [open, waiting, closed]}}
+      - {name: state, in: query, description: Only periods in this state, schema: {type: string, enum: [open, waiting, closed, excluded], description: '`excluded`: it is before the view''s `since`'}}
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/target'
@@ -9254,19 +9259,31 @@ components:
         format: {type: integer, description: The application's version of the encoding}
     ViewDefinition:
       type: object
-      description: Paths are JSON Pointers into the payload
+      description: A path is a JSON Pointer into the payload, or the name of a computed value
       required: [streams]
       additionalProperties: false
       properties:
         streams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: A restricted caller sees only those that can match its own streams}
+        computed: {type: object, additionalProperties: {type: string}, description: 'Names and formulas, such as `Quantity * UnitPrice`'}
+        filter: {type: string, description: A formula. Entries for which it is false or null are skipped}
         where: {type: object, additionalProperties: {type: array, items: {type: string}}, description: 'For each path, the values of which an entry must have one'}
         time: {type: string, description: 'The path of the event''s time. Default: the entry''s timestamp'}
         zone: {type: string, description: The time zone of windows and local times, example: Europe/Berlin}
-        period: {type: string, enum: [day, month], description: What a statement closes. Without it the view has no statements}
+        period: {type: string, enum: [day, week, month, quarter], description: What a statement closes. Without it the view has no statements}
+        periodStart:
+          type: object
+          description: When periods and windows begin. The defaults are midnight, Monday and the first of the month
+          additionalProperties: false
+          properties:
+            day: {description: 'A day of the month as a number, or a weekday such as `sunday`'}
+            time: {type: string, example: '04:00'}
+        since: {type: string, description: The first period that is closed, example: 2027-01}
         grace: {type: string, description: 'How long after its end a period closes by itself. Default: only on request', example: P3D}
         key: {type: string, description: 'The path of the key. Default: the entry''s key'}
         fields: {type: object, additionalProperties: {type: string}, description: Names and paths of what entries are grouped and found by}
+        text: {type: array, items: {type: string}, description: The paths of what can be searched by words}
         values: {type: object, additionalProperties: {$ref: '#/components/schemas/ViewValue'}}
+        rules: {type: integer, minimum: 1, maximum: 2, description: 'Only in a request; see `rules` of a View. Default: 2, unless the definition repeats one with 1'}
     ViewValue:
       type: object
       description: Either `count`, or one path
@@ -9276,9 +9293,12 @@ components:
         sum: {type: string}
         min: {type: string}
         max: {type: string}
+        avg: {type: string}
         unique: {type: string}
         latest: {type: string}
         optional: {type: boolean, description: Whether an entry without the value is counted instead of rejected}
+        unit: {type: string, maxLength: 32, description: For display only, example: GBP}
+        decimals: {type: integer, minimum: 0, maximum: 38, description: The decimal places to display. Responses stay exact}
     View:
       type: object
       description: The counts cover only the streams that the caller may read
@@ -9295,10 +9315,11 @@ components:
         conflicts: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
         problem: {type: string, description: Why it is failing}
     ViewOrDryRun:
       type: object
-      description: The fields of a View; after a dry run, only `items`
+      description: The fields of a View; after a dry run, only `items` and `warnings`
       properties:
         name: {type: string}
         definition: {$ref: '#/components/schemas/ViewDefinition'}
@@ -9311,8 +9332,10 @@ components:
         conflicts: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
         problem: {type: string, description: Why it is failing}
         items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
+        warnings: {type: array, items: {type: string}, description: The paths and conditions that match none of the latest entries}
     ViewList:
       type: object
       required: [items]
@@ -9347,6 +9370,7 @@ components:
             conflicts: {type: integer, format: int64, description: The entries that have the identity of a counted entry and other content}
             expired: {type: boolean, description: True if entries of the selection may have expired or been lost}
         includesErased: {type: boolean, description: 'True if figures from a statement may include entries that were erased. Otherwise absent'}
+        warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
     ViewEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -9359,6 +9383,8 @@ components:
           values: {type: object, additionalProperties: true, description: 'As `fields`, without counts'}
           outcome: {type: string, enum: [counted, rejected, conflict, skipped], description: In a dry run and among rejected entries}
           reason: {type: string, description: Why it is rejected or a conflict}
+          computed: {type: object, additionalProperties: true, description: 'In a dry run, the computed values, each as in `fields`'}
+          errors: {type: object, additionalProperties: {type: string}, description: 'In a dry run, why some computed values have failed'}
     ViewEntryPage:
       type: object
       required: [items, more]
@@ -9367,6 +9393,7 @@ components:
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
         partial: {type: boolean, description: True if the view has not reached the end of the log}
+        warnings: {type: array, items: {type: string}, description: Why the result may not be what was meant}
     Fates:
       type: object
       description: What has become of entries. Each is in exactly one count. A count that is unknown is null
@@ -9401,7 +9428,7 @@ components:
         period: {type: string}
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
-        state: {type: string, enum: [open, waiting, closed]}
+        state: {type: string, enum: [open, waiting, closed, excluded], description: '`excluded`: it is before the view''s `since`'}
         billed: {type: integer, format: int64, description: The entries in its statements}
         unbilled: {type: integer, format: int64, description: The counted entries that are in none of them}
         rejected: {type: integer, format: int64, description: Its entries that the view cannot read. One whose time is unreadable counts when it was appended}
@@ -10721,12 +10748,14 @@ components:
     template: {name: template, in: path, required: true, schema: {$ref: '#/components/schemas/SiteName'}}
     viewSite: {name: site, in: query, description: Only entries from this site, schema: {type: string}}
     lineMissing: {name: missing, in: query, description: Only entries that came from no site, schema: {type: string, enum: [site]}}
-    period: {name: period, in: path, required: true, description: 'A month such as `2027-01`, or a day such as `2027-01-05`', schema: {type: string}}
+    period: {name: period, in: path, required: true, description: 'Such as `2027-01-05`, `2027-W01`, `2027-01` or `2027-Q1`', schema: {type: string}}
     statementNumber: {name: number, in: path, required: true, schema: {type: integer, minimum: 1}}
     lineBy: {name: by, in: query, description: 'Splits each key further: `stream`, `site` and names of fields, separated by commas', schema: {type: string}}
     lineLimit: {name: limit, in: query, description: 'The maximum number of keys in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
     eventFrom: {name: from, in: query, description: Only events at or after this time. A date or a local time is in the view's time zone, schema: {type: string}}
     eventTo: {name: to, in: query, description: Only events before this time, schema: {type: string}}
+    viewFilter: {name: filter, in: query, description: 'Only entries for which this formula is true. Its names are the view''s fields, an entry''s own values, `key`, `stream` and `site`', schema: {type: string, maxLength: 4096, example: "item like 'MUG%' and revenue < 0"}}
+    words: {name: q, in: query, description: 'Only entries whose texts have all these words, "phrases" and prefixes*', schema: {type: string, maxLength: 512}}
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
     missing: {name: missing, in: query, description: 'Only entries without these: `key`, `site` and names of fields, separated by commas', schema: {type: string}}
     partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}

@@ -100,9 +100,7 @@ public record SinkDefinition(
 
   public String stored() {
     JsonObjectBuilder json = json();
-    return (reads == null ? json : json.add(SinkParser.READS, reads.json().toString()))
-        .build()
-        .toString();
+    return (reads == null ? json : json.add(SinkParser.READS, reads.stored())).build().toString();
   }
 
   /** The form that {@link Request#parse} reads, with the defaults filled in. */

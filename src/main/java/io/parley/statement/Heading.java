@@ -22,6 +22,12 @@ public record Heading(
   /** An id that is reused for another event counts again; see {@link io.parley.view.Sighting}. */
   public static final int REUSE_RULES = 2;
 
+  /**
+   * As the {@link #REUSE_RULES}, for a statement whose definition or entries only a reader with the
+   * {@link ViewDefinition#LENIENT_RULES} understands.
+   */
+  public static final int LENIENT_RULES = 3;
+
   /** The first protocol version whose nodes can read statements with the {@link #REUSE_RULES}. */
   public static final int REUSE_SINCE = 17;
 
@@ -30,6 +36,14 @@ public record Heading(
    * name, which is why the name is a phrase.
    */
   private static final String RULES = "rules of a later release";
+
+  /** A member beside the definition, with the view's own rules. Earlier verifiers ignore it. */
+  private static final String READING = "reading";
+
+  /** Raises the rules to those that the definition needs. */
+  public Heading {
+    rules = definition.usesLaterMembers() ? LENIENT_RULES : rules;
+  }
 
   public Heading(String view, ViewDefinition definition, Period period, int number) {
     this(view, definition, period, number, FIRST_RULES);
@@ -48,8 +62,11 @@ public record Heading(
   JsonObjectBuilder json() {
     ClosedBounds.Bounds bounds = definition.bounds(period);
     JsonObjectBuilder signed = Records.object(definition.json());
-    return title()
-        .add("start", bounds.start())
+    JsonObjectBuilder json = title();
+    if (definition.rules() != ViewDefinition.STRICT_RULES) {
+      json.add(READING, definition.rules());
+    }
+    return json.add("start", bounds.start())
         .add("end", bounds.end())
         .add("definition", rules == FIRST_RULES ? signed : signed.add(RULES, rules));
   }
@@ -58,11 +75,17 @@ public record Heading(
   public static Heading parse(JsonObject json) {
     JsonObject signed = Records.member(json, "definition").asJsonObject();
     long rules = signed.containsKey(RULES) ? Records.number(signed, RULES) : FIRST_RULES;
-    if (rules < FIRST_RULES || rules > REUSE_RULES) {
+    long reading =
+        json.containsKey(READING) ? Records.number(json, READING) : ViewDefinition.STRICT_RULES;
+    if (rules < FIRST_RULES
+        || rules > LENIENT_RULES
+        || reading < ViewDefinition.STRICT_RULES
+        || reading > ViewDefinition.LENIENT_RULES) {
       throw new IllegalArgumentException("the statement follows the rules of a later release");
     }
     ViewDefinition definition =
-        ViewDefinition.parse(Records.object(signed).remove(RULES).build().toString());
+        ViewDefinition.parse(
+            Records.object(signed).remove(RULES).add("rules", reading).build().toString());
     if (definition.period() == null) {
       throw new IllegalArgumentException("the definition of a statement has no period");
     }

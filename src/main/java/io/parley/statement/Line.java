@@ -4,15 +4,15 @@ import io.parley.view.Measure;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.Cell;
 import io.parley.view.index.Sums;
-import io.parley.view.rows.Key;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,15 +58,17 @@ public record Line(
       fields.add(view.fields().get(i).name(), Records.strings(group.fields().get(i)));
     }
     JsonObjectBuilder values = Records.object();
-    JsonObjectBuilder order = Records.object();
+    Map<String, JsonObjectBuilder> parts = new TreeMap<>();
     for (int i = 0; i < view.values().size(); i++) {
       Measure measure = view.values().get(i);
       if (measure.kind() != Measure.Kind.UNIQUE) {
         values.add(measure.name(), Records.value(group.sums().text(i)));
       }
-      Key position = group.sums().position(i);
-      if (position != null) {
-        order.add(measure.name(), position.toString());
+      String its = group.sums().parts(i);
+      if (its != null) {
+        parts
+            .computeIfAbsent(measure.kind().partsMember(), first -> Records.object())
+            .add(measure.name(), its);
       }
     }
     JsonObjectBuilder json = Records.object().add("stream", group.stream());
@@ -75,8 +77,8 @@ public record Line(
       json.add("site", site);
     }
     json.add("fields", fields).add("entries", group.sums().count()).add("values", values);
-    JsonObject positions = order.build();
-    return positions.isEmpty() ? json : json.add("order", positions);
+    parts.forEach(json::add);
+    return json;
   }
 
   /**
@@ -105,10 +107,11 @@ public record Line(
   private static Cell group(
       ViewDefinition view, @Nullable String key, Detail detail, JsonObject json) {
     JsonObject fields = Records.member(json, "fields").asJsonObject();
-    List<@Nullable Key> positions = new ArrayList<>();
-    for (String hex :
-        Records.values(view.values(), json.getOrDefault("order", JsonValue.EMPTY_JSON_OBJECT))) {
-      positions.add(hex == null ? null : new Key(HexFormat.of().parseHex(hex)));
+    List<@Nullable String> parts = new ArrayList<>();
+    for (Measure measure : view.values()) {
+      JsonValue member =
+          json.getOrDefault(measure.kind().partsMember(), JsonValue.EMPTY_JSON_OBJECT);
+      parts.add(Records.values(List.of(measure), member).get(0));
     }
     return new Cell(
         Records.name(json, "stream"),
@@ -121,6 +124,6 @@ public record Line(
             view.values(),
             Records.number(json, "entries"),
             Records.values(view.values(), Records.member(json, "values")),
-            positions));
+            parts));
   }
 }

@@ -2,8 +2,8 @@ package io.parley.statement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.view.JsonLibrary;
 import io.parley.view.Measure;
+import io.parley.view.payload.JsonLibrary;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonException;

@@ -1,7 +1,6 @@
 package io.parley.view;
 
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,19 +37,19 @@ public record ClosedBounds(SortedMap<String, Bounds> byName) {
   }
 
   /** The period that has this time. */
-  Period at(long time, Window unit, ZoneId zone) {
-    Period byRules = Period.at(time, unit, zone);
-    Period period = adjusted(byRules, unit, zone);
+  Period at(long time, Window unit, ViewCalendar calendar) {
+    Period byRules = Period.at(time, unit, calendar);
+    Period period = adjusted(byRules, unit, calendar);
     return period.has(time)
         ? period
         : adjusted(
-            Period.at(time < period.start() ? byRules.start() - 1 : byRules.end(), unit, zone),
+            Period.at(time < period.start() ? byRules.start() - 1 : byRules.end(), unit, calendar),
             unit,
-            zone);
+            calendar);
   }
 
   /** Takes a period as today's rules have it. */
-  Period adjusted(Period period, Window unit, ZoneId zone) {
+  Period adjusted(Period period, Window unit, ViewCalendar calendar) {
     if (isEmpty()) {
       return period;
     }
@@ -59,10 +58,10 @@ public record ClosedBounds(SortedMap<String, Bounds> byName) {
             () ->
                 new Period(
                     period.name(),
-                    closed(Period.at(period.start() - 1, unit, zone))
+                    closed(Period.at(period.start() - 1, unit, calendar))
                         .map(Period::end)
                         .orElse(period.start()),
-                    closed(Period.at(period.end(), unit, zone))
+                    closed(Period.at(period.end(), unit, calendar))
                         .map(Period::start)
                         .orElse(period.end())));
   }
@@ -72,9 +71,9 @@ public record ClosedBounds(SortedMap<String, Bounds> byName) {
   }
 
   /** Moves a time without an offset, as read by today's rules, into the period of its date. */
-  long local(long time, Window unit, ZoneId zone) {
-    Period byRules = Period.at(time, unit, zone);
-    Period period = adjusted(byRules, unit, zone);
+  long local(long time, Window unit, ViewCalendar calendar) {
+    Period byRules = Period.at(time, unit, calendar);
+    Period period = adjusted(byRules, unit, calendar);
     long moved = closed(byRules).isPresent() ? time + period.start() - byRules.start() : time;
     return time == byRules.start()
         ? period.start()

@@ -2,6 +2,8 @@ package io.parley.view;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.StreamPattern;
+import io.parley.view.payload.JsonTree;
+import io.parley.view.payload.UnreadableException;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;

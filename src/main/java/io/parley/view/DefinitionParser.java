@@ -10,6 +10,9 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.text.Durations;
 import io.parley.view.ViewDefinition.Condition;
 import io.parley.view.ViewDefinition.Field;
+import io.parley.view.payload.Decimals;
+import io.parley.view.payload.JsonTree;
+import io.parley.view.payload.Pointer;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -18,14 +21,31 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@link ViewDefinition}. Each error names the field. */
 final class DefinitionParser {
   private static final List<String> KNOWN =
-      List.of("streams", "where", "time", "zone", "key", "fields", "values", "period", "grace");
+      List.of(
+          "streams",
+          "where",
+          "time",
+          "zone",
+          "key",
+          "fields",
+          "values",
+          "period",
+          "grace",
+          "periodStart",
+          "since",
+          "computed",
+          "filter",
+          "text",
+          "rules");
+
+  private static final List<Window> PERIODS =
+      List.of(Window.DAY, Window.WEEK, Window.MONTH, Window.QUARTER);
 
   /** Queries and the columns of CSV use these beside the names of fields and values. */
   private static final List<String> RESERVED =
@@ -36,39 +56,93 @@ final class DefinitionParser {
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
   private static final String OPTIONAL = "optional";
 
-  private DefinitionParser() {}
+  private final Map<String, @Nullable Object> all;
+  private final Formulas formulas;
 
-  static ViewDefinition parse(String json) {
-    Map<String, @Nullable Object> all = DefinitionJson.parse(json, KNOWN);
+  private DefinitionParser(String json) {
+    all = DefinitionJson.parse(json, KNOWN);
+    Map<String, @Nullable Object> computed =
+        members("computed", all.get("computed"), ViewLimits.COMPUTED);
+    computed.keySet().forEach(name -> requireForm("computed", name));
+    formulas = Formulas.parse(computed, all.get("filter"));
+  }
+
+  /**
+   * @param rules apply unless the definition names or needs others
+   */
+  static ViewDefinition parse(String json, int rules) {
+    DefinitionParser parser = new DefinitionParser(json);
+    ViewDefinition view = parser.definition();
+    return view.withRules(rules(parser.all.get("rules"), view, rules));
+  }
+
+  private ViewDefinition definition() {
     List<Field> fields = fields(all.get("fields"));
     List<StreamPattern> streams = DefinitionJson.streams(all.get("streams"));
     Window period = period(all.get("period"), streams);
+    ViewCalendar calendar =
+        new ViewCalendar(zone(all.get("zone")), PeriodStart.parse(all.get("periodStart"), period));
     return new ViewDefinition(
         streams,
         conditions(all.get("where")),
-        all.get("time") == null ? null : pointer("time", all.get("time")),
-        zone(all.get("zone")),
-        all.get("key") == null ? null : pointer("key", all.get("key")),
+        all.get("time") == null ? null : formulas.pointer("time", all.get("time")),
+        calendar,
+        all.get("key") == null ? null : formulas.pointer("key", all.get("key")),
         fields,
         measures(all.get("values"), fields),
         period,
         grace(all.get("grace"), period),
+        since(all.get("since"), period, calendar),
+        formulas,
+        searchable(all.get("text")),
+        ViewDefinition.STRICT_RULES,
         ClosedBounds.NONE);
+  }
+
+  private static int rules(@Nullable Object value, ViewDefinition view, int otherwise) {
+    if ("2".equals(value) || (value == null && view.usesLaterMembers())) {
+      return ViewDefinition.LENIENT_RULES;
+    }
+    if (value != null && (!"1".equals(value) || view.usesLaterMembers())) {
+      throw wrong("rules", value, view.usesLaterMembers() ? "2 for this definition" : "1 or 2");
+    }
+    return value == null ? otherwise : ViewDefinition.STRICT_RULES;
+  }
+
+  private static @Nullable String since(
+      @Nullable Object value, @Nullable Window period, ViewCalendar calendar) {
+    if (value == null) {
+      return null;
+    }
+    if (period == null) {
+      throw wrong("since", value, "it only together with a period");
+    }
+    return Period.parse("since", value.toString(), period, calendar).name();
+  }
+
+  private List<Pointer> searchable(@Nullable Object value) {
+    return value == null || List.of().equals(value)
+        ? List.of()
+        : texts("text", value, ViewLimits.TEXTS, "paths").stream()
+            .map(path -> formulas.pointer("text", path))
+            .toList();
   }
 
   private static @Nullable Window period(@Nullable Object value, List<StreamPattern> streams) {
     if (value == null) {
       return null;
     }
-    if (!"day".equals(value) && !"month".equals(value)) {
-      throw wrong("period", value, "day or month");
-    }
+    Window period =
+        PERIODS.stream()
+            .filter(one -> one.label().equals(value))
+            .findFirst()
+            .orElseThrow(() -> wrong("period", value, "day, week, month or quarter"));
     for (StreamPattern pattern : streams) {
       if (StatementStreams.includes(pattern.text())) {
         throw wrong("streams", pattern.text(), "no stream of statements in a view with a period");
       }
     }
-    return "day".equals(value) ? Window.DAY : Window.MONTH;
+    return period;
   }
 
   private static @Nullable Duration grace(@Nullable Object value, @Nullable Window period) {
@@ -92,14 +166,14 @@ final class DefinitionParser {
         "a duration of up to %s days, such as P3D or 12h".formatted(ViewLimits.GRACE_DAYS));
   }
 
-  private static List<Condition> conditions(@Nullable Object value) {
+  private List<Condition> conditions(@Nullable Object value) {
     List<Condition> conditions = new ArrayList<>();
     members("where", value, ViewLimits.CONDITIONS)
         .forEach(
             (path, anyOf) ->
                 conditions.add(
                     new Condition(
-                        pointer("where", path),
+                        formulas.pointer("where", path),
                         texts("where." + path, anyOf, ViewLimits.ELEMENTS, "values"))));
     return List.copyOf(conditions);
   }
@@ -112,22 +186,23 @@ final class DefinitionParser {
     }
   }
 
-  private static List<Field> fields(@Nullable Object value) {
+  private List<Field> fields(@Nullable Object value) {
     List<Field> fields = new ArrayList<>();
     members("fields", value, ViewLimits.FIELDS)
         .forEach(
             (name, path) ->
-                fields.add(new Field(name("fields", name), pointer("fields." + name, path))));
+                fields.add(
+                    new Field(name("fields", name), formulas.pointer("fields." + name, path))));
     return List.copyOf(fields);
   }
 
-  private static List<Measure> measures(@Nullable Object value, List<Field> fields) {
-    Map<String, @Nullable Object> all = members("values", value, ViewLimits.VALUES);
-    if (all.isEmpty()) {
-      all.put("count", Map.of("count", true));
+  private List<Measure> measures(@Nullable Object value, List<Field> fields) {
+    Map<String, @Nullable Object> values = members("values", value, ViewLimits.VALUES);
+    if (values.isEmpty()) {
+      values.put("count", Map.of("count", true));
     }
     List<Measure> measures = new ArrayList<>();
-    all.forEach(
+    values.forEach(
         (name, how) -> {
           if (fields.stream().anyMatch(field -> field.name().equals(name))) {
             throw wrong("values", name, "a name that no field has");
@@ -137,7 +212,7 @@ final class DefinitionParser {
     return List.copyOf(measures);
   }
 
-  private static Measure measure(String name, @Nullable Object value) {
+  private Measure measure(String name, @Nullable Object value) {
     String field = "values." + name;
     if (!(value instanceof Map)) {
       throw wrong(field, value, "an object such as {\"sum\":\"/amount\"} or {\"count\":true}");
@@ -147,6 +222,8 @@ final class DefinitionParser {
     if (optional != null && !(optional instanceof Boolean)) {
       throw wrong(field + "." + OPTIONAL, optional, "true or false");
     }
+    String unit = unit(field + ".unit", how.remove("unit"));
+    Integer decimals = decimals(field + ".decimals", how.remove("decimals"));
     if (how.size() != 1 || !KINDS.containsAll(how.keySet())) {
       throw new InvalidInputException(
           "%s: got %s, want exactly one of %s"
@@ -156,26 +233,53 @@ final class DefinitionParser {
     Measure.Kind kind = Measure.Kind.valueOf(label.toUpperCase(Locale.ROOT));
     if (kind != Measure.Kind.COUNT) {
       return new Measure(
-          name, kind, pointer(field + "." + label, how.get(label)), Boolean.TRUE.equals(optional));
+          name,
+          kind,
+          formulas.pointer(field + "." + label, how.get(label)),
+          Boolean.TRUE.equals(optional),
+          unit,
+          decimals);
     }
     if (!Boolean.TRUE.equals(how.get(label))) {
       throw wrong(field + "." + label, how.get(label), "true");
     }
-    return new Measure(name, kind, null, false);
+    return new Measure(name, kind, null, false, unit, decimals);
   }
 
-  private static String name(String field, String name) {
+  private static @Nullable String unit(String field, @Nullable Object value) {
+    if (value != null
+        && !(value instanceof String text
+            && text.matches("\\P{C}{1,%d}".formatted(ViewLimits.UNIT_CHARS)))) {
+      throw wrong(
+          field,
+          value,
+          "a text of 1 to %d characters, such as GBP".formatted(ViewLimits.UNIT_CHARS));
+    }
+    return (String) value;
+  }
+
+  private static @Nullable Integer decimals(String field, @Nullable Object value) {
+    if (value == null) {
+      return null;
+    }
+    if (!value.toString().matches("[0-9]{1,2}")
+        || Integer.parseInt(value.toString()) > Decimals.DIGITS) {
+      throw wrong(field, value, "a whole number from 0 to " + Decimals.DIGITS);
+    }
+    return Integer.valueOf(value.toString());
+  }
+
+  private static void requireForm(String field, String name) {
     if (!NAME.matcher(name).matches()) {
       throw wrong(field, name, "a name of up to 63 of A-Z a-z 0-9 _ -, beginning with a letter");
     }
+  }
+
+  private static String name(String field, String name) {
+    requireForm(field, name);
     if (RESERVED.contains(name)) {
       throw wrong(field, name, "a name other than " + RESERVED);
     }
     return name;
-  }
-
-  private static Pointer pointer(String field, @Nullable Object value) {
-    return (value instanceof String text ? Pointer.parse(text) : Optional.<Pointer>empty())
-        .orElseThrow(() -> wrong(field, value, "a JSON Pointer such as /data/amount"));
   }
 }

@@ -8,27 +8,50 @@ import io.parley.text.EncodingException;
 import io.parley.text.Utf8;
 import io.parley.view.ViewDefinition.Condition;
 import io.parley.view.ViewDefinition.Field;
+import io.parley.view.aggregate.NumberAggregate;
+import io.parley.view.formula.Formula;
+import io.parley.view.payload.Decimals;
+import io.parley.view.payload.JsonTree;
+import io.parley.view.payload.Payload;
+import io.parley.view.payload.Pointer;
+import io.parley.view.payload.Selection;
+import io.parley.view.payload.UnreadableException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a definition to entries. The result depends on nothing else, so all nodes agree. */
 public final class EntryReader {
+  /** What a dry run shows of a computed value: a value of a JSON tree, or why there is none. */
+  public record Preview(@Nullable Object value, @Nullable String error) {}
+
   private interface Parser<T> {
     T parse(@Nullable Object value) throws UnreadableException;
   }
 
+  private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9]");
+
   private final ViewDefinition view;
   private final Selection selection;
+  private final boolean needsJson;
   private final boolean readsStatements;
 
   public EntryReader(ViewDefinition view) {
     this.view = view;
-    this.selection = Selection.of(view.paths());
+    this.selection =
+        Selection.of(
+            view.paths().values().stream()
+                .flatMap(List::stream)
+                .filter(path -> path.root() == Pointer.PAYLOAD)
+                .toList());
+    this.needsJson = view.needsJson();
     this.readsStatements =
         view.streams().stream().anyMatch(pattern -> StatementStreams.includes(pattern.text()));
   }
@@ -47,21 +70,65 @@ public final class EntryReader {
       return Optional.empty();
     }
     long time = appended(entry);
+    EntryValues values = null;
     try {
-      Object tree = selection.isEmpty() ? null : tree(entry.payload());
+      values = valuesOf(entry);
       for (Condition condition : view.where()) {
-        if (!isMet(condition, tree)) {
+        if (!isMet(condition, values)) {
           return Optional.empty();
         }
       }
+      UnreadableException undecided = null;
+      try {
+        Formula filter = view.formulas().filter();
+        if (filter != null && !filter.holds(values)) {
+          return Optional.empty();
+        }
+      } catch (UnreadableException e) {
+        undecided = e;
+      }
       Pointer timePath = view.time();
       if (timePath != null) {
-        time = at("time", "", timePath, tree, view::readTime);
+        time = at("time", "", timePath, values, view::readTime);
       }
-      return Optional.of(read(entry, tree, time));
+      // With its time, the rejection is in the account of the right period.
+      if (undecided != null) {
+        throw new UnreadableException("filter: " + undecided.getMessage());
+      }
+      return Optional.of(read(entry, values, time));
     } catch (UnreadableException e) {
-      return Optional.of(new Reading(time, null, List.of(), List.of(), e.getMessage()));
+      return Optional.of(
+          new Reading(
+              time,
+              null,
+              List.of(),
+              List.of(),
+              e.getMessage(),
+              List.of(),
+              values != null && values.payload.differs()));
     }
+  }
+
+  /**
+   * The computed values of an entry with a body, by name. There are none unless its payload is
+   * JSON.
+   */
+  public Map<String, Preview> preview(Entry entry) {
+    Map<String, Preview> all = new LinkedHashMap<>();
+    try {
+      EntryValues values = valuesOf(entry);
+      for (Formulas.Computed one : view.formulas().computed()) {
+        try {
+          all.put(
+              one.name(), new Preview(values.payload.withNulls(values.result(all.size())), null));
+        } catch (UnreadableException e) {
+          all.put(one.name(), new Preview(null, e.getMessage()));
+        }
+      }
+    } catch (UnreadableException e) {
+      // The entry's rejection says so.
+    }
+    return all;
   }
 
   /** Whether an entry was rejected before its own time was read. */
@@ -69,7 +136,9 @@ public final class EntryReader {
     String rejection = reading.rejection();
     return view.time() != null
         && rejection != null
-        && (rejection.startsWith("time at ") || rejection.startsWith("payload:"));
+        && (rejection.startsWith("time at ")
+            || rejection.startsWith("where at ")
+            || rejection.startsWith("payload:"));
   }
 
   /** The site that an entry came from; null for the cluster's own entries. */
@@ -90,7 +159,13 @@ public final class EntryReader {
     return Math.max(EventTime.MIN, Math.min(EventTime.MAX - 1, time));
   }
 
-  private @Nullable Object tree(byte[] payload) throws UnreadableException {
+  private EntryValues valuesOf(Entry entry) throws UnreadableException {
+    Object tree = needsJson ? tree(entry.payload(), selection) : null;
+    return new EntryValues(
+        new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES), view.formulas());
+  }
+
+  static @Nullable Object tree(byte[] payload, Selection selection) throws UnreadableException {
     try {
       return JsonTree.parse(Utf8.decode(payload), selection);
     } catch (EncodingException e) {
@@ -100,20 +175,52 @@ public final class EntryReader {
     }
   }
 
-  private static boolean isMet(Condition condition, @Nullable Object tree) {
-    return elements(condition.path().in(tree)).stream()
-        .anyMatch(one -> JsonTree.isScalar(one) && condition.anyOf().contains(String.valueOf(one)));
+  static boolean isMet(Condition condition, EntryValues values) throws UnreadableException {
+    List<?> elements =
+        at(
+            "where",
+            "",
+            condition.path(),
+            values,
+            value -> value instanceof List<?> items ? items : Collections.singletonList(value));
+    for (Object one : elements) {
+      if (JsonTree.isScalar(one) && condition.anyOf().contains(String.valueOf(one))) {
+        return true;
+      }
+    }
+    for (Object one : elements) {
+      BigDecimal number = values.payload.isLenient() ? quantity(one) : null;
+      if (number != null
+          && condition.anyOf().stream()
+              .map(EntryReader::quantity)
+              .anyMatch(other -> other != null && other.compareTo(number) == 0)) {
+        return values.payload.useLeniency();
+      }
+    }
+    return false;
   }
 
-  private Reading read(Entry entry, @Nullable Object tree, long time) throws UnreadableException {
+  /** Null for a value that is no number, or a code such as 007. */
+  private static @Nullable BigDecimal quantity(@Nullable Object value) {
+    BigDecimal number = Decimals.orNull(value);
+    return number == null || LEADING_ZERO.matcher(String.valueOf(value).strip()).lookingAt()
+        ? null
+        : number;
+  }
+
+  private Reading read(Entry entry, EntryValues found, long time) throws UnreadableException {
+    Payload payload = found.payload;
     Pointer keyPath = view.key();
     String key =
         keyPath == null
             ? entry.attributes().key()
-            : at("key", "", keyPath, tree, EntryReader::single).stream().findFirst().orElse(null);
+            : at("key", "", keyPath, found, value -> Texts.single(payload, value)).stream()
+                .findFirst()
+                .orElse(null);
     List<List<String>> fields = new ArrayList<>();
     for (Field field : view.fields()) {
-      fields.add(at("fields.", field.name(), field.path(), tree, EntryReader::texts));
+      fields.add(
+          at("fields.", field.name(), field.path(), found, value -> Texts.several(payload, value)));
     }
     List<List<String>> values = new ArrayList<>();
     for (Measure measure : view.values()) {
@@ -121,89 +228,100 @@ public final class EntryReader {
       values.add(
           path == null
               ? List.of()
-              : at("values.", measure.name(), path, tree, value -> measured(measure, value)));
+              : at(
+                  "values.",
+                  measure.name(),
+                  path,
+                  found,
+                  value -> measured(measure, path, found, value)));
     }
-    requireSmall(fields, values);
-    return new Reading(time, key, fields, values, null);
+    requireSmall(payload, fields, values);
+    return new Reading(
+        time, key, fields, values, null, searchable(entry, found), payload.differs());
   }
 
   private static <T> T at(
-      String section, String name, Pointer path, @Nullable Object tree, Parser<T> parser)
+      String section, String name, Pointer path, EntryValues values, Parser<T> parser)
       throws UnreadableException {
     try {
-      return parser.parse(path.in(tree));
+      return parser.parse(values.at(path));
     } catch (UnreadableException e) {
       throw new UnreadableException(section + name + " at " + path + ": " + e.getMessage());
     }
   }
 
-  private static List<String> measured(Measure measure, @Nullable Object value)
+  private static List<String> measured(
+      Measure measure, Pointer path, EntryValues found, @Nullable Object written)
       throws UnreadableException {
-    if (isAbsent(value)) {
+    Payload payload = found.payload;
+    Measure.Kind kind = measure.kind();
+    Object value =
+        written instanceof List<?> items
+                && kind.readsNumbers()
+                && kind != Measure.Kind.AVG
+                && payload.useLeniency()
+            ? combined(kind, payload, items)
+            : written;
+    if (payload.isAbsent(value)) {
       if (measure.optional()) {
         return List.of();
       }
-      throw UnreadableException.of(value, "a value, or \"optional\":true in the definition");
+      Pointer lacking = found.lacking(path);
+      throw UnreadableException.of(
+          value,
+          (lacking == null ? "a value" : "a value in " + lacking)
+              + ", or \"optional\":true in the definition");
     }
-    if (measure.kind().readsNumbers()) {
+    if (kind.readsNumbers()) {
       return List.of(Decimals.parse(value).toPlainString());
     }
-    return measure.kind() == Measure.Kind.UNIQUE ? texts(value) : single(value);
+    return kind == Measure.Kind.UNIQUE
+        ? Texts.several(payload, value)
+        : Texts.single(payload, value);
   }
 
-  /** An empty cell of a CSV file arrives as the empty string. */
-  private static boolean isAbsent(@Nullable Object value) {
-    return value == null || "".equals(value);
-  }
-
-  private static List<String> single(@Nullable Object value) throws UnreadableException {
-    if (isAbsent(value)) {
-      return List.of();
-    }
-    if (!JsonTree.isScalar(value)) {
-      throw UnreadableException.of(value, "a string, a number or a boolean");
-    }
-    String text = String.valueOf(value);
-    if (text.length() > ViewLimits.TEXT_CHARS
-        && text.codePointCount(0, text.length()) > ViewLimits.TEXT_CHARS) {
-      throw UnreadableException.of(value, "at most " + ViewLimits.TEXT_CHARS + " characters");
-    }
-    if (hasLoneSurrogate(text)) {
-      throw new UnreadableException("got a lone surrogate, want well-formed text");
-    }
-    return List.of(text);
-  }
-
-  private static boolean hasLoneSurrogate(String text) {
-    for (int i = 0; i < text.length(); ) {
-      int point = text.codePointAt(i);
-      if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
-        return true;
-      }
-      i += Character.charCount(point);
-    }
-    return false;
-  }
-
-  private static List<String> texts(@Nullable Object value) throws UnreadableException {
-    if (!(value instanceof List<?> items)) {
-      return single(value);
-    }
-    SortedSet<String> texts = new TreeSet<>();
+  private static @Nullable String combined(Measure.Kind kind, Payload payload, List<?> items)
+      throws UnreadableException {
+    NumberAggregate all = (NumberAggregate) kind.aggregate();
     for (Object item : items) {
-      texts.addAll(single(item));
-      if (texts.size() > ViewLimits.ELEMENTS) {
-        throw UnreadableException.of(value, "at most " + ViewLimits.ELEMENTS + " elements");
+      if (!payload.isAbsent(item)) {
+        all.add(Decimals.parse(item), 1);
       }
     }
-    return List.copyOf(texts);
+    return all.result(1);
   }
 
-  private static List<?> elements(@Nullable Object value) {
-    return value instanceof List<?> items ? items : Collections.singletonList(value);
+  /** No entry is rejected for its texts, because that would take it out of the totals. */
+  private List<String> searchable(Entry entry, EntryValues found) {
+    if (view.texts().isEmpty()) {
+      return !needsJson && entry.mediaType().startsWith("text/") ? plainText(entry) : List.of();
+    }
+    EntryValues values = found;
+    try {
+      if (!needsJson) {
+        values =
+            new EntryValues(new Payload(tree(entry.payload(), selection), true), view.formulas());
+      }
+    } catch (UnreadableException e) {
+      return plainText(entry);
+    }
+    List<String> texts = new ArrayList<>();
+    for (Pointer path : view.texts()) {
+      try {
+        Texts.collect(values.at(path), texts);
+      } catch (UnreadableException e) {
+        // A formula that fails gives no text.
+      }
+    }
+    return texts;
   }
 
-  private static void requireSmall(List<List<String>> fields, List<List<String>> values)
+  private static List<String> plainText(Entry entry) {
+    return List.of(new String(entry.payload(), StandardCharsets.UTF_8));
+  }
+
+  private static void requireSmall(
+      Payload payload, List<List<String>> fields, List<List<String>> values)
       throws UnreadableException {
     double combinations = 1;
     for (List<String> field : fields) {
@@ -214,7 +332,10 @@ public final class EntryReader {
           "fields: got arrays with more than %s combinations, want fewer"
               .formatted(ViewLimits.COMBINATIONS));
     }
-    int chars = chars(fields) + chars(values);
+    int chars = chars(fields, 1) + chars(values, 1);
+    if (chars > ViewLimits.ROW_CHARS && payload.useLeniency()) {
+      chars = chars(fields, 2) + chars(values, 2);
+    }
     if (chars > ViewLimits.ROW_CHARS) {
       throw new UnreadableException(
           "fields and values: got %s characters, want at most %s"
@@ -222,11 +343,12 @@ public final class EntryReader {
     }
   }
 
-  private static int chars(List<List<String>> all) {
+  /** Counts the lists that have at least so many texts. */
+  private static int chars(List<List<String>> all, int size) {
     int chars = 0;
     for (List<String> texts : all) {
       for (String text : texts) {
-        chars += text.length();
+        chars += texts.size() < size ? 0 : text.length();
       }
     }
     return chars;

@@ -1,6 +1,7 @@
 package io.parley.view;
 
 import io.parley.text.internal.UsualTime;
+import io.parley.view.payload.UnreadableException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.text.ParsePosition;
@@ -64,14 +65,15 @@ public final class EventTime {
   }
 
   /**
-   * @param zone of a time without an offset
+   * @param calendar has the zone of a time without an offset, and the start of a date without a
+   *     time
    */
-  static long parse(@Nullable Object value, ZoneId zone) throws UnreadableException {
+  static long parse(@Nullable Object value, ViewCalendar calendar) throws UnreadableException {
     if (!(value instanceof String written) || written.length() > MAX_CHARS) {
       throw UnreadableException.of(value, WANT);
     }
     try {
-      Instant time = instant(written.strip(), zone);
+      Instant time = instant(written.strip(), calendar);
       if (time.isBefore(FIRST) || !time.isBefore(END)) {
         throw UnreadableException.of(value, "a time in the years 1 to 9999");
       }
@@ -84,10 +86,11 @@ public final class EventTime {
   /** Whether a time that {@link #parse} accepts depends on the zone. */
   static boolean isLocal(@Nullable Object value) throws UnreadableException {
     String text = String.valueOf(value).strip();
-    return !instant(text, ZoneOffset.UTC).equals(instant(text, ZoneOffset.ofHours(1)));
+    return !instant(text, ViewCalendar.of(ZoneOffset.UTC))
+        .equals(instant(text, ViewCalendar.of(ZoneOffset.ofHours(1))));
   }
 
-  private static Instant instant(String text, ZoneId zone) throws UnreadableException {
+  private static Instant instant(String text, ViewCalendar calendar) throws UnreadableException {
     Instant usual = UsualTime.parse(text);
     if (usual != null) {
       return usual;
@@ -95,7 +98,7 @@ public final class EventTime {
     for (Pattern form : YEAR_FIRST) {
       Matcher parts = form.matcher(text);
       if (parts.matches()) {
-        return yearFirst(parts, zone);
+        return yearFirst(parts, calendar);
       }
     }
     if (NUMBER.matcher(text).matches()) {
@@ -116,10 +119,11 @@ public final class EventTime {
             : WANT);
   }
 
-  private static Instant yearFirst(Matcher parts, ZoneId zone) throws UnreadableException {
+  private static Instant yearFirst(Matcher parts, ViewCalendar calendar)
+      throws UnreadableException {
     LocalDate day = LocalDate.of(number(parts, 1), number(parts, 2), number(parts, 3));
     if (parts.group(4) == null) {
-      return day.atStartOfDay(zone).toInstant();
+      return instant(calendar.startOf(day));
     }
     String fraction = parts.group(7) == null ? "" : parts.group(7);
     int second = number(parts, 6);
@@ -135,6 +139,7 @@ public final class EventTime {
       return local.toInstant(
           Character.isLetter(offset.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(offset));
     }
+    ZoneId zone = calendar.zone();
     List<ZoneOffset> possible = zone.getRules().getValidOffsets(local);
     if (possible.size() != 1) {
       throw UnreadableException.of(

@@ -1,6 +1,15 @@
 package io.parley.view;
 
-import java.math.BigDecimal;
+import io.parley.view.aggregate.Aggregate;
+import io.parley.view.aggregate.Average;
+import io.parley.view.aggregate.Count;
+import io.parley.view.aggregate.Latest;
+import io.parley.view.aggregate.Maximum;
+import io.parley.view.aggregate.Minimum;
+import io.parley.view.aggregate.NumberAggregate;
+import io.parley.view.aggregate.Sum;
+import io.parley.view.aggregate.Unique;
+import io.parley.view.payload.Pointer;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -9,14 +18,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path null for a count
  * @param optional whether an entry may lack the value; otherwise such an entry is rejected
+ * @param unit for display only
+ * @param decimals the places to display
  */
-public record Measure(String name, Kind kind, @Nullable Pointer path, boolean optional) {
+public record Measure(
+    String name,
+    Kind kind,
+    @Nullable Pointer path,
+    boolean optional,
+    @Nullable String unit,
+    @Nullable Integer decimals) {
   /** How the values of a group's entries are combined. */
   public enum Kind {
     COUNT,
     SUM,
     MIN,
     MAX,
+    AVG,
     UNIQUE,
     LATEST;
 
@@ -24,27 +42,36 @@ public record Measure(String name, Kind kind, @Nullable Pointer path, boolean op
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether each entry's value must be a number. */
-    public boolean readsNumbers() {
-      return this == SUM || this == MIN || this == MAX;
-    }
-
     /**
-     * For a kind that {@link #readsNumbers}. Of equal numbers, such as 1.0 and 1.00, the one with
-     * fewer places is the lesser.
+     * Whether each entry's value must be a number. Its aggregate is then a {@link NumberAggregate}.
      */
-    public BigDecimal combine(BigDecimal one, BigDecimal other) {
+    public boolean readsNumbers() {
       return switch (this) {
-        case SUM -> one.add(other);
-        case MIN -> isLess(one, other) ? one : other;
-        case MAX -> isLess(one, other) ? other : one;
-        case COUNT, UNIQUE, LATEST -> throw new IllegalStateException(this + " has no numbers");
+        case SUM, MIN, MAX, AVG -> true;
+        case COUNT, UNIQUE, LATEST -> false;
       };
     }
 
-    private static boolean isLess(BigDecimal one, BigDecimal other) {
-      int order = one.compareTo(other);
-      return order == 0 ? one.scale() < other.scale() : order < 0;
+    /** An empty one. */
+    public Aggregate aggregate() {
+      return switch (this) {
+        case COUNT -> new Count();
+        case SUM -> new Sum();
+        case MIN -> new Minimum();
+        case MAX -> new Maximum();
+        case AVG -> new Average();
+        case UNIQUE -> new Unique();
+        case LATEST -> new Latest();
+      };
     }
+
+    /** The member of a statement's group that holds its {@link Aggregate#parts}. */
+    public String partsMember() {
+      return this == LATEST ? "order" : "parts";
+    }
+  }
+
+  Measure withoutDisplay() {
+    return new Measure(name, kind, path, optional, null, null);
   }
 }

@@ -11,10 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param values the same for each of its values. Numbers have no exponent
  * @param rejection why the entry cannot be counted. The lists are then empty, and the time is that
  *     of the append unless the event's was readable
+ * @param texts those that can be searched by words. A row that is read from an index has none
+ * @param lenient whether the {@link ViewDefinition#STRICT_RULES} might read the entry differently
  */
 public record Reading(
     long time,
     @Nullable String key,
     List<List<String>> fields,
     List<List<String>> values,
-    @Nullable String rejection) {}
+    @Nullable String rejection,
+    List<String> texts,
+    boolean lenient) {
+  public Reading(
+      long time,
+      @Nullable String key,
+      List<List<String>> fields,
+      List<List<String>> values,
+      @Nullable String rejection) {
+    this(time, key, fields, values, rejection, List.of(), false);
+  }
+}

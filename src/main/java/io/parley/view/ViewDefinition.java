@@ -3,11 +3,15 @@ package io.parley.view;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.view.payload.Pointer;
+import io.parley.view.payload.UnreadableException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +24,35 @@ import org.jspecify.annotations.Nullable;
  * @param key null: the entry's own key
  * @param period what a statement closes; null: the view has no statements
  * @param grace how long after its end a period closes by itself; null: only on request
+ * @param since the name of the first period that is closed; null: any
+ * @param texts what can be searched by words
+ * @param rules by which it reads payloads. A view keeps them, because its statements depend on them
  * @param closed comes from the view's statements, and is not in its JSON
  */
 public record ViewDefinition(
     List<StreamPattern> streams,
     List<Condition> where,
     @Nullable Pointer time,
-    ZoneId zone,
+    ViewCalendar calendar,
     @Nullable Pointer key,
     List<Field> fields,
     List<Measure> values,
     @Nullable Window period,
     @Nullable Duration grace,
+    @Nullable String since,
+    Formulas formulas,
+    List<Pointer> texts,
+    int rules,
     ClosedBounds closed) {
+
+  /** The rules of the first release with views. */
+  public static final int STRICT_RULES = 1;
+
+  /** It reads a lenient {@link io.parley.view.payload.Payload}, and shortens long texts. */
+  public static final int LENIENT_RULES = 2;
+
+  /** The first protocol version whose nodes know the {@link #LENIENT_RULES}. */
+  public static final int LENIENT_SINCE = 17;
 
   /** Met if the value, or an element of it, is one of these. */
   public record Condition(Pointer path, List<String> anyOf) {}
@@ -41,12 +61,44 @@ public record ViewDefinition(
   public record Field(String name, Pointer path) {}
 
   /**
-   * Reads a definition.
+   * Reads a stored or signed definition. It has the earliest rules that it can, unless it names
+   * others.
    *
    * @throws io.parley.crdt.InvalidInputException naming the field that is wrong
    */
   public static ViewDefinition parse(String json) {
-    return DefinitionParser.parse(json);
+    return DefinitionParser.parse(json, STRICT_RULES);
+  }
+
+  /** As {@link #parse(String)}, with these rules unless it names or needs others. */
+  public static ViewDefinition parse(String json, int rules) {
+    return DefinitionParser.parse(json, rules);
+  }
+
+  public ZoneId zone() {
+    return calendar.zone();
+  }
+
+  /** Whether it has a member that the first release with views does not know. */
+  public boolean usesLaterMembers() {
+    return !formulas.isEmpty()
+        || !texts.isEmpty()
+        || since != null
+        || period == Window.WEEK
+        || period == Window.QUARTER
+        || !calendar.begins().equals(PeriodStart.USUAL)
+        || values.stream()
+            .anyMatch(one -> one.kind() == Measure.Kind.AVG || !one.equals(one.withoutDisplay()));
+  }
+
+  /** Whether a period is before the first one that is closed. */
+  public boolean excludes(Period of) {
+    return since != null && of.name().compareTo(since) < 0;
+  }
+
+  /** Whether its entries can have texts to search. */
+  public boolean isSearchable() {
+    return !texts.isEmpty() || !needsJson();
   }
 
   /** Selects the view's streams. */
@@ -61,43 +113,43 @@ public record ViewDefinition(
 
   /** The period that has this time. The view must have periods. */
   public Period periodAt(long at) {
-    return closed.at(at, Objects.requireNonNull(period), zone);
+    return closed.at(at, Objects.requireNonNull(period), calendar);
   }
 
   /** As {@link Period#parse}. The view must have periods. */
   public Period periodNamed(String name) {
     Window unit = Objects.requireNonNull(period);
-    return closed.adjusted(Period.parse(name, unit, zone), unit, zone);
+    return closed.adjusted(Period.parse("period", name, unit, calendar), unit, calendar);
   }
 
   /** The start of the window that has a time. A window that is made of periods has their bounds. */
   public long start(Window window, long at) {
     if (!isMadeOfPeriods(window)) {
-      return window.start(at, zone);
+      return calendar.start(window, at);
     }
-    return startOf(window.start(middleOf(periodAt(at)), zone));
+    return startOf(calendar.start(window, middleOf(periodAt(at))));
   }
 
   /** The end of the window that has a time; see {@link #start}. */
   public long end(Window window, long at) {
     if (!isMadeOfPeriods(window)) {
-      return window.end(at, zone);
+      return calendar.end(window, at);
     }
     // Two closed periods may leave a gap if an earlier release has closed them by different rules.
-    return Math.max(at + 1, startOf(window.end(middleOf(periodAt(at)), zone)));
+    return Math.max(at + 1, startOf(calendar.end(window, middleOf(periodAt(at)))));
   }
 
   private boolean isMadeOfPeriods(Window window) {
-    return !closed.isEmpty() && window.compareTo(Objects.requireNonNull(period)) >= 0;
+    return !closed.isEmpty() && window.isMadeOf(Objects.requireNonNull(period));
   }
 
   private static long middleOf(Period of) {
     return of.start() + (of.end() - of.start()) / 2;
   }
 
-  private long startOf(long midnight) {
+  private long startOf(long byRules) {
     Window unit = Objects.requireNonNull(period);
-    return closed.adjusted(Period.at(midnight, unit, zone), unit, zone).start();
+    return closed.adjusted(Period.at(byRules, unit, calendar), unit, calendar).start();
   }
 
   /** The bounds of a period as text. A closed one keeps its signed text. */
@@ -106,7 +158,7 @@ public record ViewDefinition(
     return signed != null && signed.period(of.name()).equals(of)
         ? signed
         : new ClosedBounds.Bounds(
-            EventTime.format(of.start(), zone), EventTime.format(of.end(), zone));
+            EventTime.format(of.start(), zone()), EventTime.format(of.end(), zone()));
   }
 
   /** The same view, in which a period has these bounds whatever the zone's rules say. */
@@ -116,15 +168,22 @@ public record ViewDefinition(
 
   public ViewDefinition with(ClosedBounds bounds) {
     return new ViewDefinition(
-        streams, where, time, zone, key, fields, values, period, grace, bounds);
+        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
+        rules, bounds);
+  }
+
+  ViewDefinition withRules(int other) {
+    return new ViewDefinition(
+        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
+        other, closed);
   }
 
   /** Reads the time of an event, or a bound of a query. */
   long readTime(@Nullable Object value) throws UnreadableException {
-    long read = EventTime.parse(value, zone);
+    long read = EventTime.parse(value, calendar);
     return closed.isEmpty() || !EventTime.isLocal(value)
         ? read
-        : closed.local(read, Objects.requireNonNull(period), zone);
+        : closed.local(read, Objects.requireNonNull(period), calendar);
   }
 
   /**
@@ -148,70 +207,69 @@ public record ViewDefinition(
   /** All that decides what a statement holds. */
   public ViewDefinition withoutGrace() {
     return new ViewDefinition(
-        streams, where, time, zone, key, fields, values, period, null, closed);
+        streams, where, time, calendar, key, fields, values, period, null, since, formulas, texts,
+        rules, closed);
+  }
+
+  /** Whether both give the same statements. */
+  public boolean hasMeaningOf(ViewDefinition other) {
+    return rules == other.rules && withoutGrace().json().equals(other.withoutGrace().json());
   }
 
   /** What makes a table's rows. The bounds of closed periods are no part of it. */
   public ViewDefinition forTables() {
-    return withoutGrace().with(ClosedBounds.NONE);
+    List<Measure> plain = values.stream().map(Measure::withoutDisplay).toList();
+    return new ViewDefinition(
+        streams,
+        where,
+        time,
+        calendar,
+        key,
+        fields,
+        plain,
+        period,
+        null,
+        null,
+        formulas,
+        List.of(),
+        rules,
+        ClosedBounds.NONE);
   }
 
-  /** What it reads from payloads, which must be JSON unless this is empty. */
-  List<Pointer> paths() {
-    return Stream.of(
-            where.stream().map(Condition::path),
-            Stream.of(time, key),
-            fields.stream().map(Field::path),
-            values.stream().map(Measure::path))
-        .flatMap(paths -> paths)
-        .filter(Objects::nonNull)
-        .toList();
+  /** Whether it rejects an entry that is not JSON. */
+  boolean needsJson() {
+    return !formulas.isEmpty()
+        || time != null
+        || key != null
+        || !where.isEmpty()
+        || !fields.isEmpty()
+        || values.stream().anyMatch(value -> value.path() != null);
   }
 
-  /** The form that {@link #parse} reads, with the defaults filled in. */
+  /** All that it reads, by the place in the definition. */
+  Map<String, List<Pointer>> paths() {
+    Map<String, List<Pointer>> paths = new LinkedHashMap<>(formulas.paths());
+    paths.put("where", where.stream().map(Condition::path).toList());
+    paths.put("time", Stream.ofNullable(time).toList());
+    paths.put("key", Stream.ofNullable(key).toList());
+    fields.forEach(field -> paths.put("fields." + field.name(), List.of(field.path())));
+    values.forEach(
+        value -> paths.put("values." + value.name(), Stream.ofNullable(value.path()).toList()));
+    paths.put("text", texts);
+    return paths;
+  }
+
+  /**
+   * The form that users see and that statements sign, with the defaults filled in. It lacks the
+   * rules.
+   */
   public JsonObject json() {
-    JsonObjectBuilder json = object();
-    json.add(
-        "streams",
-        JsonTree.PROVIDER.createArrayBuilder(streams.stream().map(StreamPattern::text).toList()));
-    if (!where.isEmpty()) {
-      JsonObjectBuilder conditions = object();
-      where.forEach(
-          one ->
-              conditions.add(one.path().text(), JsonTree.PROVIDER.createArrayBuilder(one.anyOf())));
-      json.add("where", conditions);
-    }
-    if (time != null) {
-      json.add("time", time.text());
-    }
-    json.add("zone", zone.getId());
-    if (period != null) {
-      json.add("period", period.label());
-    }
-    if (grace != null) {
-      boolean days = !grace.isZero() && grace.equals(Duration.ofDays(grace.toDays()));
-      json.add("grace", days ? "P" + grace.toDays() + "D" : grace.toString());
-    }
-    if (key != null) {
-      json.add("key", key.text());
-    }
-    JsonObjectBuilder paths = object();
-    fields.forEach(field -> paths.add(field.name(), field.path().text()));
-    JsonObjectBuilder measures = object();
-    values.forEach(value -> measures.add(value.name(), json(value)));
-    return json.add("fields", paths).add("values", measures).build();
+    return DefinitionWriter.json(this).build();
   }
 
-  private static JsonObjectBuilder json(Measure value) {
-    Pointer path = value.path();
-    JsonObjectBuilder json =
-        path == null
-            ? object().add(value.kind().label(), true)
-            : object().add(value.kind().label(), path.text());
-    return value.optional() ? json.add("optional", true) : json;
-  }
-
-  private static JsonObjectBuilder object() {
-    return JsonTree.PROVIDER.createObjectBuilder();
+  /** The text from which {@link #parse(String)} gives it again. */
+  public String stored() {
+    JsonObjectBuilder json = DefinitionWriter.json(this);
+    return (rules == STRICT_RULES ? json : json.add("rules", rules)).build().toString();
   }
 }

@@ -7,11 +7,14 @@ public final class ViewLimits {
   public static final int FIELDS = 16;
   public static final int VALUES = 16;
   public static final int CONDITIONS = 16;
+  public static final int COMPUTED = 16;
+  public static final int TEXTS = 16;
+  public static final int UNIT_CHARS = 32;
 
   /** Of a key, a field's value and a latest or unique value. */
   public static final int TEXT_CHARS = 512;
 
-  /** Of all texts that a view takes from one entry. */
+  /** Of all arrays that a view takes from one entry. By the strict rules, of all its texts. */
   public static final int ROW_CHARS = 8192;
 
   /** The elements of an array. */
@@ -19,9 +22,6 @@ public final class ViewLimits {
 
   /** The groups that one entry can be in, when several of its fields are arrays. */
   public static final int COMBINATIONS = 4096;
-
-  /** Before the decimal point, and also after it. */
-  public static final int DIGITS = 38;
 
   /** The groups in one page of totals. */
   public static final int GROUPS = 10_000;

@@ -17,6 +17,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
 import io.parley.view.EntryReader;
 import io.parley.view.ViewDefinition;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,11 @@ class ReleasedParsingTest {
       return readers
           .computeIfAbsent(definition, json -> new EntryReader(ViewDefinition.parse(json)))
           .read(entry)
-          .map(reading -> (reading.rejection() == null ? "read " : "rejected ") + reading)
+          .map(
+              one ->
+                  (one.rejection() == null ? "read " : "rejected ")
+                      + Arrays.asList(
+                          one.time(), one.key(), one.fields(), one.values(), one.rejection()))
           .orElse("skipped");
     }
   }

@@ -48,7 +48,7 @@ class ViewDefinitionTest {
           {'streams':'a','fields':{'key':'/a'}}                         | fields: got "key"
           {'streams':'a','fields':{'a':'/~2'}}                          | fields.a: got "/~2"
           {'streams':'a','values':{'v':'/a'}}                           | values.v: got "/a"
-          {'streams':'a','values':{'v':{'avg':'/a'}}}                   | values.v: got ["avg"]
+          {'streams':'a','values':{'v':{'median':'/a'}}}                | values.v: got ["median"]
           {'streams':'a','values':{'v':{'count':'/a'}}}                 | values.v.count: got "/a"
           {'streams':'a','values':{'v':{'sum':'/a','optional':'yes'}}}  | values.v.optional: got "yes"
           {'streams':'a','fields':{'v':'/a'},'values':{'v':{'sum':''}}} | values: got "v"

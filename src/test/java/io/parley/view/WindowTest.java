@@ -17,7 +17,9 @@ class WindowTest {
   }
 
   private static long hoursOfDay(String time) {
-    long length = Window.DAY.end(at(time), BERLIN) - Window.DAY.start(at(time), BERLIN);
+    long length =
+        ViewCalendar.of(BERLIN).end(Window.DAY, at(time))
+            - ViewCalendar.of(BERLIN).start(Window.DAY, at(time));
     return Duration.ofNanos(1000 * length).toHours();
   }
 
@@ -29,14 +31,14 @@ class WindowTest {
 
   @Test
   void aMonthBeginsAtLocalMidnight() {
-    long start = Window.MONTH.start(at("2027-01-31T23:30:00Z"), BERLIN);
+    long start = ViewCalendar.of(BERLIN).start(Window.MONTH, at("2027-01-31T23:30:00Z"));
     assertEquals("2027-02-01T00:00:00+01:00", EventTime.format(start, BERLIN));
   }
 
   @Test
   void anHourFollowsAnOffsetWithMinutes() {
     ZoneId zone = ZoneId.of("Asia/Kathmandu");
-    long start = Window.HOUR.start(at("2027-01-01T00:00:00Z"), zone);
+    long start = ViewCalendar.of(zone).start(Window.HOUR, at("2027-01-01T00:00:00Z"));
     assertEquals("2027-01-01T05:00:00+05:45", EventTime.format(start, zone));
   }
 
@@ -55,14 +57,14 @@ class WindowTest {
   }
 
   private static void assertCovered(Window window, long time, ZoneId zone) {
-    long start = window.start(time, zone);
-    long end = window.end(time, zone);
+    long start = ViewCalendar.of(zone).start(window, time);
+    long end = ViewCalendar.of(zone).end(window, time);
     assertTrue(
         start <= time
             && time < end
-            && window.start(end - 1, zone) == start
-            && window.start(end, zone) == end
-            && window.end(start, zone) == end,
+            && ViewCalendar.of(zone).start(window, end - 1) == start
+            && ViewCalendar.of(zone).start(window, end) == end
+            && ViewCalendar.of(zone).end(window, start) == end,
         () -> window + " at " + EventTime.instant(time) + " in " + zone);
   }
 }

@@ -1,6 +1,6 @@
 package io.parley.api.text;
 
-import io.parley.view.JsonLibrary;
+import io.parley.view.payload.JsonLibrary;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;

@@ -45,7 +45,9 @@ public final class ViewCsv {
 
   CsvRequest.Table totals() {
     TotalsQuery totals = query.totalsQuery();
-    int limit = query.totalsLimit(ViewLimits.GROUPS);
+    int asked = query.totalsLimit(ViewLimits.GROUPS);
+    // Each page of sorted totals adds up all groups again.
+    int limit = totals.sort().isEmpty() ? asked : ViewLimits.GROUPS;
     List<String> columns =
         new ArrayList<>(totals.window() == null ? List.of() : List.of("start", "end"));
     totals.by().forEach(dimension -> columns.add(ViewJson.name(view, dimension)));

@@ -101,11 +101,16 @@ public final class ViewJson {
 
   static byte[] rejected(ViewQuery.Found found) {
     ViewRow row = found.row();
-    return withReason(found.entry(), Json.label(row.status()), reason(row));
+    return item(
+        found.entry(),
+        Json.object().add("outcome", Json.label(row.status())).add("reason", reason(row)));
   }
 
-  static byte[] withReason(Entry entry, String outcome, String reason) {
-    return item(entry, Json.object().add("outcome", outcome).add("reason", reason));
+  /** The member of a response, unless there are none. */
+  static JsonObjectBuilder warnings(List<String> warnings) {
+    return warnings.isEmpty()
+        ? Json.object()
+        : Json.object().add("warnings", Json.strings(warnings));
   }
 
   /** Why a listed row is not counted. */

@@ -45,7 +45,7 @@ public final class ViewQuery {
   record Found(ViewRow row, Entry entry) {}
 
   /** A page of totals, and what it lacks. */
-  record Totals(View.Result<ResultPage<Total>> page, Omissions omissions) {}
+  record Totals(View.Result<ResultPage<Total>> page, Omissions omissions, List<String> warnings) {}
 
   private final Views views;
   private final ViewType type;
@@ -101,14 +101,26 @@ public final class ViewQuery {
         ViewJson.page(
             totals.page(),
             total -> ViewJson.total(definition, query, total),
-            totals.omissions().json());
+            totals.omissions().json().addAll(ViewJson.warnings(totals.warnings())));
   }
 
   /** As {@link #readTotals}. The result also reads the entries. */
   Supplier<byte[]> readEntries() {
+    Selection selection = searchSelection();
+    int limit = Paging.limit(parameter("limit"));
+    List<String> warnings = new ArrayList<>();
     View.Result<ResultPage<ViewRow>> rows =
-        search(parameter("after"), Paging.limit(parameter("limit")));
-    return () -> ViewJson.page(withEntries(rows), found -> ViewJson.entry(definition(), found));
+        read(
+            reader -> {
+              ResultPage<ViewRow> page = reader.search(selection, parameter("after"), limit);
+              warnings.addAll(QueryWarnings.of(definition(), selection, reader, page));
+              return page;
+            });
+    return () ->
+        ViewJson.page(
+            withEntries(rows),
+            found -> ViewJson.entry(definition(), found),
+            ViewJson.warnings(warnings));
   }
 
   /** As {@link #readEntries}. */
@@ -146,26 +158,28 @@ public final class ViewQuery {
   }
 
   Totals totals(TotalsQuery query, @Nullable String after, int limit) {
-    record Read(ResultPage<Total> page, Counts omitted, boolean expired) {}
+    record Read(ResultPage<Total> page, Counts omitted, boolean expired, List<String> warnings) {}
     Selection selection = query.selection();
     ClosedTotals closed = hasPeriods ? type.caughtUp(() -> statements.totals(view, query)) : null;
+    Function<ViewReader, Read> action =
+        rows -> {
+          ResultPage<Total> page =
+              fittingPage(
+                  max ->
+                      closed == null
+                          ? rows.totals(query, after, max)
+                          : closed.page(rows, after, max),
+                  limit);
+          return new Read(
+              page,
+              rows.omitted(selection),
+              closed == null
+                  ? mayHaveExpired(selection)
+                  : closed.isPartial() || closed.lacksUnbilled(rows),
+              QueryWarnings.of(definition(), selection, rows, page));
+        };
     View.Result<Read> read =
-        closed == null
-            ? read(
-                rows ->
-                    new Read(
-                        fittingPage(max -> rows.totals(query, after, max), limit),
-                        rows.omitted(selection),
-                        mayHaveExpired(selection)))
-            : type.caughtUp(
-                () ->
-                    closed.read(
-                        allowsPartial(),
-                        rows ->
-                            new Read(
-                                fittingPage(max -> closed.page(rows, after, max), limit),
-                                rows.omitted(selection),
-                                closed.isPartial() || closed.lacksUnbilled(rows))));
+        closed == null ? read(action) : type.caughtUp(() -> closed.read(allowsPartial(), action));
     Read value = read.value();
     return new Totals(
         new View.Result<>(value.page(), read.partial() || (closed != null && closed.isPartial())),
@@ -173,7 +187,8 @@ public final class ViewQuery {
             value.omitted().rejected(),
             value.omitted().conflicts(),
             value.expired(),
-            closed != null && closed.includesErased()));
+            closed != null && closed.includesErased()),
+        value.warnings());
   }
 
   /** An event is not appended before its own time, so older expiries have taken none of these. */
@@ -199,12 +214,16 @@ public final class ViewQuery {
   }
 
   View.Result<ResultPage<ViewRow>> search(@Nullable String after, int limit) {
+    Selection selection = searchSelection();
+    return read(reader -> reader.search(selection, after, limit));
+  }
+
+  private Selection searchSelection() {
     String order = parameter("order");
     if (order != null && !order.equals("desc")) {
       throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));
     }
-    Selection selection = parser().selection(rights);
-    return read(reader -> reader.search(selection, after, limit));
+    return parser().selection(rights);
   }
 
   View.Result<ResultPage<ViewRow>> listed(@Nullable String after, int limit) {

@@ -81,7 +81,7 @@ public class ViewResource {
       @Context HttpServletRequest request) {
     byte[] json = RequestBody.json(body, headers);
     if (QueryFlag.of("dryRun", dryRun)) {
-      return budget.page(request, () -> DryRun.of(view, json, limit, this::latest));
+      return budget.page(request, () -> DryRun.of(type(request), view, json, limit, this::latest));
     }
     if (limit != null) {
       throw RequestException.invalid("limit: got one, want it only with dryRun=true");
@@ -124,6 +124,8 @@ public class ViewResource {
         "to",
         "key",
         "site",
+        "filter",
+        "q",
         "window",
         "limit",
         "after",
@@ -131,7 +133,7 @@ public class ViewResource {
         "separator",
         "raw"
       },
-      lists = {"stream", "missing", "by", "values"},
+      lists = {"stream", "missing", "by", "values", "sort"},
       prefixes = QueryParser.FIELD)
   public @Nullable Response totals(
       @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {
@@ -147,6 +149,8 @@ public class ViewResource {
         "to",
         "key",
         "site",
+        "filter",
+        "q",
         "order",
         "limit",
         "after",
@@ -197,6 +201,10 @@ public class ViewResource {
   }
 
   private Definitions definitions(HttpServletRequest request) {
-    return new Definitions(new ViewType(views.get(), statements.get(), ViewReads.rights(request)));
+    return new Definitions(type(request));
+  }
+
+  private ViewType type(HttpServletRequest request) {
+    return new ViewType(views.get(), statements.get(), ViewReads.rights(request));
   }
 }

@@ -22,6 +22,7 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -81,12 +82,39 @@ public final class ViewType implements DefinitionType {
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    ViewDefinition definition = ViewDefinition.parse(json);
+    ViewDefinition definition = read(name, json);
+    boolean isNew =
+        present(name).isEmpty() && caughtUp(() -> statements.billedDefinition(name)).isEmpty();
+    boolean wasStrict =
+        present(name).filter(one -> one.rules() == ViewDefinition.STRICT_RULES).isPresent();
     return caughtUp(
         () -> {
           statements.requireDefinable(name, definition);
-          return views.defining(name, definition);
+          return views.defining(
+              name, definition, isNew || wasStrict ? ViewDefinition.parse(json) : definition);
         });
+  }
+
+  /**
+   * Reads the definition of a request. It gets the latest rules, unless it only repeats one that
+   * has the strict rules. So a script that puts its definitions again changes no figure, and stops
+   * no sink.
+   */
+  ViewDefinition read(String name, String json) {
+    ViewDefinition earliest = ViewDefinition.parse(json);
+    boolean repeats =
+        caughtUp(() -> statements.billedDefinition(name))
+            .or(() -> present(name))
+            .filter(earliest::hasMeaningOf)
+            .isPresent();
+    return repeats ? earliest : ViewDefinition.parse(json, ViewDefinition.LENIENT_RULES);
+  }
+
+  private Optional<ViewDefinition> present(String name) {
+    return views.all().stream()
+        .filter(one -> one.name().equals(name) && one.isServed())
+        .findFirst()
+        .map(View::definition);
   }
 
   @Override
@@ -168,6 +196,9 @@ public final class ViewType implements DefinitionType {
               .add("conflicts", status.counts().conflicts())
               .add("rejected", status.counts().rejected());
       size(view).ifPresent(bytes -> json.add("bytes", bytes));
+      if (view.isServed()) {
+        json.add("rules", view.definition().rules());
+      }
       String problem = status.problem();
       return problem == null
           ? json

@@ -119,7 +119,7 @@ public final class Recomputation {
     Heading first = earlier.isEmpty() ? heading : earlier.get(0).heading();
     if (heading.number() != earlier.size() + 1
         || !heading.period().equals(first.period())
-        || !heading.definition().json().equals(first.definition().json())) {
+        || !heading.definition().hasMeaningOf(first.definition())) {
       throw new VerificationException(
           heading + " does not continue the one before it in its number, period or definition");
     }
@@ -196,7 +196,7 @@ public final class Recomputation {
           "its bounds differ from this machine's rules for the zone %s, so times without an offset may read differently"
               .formatted(statement.heading().definition().zone()));
     }
-    if (statement.heading().rules() != Heading.FIRST_RULES) {
+    if (statement.heading().rules() == Heading.REUSE_RULES) {
       findings.note(
           "it bills ids that were reused for other events. No log proves that the nodes had forgotten them");
     }

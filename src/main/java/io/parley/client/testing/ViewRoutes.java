@@ -34,6 +34,7 @@ final class ViewRoutes {
     if (QueryFlag.of("dryRun", call.parameter("dryRun"))) {
       return Reply.json(
           DryRun.of(
+              new ViewType(node.views(), node.statements(), EntryFilter.ALL),
               name,
               call.body(),
               call.parameter("limit"),

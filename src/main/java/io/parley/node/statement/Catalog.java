@@ -226,8 +226,7 @@ final class Catalog {
   /** Whether its statements were made with this definition. */
   static boolean fits(Chain chain, ViewDefinition definition) {
     return chain.last().stream()
-        .allMatch(
-            last -> last.heading().definition().json().equals(definition.withoutGrace().json()));
+        .allMatch(last -> last.heading().definition().hasMeaningOf(definition));
   }
 
   /** Those of all statements in a view's stream, also of the superseded and the unfinished ones. */
@@ -262,7 +261,7 @@ final class Catalog {
     if (!fits(chain, definition)) {
       return "its statements were made with another definition, of which only the grace can change."
           + " Keep that definition, or use another name for the new one: "
-          + chain.last().orElseThrow().heading().definition().json();
+          + chain.last().orElseThrow().heading().definition().stored();
     }
     return chain.all().stream()
         .filter(one -> !one.intact())

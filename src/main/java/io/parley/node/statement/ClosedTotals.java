@@ -94,13 +94,14 @@ public final class ClosedTotals {
 
   private boolean isWhole(Period period) {
     Window window = query.window();
-    return selection.from() <= period.start()
+    return !selection.needsEntries()
+        && selection.from() <= period.start()
         && period.end() <= selection.to()
         && (window == null || period.end() <= ledger.definition().end(window, period.start()));
   }
 
   private boolean asksForUnique() {
-    return query.values().stream()
+    return query.neededValues().stream()
         .anyMatch(index -> ledger.definition().values().get(index).kind() == Measure.Kind.UNIQUE);
   }
 

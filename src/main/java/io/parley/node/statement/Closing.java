@@ -77,6 +77,9 @@ final class Closing {
       ReplicaState state, ViewReader rows, List<String> missing, BooleanSupplier unchanged) {
     Period period = order.period();
     VersionVector erasers = erasers(state);
+    if (rows.hasLenientRows(period)) {
+      rules = Heading.LENIENT_RULES;
+    }
     Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
     Unbilled.Pass pass = unbilled.tally(null, Integer.MAX_VALUE, this::note);
     if (abandoned) {
@@ -174,7 +177,7 @@ final class Closing {
   /** Opens the statement when it has something to write. */
   private StatementWriter output() {
     if (output == null) {
-      if (rules >= Heading.REUSE_RULES && writer.status().protocol() < Heading.REUSE_SINCE) {
+      if (rules == Heading.REUSE_RULES && writer.status().protocol() < Heading.REUSE_SINCE) {
         throw new ReplicationException(
             "%s would bill an id that was reused, which an older node cannot read. Upgrade all nodes first"
                 .formatted(heading()));

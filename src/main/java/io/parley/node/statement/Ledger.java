@@ -213,6 +213,9 @@ final class Ledger {
       Late found = late(rows, chain, period, one.getValue());
       periods.add(status(period, closed, one.getValue(), found, around));
       work += closed.isEmpty() ? 0 : found.count();
+      if (definition().excludes(period)) {
+        continue;
+      }
       needed.add(
           sealed.of(period).size() == closed.size()
               ? found.needed()
@@ -277,6 +280,16 @@ final class Ledger {
   private PeriodStatus status(
       Period period, List<Statement> closed, List<Span> spans, Late found, Circumstances around) {
     ViewDefinition definition = definition();
+    if (definition.excludes(period)) {
+      return new PeriodStatus(
+          period,
+          PeriodStatus.State.EXCLUDED,
+          closed,
+          found.account(),
+          OptionalLong.empty(),
+          false,
+          List.of());
+    }
     long now = around.now();
     Duration grace = definition.grace();
     long delay = grace == null ? 0 : TimeUnit.MICROSECONDS.convert(grace);

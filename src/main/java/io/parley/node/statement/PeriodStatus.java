@@ -31,7 +31,9 @@ public record PeriodStatus(
     OPEN,
     /** It waits for nodes, for a request, or for its statement to be written. */
     WAITING,
-    CLOSED
+    CLOSED,
+    /** It is before the view's first period, so it is never closed. */
+    EXCLUDED
   }
 
   /** Of all its entries. */

@@ -155,6 +155,16 @@ public final class Statements implements StatementHolds {
   }
 
   /**
+   * The definition that a view's statements were made with, if it has any. It may block and fail as
+   * {@link #books} does.
+   */
+  public Optional<ViewDefinition> billedDefinition(String name) {
+    return Views.hasStatements(name, parts.log())
+        ? catalog.chain(name).last().map(last -> last.heading().definition())
+        : Optional.empty();
+  }
+
+  /**
    * Refuses a definition that cannot have statements, or does not fit those that exist. It may
    * block and fail as {@link #books} does.
    */
@@ -193,6 +203,11 @@ public final class Statements implements StatementHolds {
       return CompletableFuture.failedFuture(e);
     }
     Period named = ledger.definition().periodNamed(period);
+    if (ledger.definition().excludes(named)) {
+      throw new InvalidInputException(
+          "period: got %s, want one from %s on, which the view names in \"since\""
+              .formatted(named.name(), ledger.definition().since()));
+    }
     CompletableFuture<Closed> result = work.order(new Closing.Order(view.name(), named, force, by));
     onOrder.run();
     return result;

@@ -10,6 +10,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Store;
+import io.parley.replica.UnknownKindException;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.segment.Segments;
@@ -136,10 +137,37 @@ public final class Views {
 
   /** Creates or replaces a view. A changed one is built again. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
+    return defining(name, definition, definition);
+  }
+
+  /**
+   * As {@link #defining(String, ViewDefinition)}.
+   *
+   * @param fallback is stored instead while a node does not know the lenient rules
+   */
+  public Write<DefinitionService.Stored> defining(
+      String name, ViewDefinition definition, ViewDefinition fallback) {
+    Write<DefinitionService.Stored> preferred = storing(name, definition);
+    return new Write<>(
+        batch -> {
+          try {
+            if (definition.rules() != ViewDefinition.STRICT_RULES) {
+              batch.require(ViewDefinition.LENIENT_SINCE);
+            }
+          } catch (UnknownKindException e) {
+            if (fallback.rules() != ViewDefinition.STRICT_RULES) {
+              throw e;
+            }
+            return storing(name, fallback).operation().stage(batch);
+          }
+          return preferred.operation().stage(batch);
+        },
+        preferred.bytes());
+  }
+
+  private Write<DefinitionService.Stored> storing(String name, ViewDefinition definition) {
     return noting(
-        name,
-        definition,
-        definitions.putting(KIND, name, definition.json().toString(), ViewLimits.VIEWS));
+        name, definition, definitions.putting(KIND, name, definition.stored(), ViewLimits.VIEWS));
   }
 
   public Write<Definition> deleting(String name) {

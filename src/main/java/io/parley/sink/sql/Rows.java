@@ -267,6 +267,6 @@ final class Rows {
 
   /** Differs between sinks whose rows must not share a table. */
   String fingerprint() {
-    return view == null ? "entries" : Hash.sha256(view.json().toString().getBytes(UTF_8)).hex();
+    return view == null ? "entries" : Hash.sha256(view.stored().getBytes(UTF_8)).hex();
   }
 }

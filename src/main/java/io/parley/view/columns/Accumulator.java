@@ -13,7 +13,7 @@ interface Accumulator {
       throws IOException {
     return switch (kind) {
       case COUNT, UNIQUE -> Optional.empty();
-      case SUM, MIN, MAX -> Optional.of(new NumberAccumulator(segment, index, kind));
+      case SUM, MIN, MAX, AVG -> Optional.of(new NumberAccumulator(segment, index, kind));
       case LATEST -> Optional.of(new LatestAccumulator(segment, index));
     };
   }

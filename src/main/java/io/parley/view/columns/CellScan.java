@@ -2,13 +2,16 @@ package io.parley.view.columns;
 
 import io.parley.view.ViewDefinition;
 import io.parley.view.query.Extent;
+import io.parley.view.query.Filter;
 import io.parley.view.query.Label;
 import io.parley.view.query.Shape;
 import io.parley.view.rows.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ final class CellScan {
 
   /** The places in a cell's tuple, after the two halves of its window's start. */
   private static final int SOURCE = 2;
+
+  /** Is added to the source's ordinal in a cell of rows for which the filter has failed. */
+  private static final int FAILED = Integer.MIN_VALUE;
 
   private static final int KEY = 3;
   private static final int FIELDS = 4;
@@ -44,6 +50,8 @@ final class CellScan {
   private final List<Dictionary<List<String>>> fields = new ArrayList<>();
   private final List<List<String>> noFields;
   private final CellTable cells;
+  private final @Nullable FilterScan filter;
+  private final Map<Integer, String> failures = new HashMap<>();
   private Extent extent = Extent.ALL;
   private int firstKey = -1;
   private int lastKey = Integer.MAX_VALUE;
@@ -64,6 +72,8 @@ final class CellScan {
     }
     this.noFields = Collections.nCopies(view.fields().size(), List.of());
     this.cells = new CellTable(FIELDS + fields.size());
+    Filter wanted = shape.match().filter();
+    this.filter = wanted == null ? null : new FilterScan(segment, wanted);
   }
 
   private static Source source(BytesRef bytes) {
@@ -92,24 +102,36 @@ final class CellScan {
     NumericDocValues kinds = segment.numbers(Columns.KIND);
     int[] tuple = new int[FIELDS + fields.size()];
     segment.forEach(
-        segment.matching(shape.terms()),
+        segment.matching(shape.match()),
         0,
         segment.reader.maxDoc(),
         range,
         windows,
         (doc, time) -> {
           rows++;
-          if (kinds.advanceExact(doc)
-              && kinds.longValue() == Kind.COUNTED.code
-              && read(doc, time, tuple)) {
-            visitor.visit(cells.add(tuple), doc);
-            if (cells.size() == MAX_CELLS) {
-              visitor.full();
-              cells.clear();
-            }
+          if (kinds.advanceExact(doc) && kinds.longValue() == Kind.COUNTED.code) {
+            visit(doc, time, tuple, visitor);
           }
         });
     return rows;
+  }
+
+  private void visit(int doc, long time, int[] tuple, Visitor visitor) throws IOException {
+    FilterScan.Outcome outcome = filter == null ? FilterScan.Outcome.PASSED : filter.test(doc);
+    if (outcome == FilterScan.Outcome.SKIPPED || !read(doc, time, tuple)) {
+      return;
+    }
+    if (filter != null && outcome == FilterScan.Outcome.FAILED) {
+      // Only a caller who may read the cell gets the error, and the scan serves all callers.
+      tuple[SOURCE] |= FAILED;
+      failures.putIfAbsent(cells.add(tuple), filter.failure());
+    }
+    visitor.visit(cells.add(tuple), doc);
+    if (cells.size() == MAX_CELLS) {
+      visitor.full();
+      cells.clear();
+      failures.clear();
+    }
   }
 
   /** Returns whether the row is within the extent. */
@@ -134,7 +156,7 @@ final class CellScan {
   }
 
   Label label(int cell) throws IOException {
-    Source source = sources.get(cells.get(cell, SOURCE));
+    Source source = sources.get(cells.get(cell, SOURCE) & ~FAILED);
     int key = cells.get(cell, KEY);
     List<List<String>> texts = fields.isEmpty() ? noFields : new ArrayList<>(noFields);
     for (int i = 0; i < fields.size(); i++) {
@@ -145,6 +167,7 @@ final class CellScan {
         source.stream(),
         source.site(),
         key < 0 ? null : keys.get(key),
-        texts);
+        texts,
+        failures.get(cell));
   }
 }

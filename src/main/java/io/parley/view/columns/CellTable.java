@@ -30,6 +30,11 @@ final class CellTable {
     return slots[slotOf(tuple)] != 0;
   }
 
+  /** The tuple's number, or -1. */
+  int find(int[] tuple) {
+    return slots[slotOf(tuple)] - 1;
+  }
+
   /** The slot that has the tuple, or else the free one that it would take. */
   private int slotOf(int[] tuple) {
     int slot = firstSlot(tuple, 0);

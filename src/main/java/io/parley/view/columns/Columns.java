@@ -2,9 +2,12 @@ package io.parley.view.columns;
 
 import io.parley.view.ViewLimits;
 import io.parley.view.rows.Bytes;
+import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.lucene.index.BinaryDocValues;
 import org.apache.lucene.util.BytesRef;
 
 /** The fields of a view's documents. A <b>column</b> is a field with doc values. */
@@ -52,6 +55,14 @@ final class Columns {
 
   private static List<String> numbered(String name, int count) {
     return IntStream.range(0, count).mapToObj(i -> name + i).toList();
+  }
+
+  /** Decodes the number of a document, from its code or its column of large values. */
+  static BigDecimal number(long code, BinaryDocValues large, int doc) throws IOException {
+    int scale = (int) (code & LARGE);
+    return scale == LARGE && large.advanceExact(doc)
+        ? new BigDecimal(large.binaryValue().utf8ToString())
+        : BigDecimal.valueOf(code >> SCALE_BITS, scale);
   }
 
   static Bytes.Reader reader(BytesRef bytes) {

@@ -7,6 +7,7 @@ import io.parley.view.Measure;
 import io.parley.view.Reading;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.words.WordIndex;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,19 @@ public final class Document {
     sorted(Columns.SOURCE, source.bytes());
   }
 
+  /**
+   * Keeps the words of a row's texts.
+   *
+   * @param joined as {@link io.parley.view.words.Words#joined} gives them
+   * @param searchable whether a search finds the row
+   */
+  public void words(String joined, boolean searchable) {
+    fields.add(new StoredField(WordIndex.FIELD, joined));
+    if (searchable) {
+      fields.add(WordIndex.field(joined));
+    }
+  }
+
   /** Adds the columns that totals read. */
   public void reading(Reading reading, List<Measure> measures) {
     String key = reading.key();
@@ -87,7 +101,7 @@ public final class Document {
     String column = Columns.VALUES.get(index);
     switch (kind) {
       case COUNT -> {}
-      case SUM, MIN, MAX -> number(index, kind, texts);
+      case SUM, MIN, MAX, AVG -> number(index, new BigDecimal(texts.get(0)));
       case LATEST -> sorted(column, texts.get(0).getBytes(UTF_8));
       case UNIQUE ->
           texts.forEach(
@@ -97,11 +111,7 @@ public final class Document {
     }
   }
 
-  private void number(int index, Measure.Kind kind, List<String> texts) {
-    BigDecimal number = new BigDecimal(texts.get(0));
-    for (int i = 1; i < texts.size(); i++) {
-      number = kind.combine(number, new BigDecimal(texts.get(i)));
-    }
+  private void number(int index, BigDecimal number) {
     long code = Columns.LARGE;
     if (number.precision() <= Columns.SMALL_DIGITS) {
       code = (number.unscaledValue().longValue() << Columns.SCALE_BITS) | number.scale();

@@ -1,9 +1,13 @@
 package io.parley.view.columns;
 
+import io.parley.view.Measure;
+import io.parley.view.aggregate.Aggregate;
 import io.parley.view.query.Subtotal;
+import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.util.ArrayUtil;
 import org.apache.lucene.util.BytesRef;
@@ -57,7 +61,9 @@ final class LatestAccumulator implements Accumulator {
     }
     String text = texts.get((int) newest[at + TEXT] - 1);
     newest[at + TEXT] = 0;
-    return new Subtotal.Latest(
-        index, Position.of(newest[at], newest[at + 1], origins.get((int) newest[at + 2])), text);
+    Key position = Position.of(newest[at], newest[at + 1], origins.get((int) newest[at + 2]));
+    Aggregate latest = Measure.Kind.LATEST.aggregate();
+    latest.add(List.of(text), () -> position);
+    return new Subtotal.Figure(index, latest);
   }
 }

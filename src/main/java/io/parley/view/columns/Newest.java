@@ -1,5 +1,7 @@
 package io.parley.view.columns;
 
+import io.parley.view.query.Filter;
+import io.parley.view.query.Match;
 import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.lucene.index.NumericDocValues;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the first rows in the order of their {@link Position}s. For one search. */
 public final class Newest {
@@ -20,11 +23,11 @@ public final class Newest {
   /**
    * Which rows are wanted.
    *
-   * @param terms each row has all of them
+   * @param match a row for which its filter fails is found too
    * @param counted whether only counted rows are wanted
    * @param from the least time
    */
-  public record Query(List<Key> terms, boolean counted, Predicate<String> streams, long from) {}
+  public record Query(Match match, boolean counted, Predicate<String> streams, long from) {}
 
   private record Hit(Key position, long time, long timestamp, Segment segment, int doc) {}
 
@@ -58,16 +61,21 @@ public final class Newest {
     // A term is often missing, and then the segment's times are not needed.
     List<Segment> segments = new ArrayList<>();
     for (Segment segment : snapshot.segments) {
-      if (segment.matching(query.terms()) != null) {
+      if (segment.matching(query.match()) != null) {
         segments.add(segment);
       }
     }
     segments = Snapshot.overlapping(segments, range, Comparator.comparingLong(one -> ~one.last));
+    Filter filter = query.match().filter();
     for (Segment segment : segments) {
+      FilterScan test =
+          filter == null || !segment.times().overlaps(range)
+              ? null
+              : new FilterScan(segment, filter);
       for (int end = segment.reader.maxDoc();
           end > 0 && segment.times().overlaps(range);
           end -= STRIDE) {
-        scan(segment, Math.max(0, end - STRIDE), end);
+        scan(segment, test, Math.max(0, end - STRIDE), end);
       }
     }
     Map<Key, byte[]> found = new TreeMap<>();
@@ -85,7 +93,11 @@ public final class Newest {
     return List.copyOf(found.values());
   }
 
-  private void scan(Segment segment, int first, int end) throws IOException {
+  private void scan(Segment segment, @Nullable FilterScan filter, int first, int end)
+      throws IOException {
+    if (filter != null) {
+      filter.rewind();
+    }
     NumericDocValues kinds = segment.numbers(Columns.KIND);
     NumericDocValues timestamps = segment.numbers(Columns.TIMESTAMP);
     var origins = new Dictionary<>(segment.sorted(Columns.ORIGIN), Columns::copy);
@@ -94,7 +106,7 @@ public final class Newest {
             segment.sorted(Columns.SOURCE),
             source -> query.streams().test(Columns.reader(source).name()));
     segment.forEach(
-        segment.matching(query.terms()),
+        segment.matching(query.match()),
         first,
         end,
         range,
@@ -104,7 +116,8 @@ public final class Newest {
               && mayBeWanted(time, timestamps.longValue())
               && kinds.advanceExact(doc)
               && (!query.counted() || kinds.longValue() == Kind.COUNTED.code)
-              && allowed.get(allowed.ordinal(doc))) {
+              && allowed.get(allowed.ordinal(doc))
+              && (filter == null || filter.test(doc) != FilterScan.Outcome.SKIPPED)) {
             long timestamp = timestamps.longValue();
             Key position = Position.of(time, timestamp, origins.get(origins.ordinal(doc)));
             offer(new Hit(position, time, timestamp, segment, doc));

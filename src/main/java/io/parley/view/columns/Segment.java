@@ -1,10 +1,16 @@
 package io.parley.view.columns;
 
 import io.parley.view.index.ViewRow.Status;
+import io.parley.view.query.Match;
 import io.parley.view.rows.Key;
+import io.parley.view.words.WordIndex;
+import io.parley.view.words.Words;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.lucene.index.CodecReader;
 import org.apache.lucene.index.DocValues;
@@ -20,6 +26,8 @@ import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.ConjunctionUtils;
 import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.search.Scorer;
+import org.apache.lucene.search.Weight;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +47,7 @@ final class Segment {
   final Budget budget;
   private final @Nullable Bits live;
   private @Nullable TimeBlocks times;
+  private final Map<Words, Weight> searches = new HashMap<>();
 
   Segment(LeafReader reader, Budget budget) {
     this.reader = reader;
@@ -84,6 +93,32 @@ final class Segment {
       all.add(docs);
     }
     return all.size() == 1 ? all.get(0) : ConjunctionUtils.intersectIterators(all);
+  }
+
+  /** As {@link #matching(List)}, with the words too. The caller applies the filter. */
+  @Nullable DocIdSetIterator matching(Match match) throws IOException {
+    DocIdSetIterator docs = matching(match.terms());
+    Words words = match.words();
+    if (docs == null || words == null) {
+      return docs;
+    }
+    Weight search = searches.get(words);
+    if (search == null) {
+      search = WordIndex.search(reader, words);
+      searches.put(words, search);
+    }
+    Scorer found = search.scorer(reader.getContext());
+    if (found == null) {
+      return null;
+    }
+    return match.terms().isEmpty()
+        ? found.iterator()
+        : ConjunctionUtils.intersectIterators(List.of(docs, found.iterator()));
+  }
+
+  /** What {@link Document#words} has stored; null if nothing. */
+  @Nullable String words(int doc) throws IOException {
+    return reader.storedFields().document(doc, Set.of(WordIndex.FIELD)).get(WordIndex.FIELD);
   }
 
   TermsEnum names() throws IOException {
@@ -167,7 +202,7 @@ final class Segment {
           new StoredFieldVisitor() {
             @Override
             public Status needsField(FieldInfo field) {
-              return Status.YES;
+              return field.name.equals(Columns.CONTENT) ? Status.YES : Status.STOP;
             }
 
             @Override

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.util.BitSetIterator;
@@ -63,6 +64,20 @@ public final class Snapshot {
       found.addAll(segment.contents(docs.build()));
     }
     return found;
+  }
+
+  /** The stored words of the row with this name; null if it has none. */
+  @Nullable String words(Key name) throws IOException {
+    for (Segment segment : segments) {
+      DocIdSetIterator docs =
+          segment.reader.postings(new Term(Columns.NAME, new BytesRef(name.bytes())));
+      while (docs != null && docs.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+        if (segment.isLive(docs.docID())) {
+          return segment.words(docs.docID());
+        }
+      }
+    }
+    return null;
   }
 
   /** A replaced document has the name of its successor. */

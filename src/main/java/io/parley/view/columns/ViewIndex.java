@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.lucene.index.FilterMergePolicy;
@@ -180,6 +181,11 @@ public final class ViewIndex {
       change(this::refresh);
     }
     return readAsItIs(snapshot -> snapshot.withIdentities(hashes));
+  }
+
+  /** The stored words of a row that {@link #withIdentities} has found; null if it has none. */
+  public @Nullable String words(Key name) {
+    return readAsItIs(snapshot -> Optional.ofNullable(snapshot.words(name))).orElse(null);
   }
 
   /** Deletes documents by their names, and then adds others. Readers see all of it or nothing. */

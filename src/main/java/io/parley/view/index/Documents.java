@@ -2,6 +2,7 @@ package io.parley.view.index;
 
 import io.parley.replica.ErasureCell;
 import io.parley.view.Reading;
+import io.parley.view.Texts;
 import io.parley.view.ViewDefinition;
 import io.parley.view.columns.Document;
 import io.parley.view.columns.Kind;
@@ -33,9 +34,10 @@ final class Documents {
 
   /**
    * @param pinned the status that a statement has given it
+   * @param words see {@link Document#words}; null without any
    */
   @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
-  Document of(ViewRow row, @Nullable Status pinned) {
+  Document of(ViewRow row, @Nullable Status pinned, @Nullable String words) {
     boolean counted = row.status() == Status.COUNTED;
     Reading reading = row.reading();
     Document document =
@@ -54,6 +56,9 @@ final class Documents {
     addTerms(document, row);
     if (counted) {
       document.reading(reading, view.values());
+    }
+    if (words != null) {
+      document.words(words, counted);
     }
     return document;
   }
@@ -78,10 +83,16 @@ final class Documents {
     for (int i = 0; i < fields.size(); i++) {
       for (String value : fields.get(i)) {
         document.term(Keys.field(i, value));
+        if (Texts.isShortened(value)) {
+          document.term(Keys.shortened(i));
+        }
       }
     }
     if (row.status().isListed()) {
       document.term(Keys.LISTED);
+    }
+    if (row.reading().lenient()) {
+      document.term(Keys.LENIENT);
     }
   }
 

@@ -2,12 +2,13 @@ package io.parley.view.index;
 
 import io.parley.view.Measure;
 import io.parley.view.query.Extent;
+import io.parley.view.query.Filter;
+import io.parley.view.query.Group.Name;
 import io.parley.view.query.Label;
 import io.parley.view.query.Selection;
 import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -16,24 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The first groups of a page of totals. It drops later ones, so its memory is that of one page. */
 final class Groups {
-  private static final Comparator<@Nullable String> TEXTS =
-      Comparator.nullsFirst(Comparator.naturalOrder());
-
-  /**
-   * Names a group.
-   *
-   * @param start of its window, or {@link Label#ALWAYS}
-   */
-  record Name(long start, List<@Nullable String> texts) implements Comparable<Name> {
-    @Override
-    public int compareTo(Name other) {
-      int order = Long.compare(start, other.start);
-      for (int i = 0; order == 0 && i < texts.size(); i++) {
-        order = TEXTS.compare(texts.get(i), other.texts.get(i));
-      }
-      return order;
-    }
-  }
 
   private final List<Measure> measures;
   private final TotalsQuery query;
@@ -87,6 +70,10 @@ final class Groups {
   void forEachName(Label label, Consumer<Name> action) {
     if (!query.selection().matches(label.stream(), label.site(), label.key(), label.fields())) {
       return;
+    }
+    String failure = label.failure();
+    if (failure != null) {
+      throw Filter.failure(failure);
     }
     List<List<String>> choices = new ArrayList<>(query.by().size());
     int combinations = 1;

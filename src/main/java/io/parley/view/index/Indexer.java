@@ -168,7 +168,7 @@ public final class Indexer {
     Key fingerprint =
         new Bytes.Writer()
             .natural(Keys.FORMAT)
-            .text(view.json().toString())
+            .text(view.stored())
             .fixed(defined)
             .fixed(basis.zoneRules())
             .natural(source.rewrites().getAsLong())

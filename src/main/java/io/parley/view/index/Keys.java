@@ -14,13 +14,16 @@ final class Keys {
    * Views that were built with another format are built again. Raise it when the encoding changes,
    * or what is read from an entry.
    */
-  static final int FORMAT = 5;
+  static final int FORMAT = 6;
 
   static final int LONG_HASH = 16;
   private static final int SHORT_HASH = 8;
 
   /** The term of rejected entries and conflicts. */
   static final Key LISTED = start('X').toKey();
+
+  /** The term of rows whose reading was {@link io.parley.view.Reading#lenient}. */
+  static final Key LENIENT = start('N').toKey();
 
   private Keys() {}
 
@@ -66,6 +69,11 @@ final class Keys {
 
   static Key field(int index, String value) {
     return start('F').natural(index).text(value).toKey();
+  }
+
+  /** The term of rows that have a shortened text in this field. */
+  static Key shortened(int index) {
+    return start('S').natural(index).toKey();
   }
 
   static Key site(String name) {

@@ -9,6 +9,7 @@ import io.parley.view.columns.Snapshot;
 import io.parley.view.columns.ViewIndex;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.index.RemovalSet.Expiries;
+import io.parley.view.query.Match;
 import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
 import java.io.IOException;
@@ -106,7 +107,7 @@ final class PendingRemovals {
     } else {
       var query =
           new Newest.Query(
-              List.of(Keys.keyed(erasure.target())), false, any -> true, Long.MIN_VALUE);
+              Match.of(List.of(Keys.keyed(erasure.target()))), false, any -> true, Long.MIN_VALUE);
       Key start = erasing == null ? Position.before(Long.MAX_VALUE) : erasing;
       rows = Documents.rows(Newest.find(snapshot, query, start, max));
       erasing = rows.size() < max ? null : rows.get(max - 1).position().next();

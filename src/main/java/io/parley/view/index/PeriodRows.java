@@ -9,6 +9,7 @@ import io.parley.view.Fates;
 import io.parley.view.Period;
 import io.parley.view.columns.Newest;
 import io.parley.view.columns.Snapshot;
+import io.parley.view.query.Match;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
@@ -195,7 +196,7 @@ public final class PeriodRows {
       return;
     }
     List<Key> terms = List.of(Keys.keyed(ErasureCell.hashOf(key)));
-    var query = new Newest.Query(terms, false, any -> true, period.start());
+    var query = new Newest.Query(Match.of(terms), false, any -> true, period.start());
     read(
         snapshot -> {
           for (Key at = Position.before(period.end()); ; ) {

@@ -58,7 +58,9 @@ final class PeriodWriter {
       return;
     }
     long period = periodOf(row);
-    if (!row.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY))) {
+    // No statement would ever release the trace of an excluded period.
+    if (!view.excludes(build.periodAt(period))
+        && !row.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY))) {
       Trace trace = Trace.of(row, fate);
       added.add(Documents.of(trace, Keys.traces(period), period));
       count(period, trace, 1);

@@ -7,15 +7,19 @@ import io.parley.view.columns.Document;
 import io.parley.view.index.Copies.Copy;
 import io.parley.view.index.ViewRow.Status;
 import io.parley.view.rows.Key;
+import io.parley.view.words.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the rows that one step adds, changes and removes, and then writes them together. */
 final class RowWriter {
+  private static final int CHARS_OF_A_WORD = 8;
+
   private final Build build;
   private final Map<Key, Copies> identities = new HashMap<>();
 
@@ -34,6 +38,9 @@ final class RowWriter {
     int weight = 7;
     for (List<String> texts : reading.fields()) {
       weight += texts.size();
+    }
+    for (String text : reading.texts()) {
+      weight += text.length() / CHARS_OF_A_WORD;
     }
     return weight;
   }
@@ -141,7 +148,7 @@ final class RowWriter {
         count(counts, stored, -1);
       }
       if (copy.isChanged() && !copy.removed) {
-        added.add(documents.of(copy.row, copy.pinned));
+        added.add(documents.of(copy.row, copy.pinned, wordsOf(copy)));
         count(counts, copy.row, 1);
         if (copy.row.status() != Status.COUNTED) {
           build.upkeep.mayExpire();
@@ -154,6 +161,14 @@ final class RowWriter {
     counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));
     counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
     periods.finish();
+  }
+
+  private @Nullable String wordsOf(Copy copy) {
+    if (copy.stored != null) {
+      return build.view.isSearchable() ? build.index.words(Keys.row(copy.row.stamp())) : null;
+    }
+    List<String> texts = copy.row.reading().texts();
+    return texts.isEmpty() ? null : Words.joined(texts);
   }
 
   private void count(Map<Part, Counts> counts, ViewRow row, int change) {

@@ -9,7 +9,10 @@ import io.parley.view.columns.Distinct;
 import io.parley.view.columns.Snapshot;
 import io.parley.view.columns.Subtotals;
 import io.parley.view.query.Extent;
+import io.parley.view.query.Group;
 import io.parley.view.query.Label;
+import io.parley.view.query.PageToken;
+import io.parley.view.query.Ranking;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
 import io.parley.view.query.Shape;
@@ -21,11 +24,13 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -37,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * Computes one page of totals. One pass finds its groups and sums, and another each unique value.
  */
 final class Totals {
+  /** A sorted query adds up so many groups in each pass over the rows. */
+  private static final int GROUPS_IN_A_PASS = 50_000;
+
   private final ViewReader reader;
   private final ViewReader.ClosedPeriods closed;
   private final ViewDefinition view;
@@ -53,7 +61,7 @@ final class Totals {
     this.selection = query.selection();
     this.shape =
         new Shape(
-            ViewReader.terms(selection),
+            ViewReader.match(selection),
             query.window(),
             selection.needsKey() || query.by().contains(Selection.KEY),
             Stream.of(query.by(), selection.fields().keySet(), selection.missing())
@@ -77,11 +85,11 @@ final class Totals {
       if (after != null) {
         after.forEach(out::text);
       }
-      return ViewReader.token(out.toBytes());
+      return PageToken.of(out.toBytes());
     }
 
     static Place parse(String token, TotalsQuery query) {
-      Bytes.Reader in = new Bytes.Reader(ViewReader.bytesOf(token));
+      Bytes.Reader in = new Bytes.Reader(PageToken.bytesOf(token));
       try {
         long time = in.fixed();
         List<@Nullable String> after = in.natural() == 0 ? null : new ArrayList<>();
@@ -94,28 +102,89 @@ final class Totals {
       } catch (BufferUnderflowException | IllegalArgumentException | ArithmeticException e) {
         // As for one of another query.
       }
-      throw ViewReader.wrongToken();
+      throw PageToken.wrong();
     }
   }
 
   ResultPage<Total> page(@Nullable String after, int limit) {
+    if (!query.sort().isEmpty()) {
+      return ranked(new Ranking(query, after, limit));
+    }
     Place place = after == null ? new Place(selection.from(), null) : Place.parse(after, query);
     if (place.time() >= selection.to()) {
       return new ResultPage<>(List.of(), null);
     }
-    Groups groups = new Groups(view.values(), query, startOf(place.time()), place.after(), limit);
     return reader.index.read(
         snapshot -> {
-          addSums(snapshot, groups);
-          List<Groups.Name> names = List.copyOf(groups.sums.keySet());
-          Map<Integer, List<@Nullable String>> unique = new HashMap<>();
-          for (int index : new TreeSet<>(query.values())) {
-            if (view.values().get(index).kind() == Measure.Kind.UNIQUE && !names.isEmpty()) {
-              unique.put(index, countUnique(snapshot, groups, names, index));
-            }
-          }
-          return new ResultPage<>(totals(groups, unique), next(groups));
+          Groups groups = groups(snapshot, place, limit);
+          List<Group> all = all(groups);
+          addUnique(snapshot, groups, all, query.values());
+          Place next = next(groups);
+          return new ResultPage<>(totals(all), next == null ? null : next.token());
         });
+  }
+
+  /** Adds all groups up, some at a time, so that its memory does not grow with their number. */
+  private ResultPage<Total> ranked(Ranking ranking) {
+    return reader.index.read(
+        snapshot -> {
+          Groups groups;
+          Place place = new Place(selection.from(), null);
+          do {
+            groups = groups(snapshot, place, GROUPS_IN_A_PASS);
+            List<Group> all = all(groups);
+            addUnique(snapshot, groups, all, query.sortedValues());
+            all.forEach(ranking::offer);
+            place = next(groups);
+          } while (place != null);
+          List<Group> best = ranking.page();
+          List<Integer> rest =
+              query.values().stream()
+                  .filter(index -> !query.sortedValues().contains(index))
+                  .toList();
+          addUnique(
+              snapshot,
+              groups,
+              best.stream().sorted(Comparator.comparing(Group::name)).toList(),
+              rest);
+          return new ResultPage<>(totals(best), ranking.next());
+        });
+  }
+
+  private Groups groups(Snapshot snapshot, Place place, int max) throws IOException {
+    Groups groups = new Groups(view.values(), query, startOf(place.time()), place.after(), max);
+    addSums(snapshot, groups);
+    return groups;
+  }
+
+  private List<Group> all(Groups groups) {
+    List<Integer> needed = query.neededValues();
+    List<Group> all = new ArrayList<>();
+    groups.sums.forEach(
+        (name, sums) -> {
+          Group group = new Group(name, new String[view.values().size()]);
+          needed.forEach(index -> group.values()[index] = sums.text(index));
+          all.add(group);
+        });
+    return all;
+  }
+
+  /**
+   * Fills in those of some values that are unique.
+   *
+   * @param some in the order of their names
+   */
+  private void addUnique(Snapshot snapshot, Groups groups, List<Group> some, List<Integer> values)
+      throws IOException {
+    for (int index : new TreeSet<>(values)) {
+      if (view.values().get(index).kind() == Measure.Kind.UNIQUE && !some.isEmpty()) {
+        List<@Nullable String> counts =
+            countUnique(snapshot, groups, some.stream().map(Group::name).toList(), index);
+        for (int i = 0; i < some.size(); i++) {
+          some.get(i).values()[index] = counts.get(i);
+        }
+      }
+    }
   }
 
   private long startOf(long time) {
@@ -128,30 +197,26 @@ final class Totals {
     return window == null ? selection.to() : view.end(window, start);
   }
 
-  private List<Total> totals(Groups groups, Map<Integer, List<@Nullable String>> unique) {
+  private List<Total> totals(List<Group> groups) {
     List<Total> totals = new ArrayList<>();
-    groups.sums.forEach(
-        (name, sums) -> {
-          List<@Nullable String> values = new ArrayList<>();
-          for (int index : query.values()) {
-            List<@Nullable String> counts = unique.get(index);
-            values.add(counts == null ? sums.text(index) : counts.get(totals.size()));
-          }
-          long start = query.window() == null ? selection.from() : name.start();
-          totals.add(new Total(start, endOf(name.start()), name.texts(), values));
-        });
+    for (Group group : groups) {
+      List<@Nullable String> values = new ArrayList<>();
+      query.values().forEach(index -> values.add(group.values()[index]));
+      long start = query.window() == null ? selection.from() : group.name().start();
+      totals.add(new Total(start, endOf(group.name().start()), group.name().texts(), values));
+    }
     return totals;
   }
 
-  private @Nullable String next(Groups groups) {
-    Groups.Name following = groups.next();
+  private @Nullable Place next(Groups groups) {
+    Group.Name following = groups.next();
     if (following == null) {
       return null;
     }
-    Groups.Name last = groups.sums.lastKey();
+    Group.Name last = groups.sums.lastKey();
     return following.start() == last.start()
-        ? new Place(Math.max(last.start(), selection.from()), last.texts()).token()
-        : new Place(endOf(last.start()), null).token();
+        ? new Place(Math.max(last.start(), selection.from()), last.texts())
+        : new Place(endOf(last.start()), null);
   }
 
   /** Passes over the selected times: the closed periods that are wanted, and the rest. */
@@ -177,7 +242,7 @@ final class Totals {
         new Subtotals(
             view,
             shape,
-            query.values(),
+            query.neededValues(),
             new Subtotals.Target() {
               @Override
               public void add(Subtotal subtotal) {
@@ -205,21 +270,28 @@ final class Totals {
                   period,
                   cell -> {
                     count(1);
-                    groups.add(
-                        new Label(start, cell.stream(), cell.site(), cell.key(), cell.fields()),
-                        sums -> sums.add(cell.sums()));
+                    Label label =
+                        new Label(start, cell.stream(), cell.site(), cell.key(), cell.fields());
+                    if (reader.selects(selection, label, List.of())) {
+                      groups.add(label, sums -> sums.add(cell.sums()));
+                    }
                   },
-                  row -> groups.add(labelOf(start, row), sums -> sums.add(row)));
+                  selected(row -> groups.add(row.label(start), sums -> sums.add(row))));
         });
   }
 
-  private static Label labelOf(long start, ViewRow row) {
-    return new Label(start, row.stream(), row.site(), row.reading().key(), row.reading().fields());
+  /** Applies the filter to rows that no scan has tested. */
+  private Consumer<ViewRow> selected(Consumer<ViewRow> action) {
+    return row -> {
+      if (reader.selects(selection, row.label(Label.ALWAYS), row.reading().values())) {
+        action.accept(row);
+      }
+    };
   }
 
   /** Groups that have too many values together are counted in halves. */
   private List<@Nullable String> countUnique(
-      Snapshot snapshot, Groups groups, List<Groups.Name> names, int index) throws IOException {
+      Snapshot snapshot, Groups groups, List<Group.Name> names, int index) throws IOException {
     List<@Nullable String> counts = new ArrayList<>();
     try {
       Distinct distinct = distinct(snapshot, groups, names, index);
@@ -242,9 +314,9 @@ final class Totals {
     return counts;
   }
 
-  private Distinct distinct(Snapshot snapshot, Groups groups, List<Groups.Name> names, int index)
+  private Distinct distinct(Snapshot snapshot, Groups groups, List<Group.Name> names, int index)
       throws IOException {
-    Map<Groups.Name, Integer> numbers = new HashMap<>();
+    Map<Group.Name, Integer> numbers = new HashMap<>();
     names.forEach(name -> numbers.put(name, numbers.size()));
     Function<Label, int[]> groupsOf =
         label -> {
@@ -264,11 +336,12 @@ final class Totals {
               .read(
                   period,
                   cell -> {},
-                  row -> {
-                    for (int group : groupsOf.apply(labelOf(start, row))) {
-                      distinct.add(group, row.reading().values().get(index));
-                    }
-                  });
+                  selected(
+                      row -> {
+                        for (int group : groupsOf.apply(row.label(start))) {
+                          distinct.add(group, row.reading().values().get(index));
+                        }
+                      }));
         });
     return distinct;
   }

@@ -6,11 +6,15 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
-import io.parley.view.Reading;
+import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.columns.Newest;
 import io.parley.view.columns.ViewIndex;
+import io.parley.view.query.Filter;
+import io.parley.view.query.Label;
+import io.parley.view.query.Match;
+import io.parley.view.query.PageToken;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
 import io.parley.view.query.Total;
@@ -18,7 +22,6 @@ import io.parley.view.query.TotalsQuery;
 import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +74,7 @@ public final class ViewReader {
     return index.isOpen();
   }
 
-  /** Ascending by window, and then by group. */
+  /** In the query's order. */
   public ResultPage<Total> totals(TotalsQuery query, @Nullable String after, int limit) {
     return totals(query, ClosedPeriods.NONE, after, limit);
   }
@@ -87,12 +90,12 @@ public final class ViewReader {
 
   /** The counted entries, newest first by their own times. */
   public ResultPage<ViewRow> search(Selection selection, @Nullable String after, int limit) {
-    return page(selection, terms(selection), true, row -> counts(selection, row), after, limit);
+    return page(selection, match(selection), true, row -> counts(selection, row), after, limit);
   }
 
   /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
   public ResultPage<ViewRow> rejected(Selection selection, @Nullable String after, int limit) {
-    return page(selection, List.of(Keys.LISTED), false, row -> true, after, limit);
+    return page(selection, Match.of(List.of(Keys.LISTED)), false, row -> true, after, limit);
   }
 
   /**
@@ -117,6 +120,27 @@ public final class ViewReader {
                         && row.reading().time() < selection.to()))
         .map(row -> Counts.of(row.status(), 1))
         .reduce(Counts.NONE, Counts::plus);
+  }
+
+  /** Whether the strict rules might read an entry of this period differently. */
+  public boolean hasLenientRows(Period period) {
+    return has(
+        Keys.LENIENT,
+        new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of()),
+        false);
+  }
+
+  /**
+   * Whether a counted entry of the selected streams and times has a shortened text in this field.
+   */
+  public boolean hasShortened(Selection selection, int field) {
+    return has(Keys.shortened(field), selection, true);
+  }
+
+  private boolean has(Key term, Selection selection, boolean counted) {
+    return !page(selection, Match.of(List.of(term)), counted, row -> true, null, 1)
+        .items()
+        .isEmpty();
   }
 
   /** The rows with an entry's identity and stream, in any order. The entry needs no body. */
@@ -145,13 +169,19 @@ public final class ViewReader {
         .toList();
   }
 
-  private static boolean counts(Selection selection, ViewRow row) {
-    Reading reading = row.reading();
+  private boolean counts(Selection selection, ViewRow row) {
     return row.status() == ViewRow.Status.COUNTED
-        && selection.matches(row.stream(), row.site(), reading.key(), reading.fields());
+        && selects(selection, row.label(Label.ALWAYS), row.reading().values());
   }
 
-  static List<Key> terms(Selection selection) {
+  /** Tests all but the time and the words; see {@link Filter#passes}. */
+  boolean selects(Selection selection, Label label, List<List<String>> values) {
+    Filter filter = selection.filter();
+    return selection.matches(label.stream(), label.site(), label.key(), label.fields())
+        && (filter == null || filter.passes(label, values));
+  }
+
+  static Match match(Selection selection) {
     List<Key> terms = new ArrayList<>();
     String key = selection.key();
     if (key != null) {
@@ -162,24 +192,24 @@ public final class ViewReader {
       terms.add(Keys.site(site));
     }
     new TreeMap<>(selection.fields()).forEach((at, value) -> terms.add(Keys.field(at, value)));
-    return terms;
+    return new Match(terms, selection.words(), selection.filter());
   }
 
   /** The token that continues a search after this row. */
   public static String after(ViewRow row) {
-    return token(row.position().next().bytes());
+    return PageToken.of(row.position().next().bytes());
   }
 
   private ResultPage<ViewRow> page(
       Selection selection,
-      List<Key> terms,
+      Match match,
       boolean counted,
       Predicate<ViewRow> wanted,
       @Nullable String after,
       int limit) {
     Key from = Position.before(selection.to());
-    Key resumed = after == null ? from : new Key(bytesOf(after));
-    var query = new Newest.Query(terms, counted, selection.streams(), selection.from());
+    Key resumed = after == null ? from : new Key(PageToken.bytesOf(after));
+    var query = new Newest.Query(match, counted, selection.streams(), selection.from());
     return index.read(
         snapshot -> {
           List<ViewRow> found = new ArrayList<>();
@@ -212,25 +242,5 @@ public final class ViewReader {
           "The query reads more than %s rows, which is the limit. Narrow it with from and to"
               .formatted(ViewLimits.ROWS_READ));
     }
-  }
-
-  static String token(byte[] bytes) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-  }
-
-  static byte[] bytesOf(String token) {
-    try {
-      byte[] bytes = Base64.getUrlDecoder().decode(token);
-      if (bytes.length > Long.BYTES) {
-        return bytes;
-      }
-    } catch (IllegalArgumentException e) {
-      // As for one that is too short.
-    }
-    throw wrongToken();
-  }
-
-  static InvalidInputException wrongToken() {
-    return new InvalidInputException("after: got another text, want the next of an earlier page");
   }
 }

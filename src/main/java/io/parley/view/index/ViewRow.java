@@ -13,6 +13,7 @@ import io.parley.view.Fate;
 import io.parley.view.Reading;
 import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
+import io.parley.view.query.Label;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
@@ -190,6 +191,13 @@ public record ViewRow(
     return new Part(stamp.origin(), stream);
   }
 
+  /**
+   * @param start of its window
+   */
+  Label label(long start) {
+    return new Label(start, stream, site, reading.key(), reading.fields());
+  }
+
   Key position() {
     return Position.of(reading.time(), stamp);
   }
@@ -227,7 +235,10 @@ public record ViewRow(
     if (!sameKey) {
       out.text(reading.key());
     }
-    return out.lists(reading.fields()).lists(reading.values()).text(reading.rejection());
+    return out.lists(reading.fields())
+        .lists(reading.values())
+        .text(reading.rejection())
+        .natural(reading.lenient() ? 1 : 0);
   }
 
   static ViewRow read(Bytes.Reader in) {
@@ -250,6 +261,12 @@ public record ViewRow(
         STATUSES[in.count()],
         in.count() == 1,
         new Reading(
-            in.fixed(), in.count() == 1 ? entryKey : in.text(), in.lists(), in.lists(), in.text()));
+            in.fixed(),
+            in.count() == 1 ? entryKey : in.text(),
+            in.lists(),
+            in.lists(),
+            in.text(),
+            List.of(),
+            in.count() == 1));
   }
 }

@@ -8,13 +8,24 @@ import org.jspecify.annotations.Nullable;
  * not have are left empty.
  *
  * @param start of the window
+ * @param failure why the filter could not be evaluated for these rows; otherwise null
  */
 public record Label(
     long start,
     String stream,
     @Nullable String site,
     @Nullable String key,
-    List<List<String>> fields) {
+    List<List<String>> fields,
+    @Nullable String failure) {
   /** The start of the only window of a query that has none. */
   public static final long ALWAYS = Long.MIN_VALUE;
+
+  public Label(
+      long start,
+      String stream,
+      @Nullable String site,
+      @Nullable String key,
+      List<List<String>> fields) {
+    this(start, stream, site, key, fields, null);
+  }
 }

@@ -5,8 +5,10 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import io.parley.view.EventTime;
 import io.parley.view.Measure;
+import io.parley.view.Texts;
 import io.parley.view.ViewDefinition;
 import io.parley.view.Window;
+import io.parley.view.words.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,8 +41,8 @@ public final class QueryParser {
   }
 
   /**
-   * Reads {@code stream}, {@code from}, {@code to}, {@code key}, {@code site}, {@code field.NAME}
-   * and {@code missing}.
+   * Reads {@code stream}, {@code from}, {@code to}, {@code key}, {@code site}, {@code field.NAME},
+   * {@code missing}, {@code filter} and {@code q}.
    *
    * @param rights selects the streams that the caller may read
    */
@@ -58,25 +60,38 @@ public final class QueryParser {
         int index = dimension(parameter, parameter.substring(FIELD.length()), List.of());
         String value = exact(parameter);
         if (value != null) {
-          fields.put(index, value);
+          fields.put(index, Texts.shortened(value));
         }
       }
     }
     Set<Integer> missing = new HashSet<>();
     list("missing")
         .forEach(name -> missing.add(dimension("missing", name, List.of("key", "site"))));
+    String key = exact("key");
+    String filter = exact("filter");
     Map<String, Boolean> allowed = new ConcurrentHashMap<>();
     return new Selection(
         stream -> allowed.computeIfAbsent(stream, streams::matchesStream),
         from,
         to,
-        exact("key"),
+        key == null || view.key() == null ? key : Texts.shortened(key),
         exact("site"),
         fields,
-        missing);
+        missing,
+        filter == null ? null : Filter.parse(view, filter),
+        words());
   }
 
-  /** Also reads {@code window}, {@code by} and {@code values}. */
+  private @Nullable Words words() {
+    String text = single("q");
+    if (text != null && !view.isSearchable()) {
+      throw new InvalidInputException(
+          "q: this view has no texts to search. List their paths under \"text\" in its definition");
+    }
+    return text == null ? null : Words.parse(text);
+  }
+
+  /** Also reads {@code window}, {@code by}, {@code values} and {@code sort}. */
   public TotalsQuery totals(EntryFilter rights) {
     List<Integer> by =
         list("by").stream()
@@ -94,7 +109,29 @@ public final class QueryParser {
         selection(rights),
         window(),
         by,
-        values.isEmpty() ? IntStream.range(0, names.size()).boxed().toList() : values);
+        values.isEmpty() ? IntStream.range(0, names.size()).boxed().toList() : values,
+        list("sort").stream().map(one -> sort(one, names)).toList());
+  }
+
+  private TotalsQuery.Sort sort(String text, List<String> values) {
+    String name = text.replaceFirst("^[+-]", "");
+    boolean descending = text.startsWith("-");
+    List<String> by = list("by");
+    if (values.contains(name)) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.VALUE, values.indexOf(name), descending);
+    }
+    if (by.contains(name)) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.GROUP, by.indexOf(name), descending);
+    }
+    if (name.equals("start") && window() != null) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.START, 0, descending);
+    }
+    List<String> known = new ArrayList<>(values);
+    known.addAll(by);
+    if (window() != null) {
+      known.add("start");
+    }
+    throw wrong("sort", text, "one of " + known + ", with - in front for descending");
   }
 
   private @Nullable Window window() {
@@ -158,7 +195,12 @@ public final class QueryParser {
   /** A script whose variable is empty would otherwise get the figures of all customers. */
   private @Nullable String exact(String parameter) {
     if (parameters.getOrDefault(parameter, List.of()).contains("")) {
-      throw wrong(parameter, "", "a value; for entries without one, use missing");
+      throw wrong(
+          parameter,
+          "",
+          parameter.equals("filter")
+              ? "a formula"
+              : "a value; for entries without one, use missing");
     }
     return single(parameter);
   }

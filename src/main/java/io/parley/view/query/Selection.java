@@ -1,6 +1,7 @@
 package io.parley.view.query;
 
 import io.parley.view.EventTime;
+import io.parley.view.words.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param fields by position in the definition: the value that the field, or an element, must have
  * @param missing the positions of the fields that must have no value; also {@link #KEY} and {@link
  *     #SITE}
+ * @param filter the entries must pass it too
+ * @param words the entries must have them too
  */
 public record Selection(
     Predicate<String> streams,
@@ -24,7 +27,9 @@ public record Selection(
     @Nullable String key,
     @Nullable String site,
     Map<Integer, String> fields,
-    Set<Integer> missing) {
+    Set<Integer> missing,
+    @Nullable Filter filter,
+    @Nullable Words words) {
 
   /** Stands for the key among the positions of fields. */
   public static final int KEY = -1;
@@ -46,7 +51,7 @@ public record Selection(
       @Nullable String key,
       Map<Integer, String> fields,
       Set<Integer> missing) {
-    this(streams, from, to, key, null, fields, missing);
+    this(streams, from, to, key, null, fields, missing, null, null);
   }
 
   public boolean needsSite() {
@@ -58,7 +63,14 @@ public record Selection(
   }
 
   public boolean needsFields() {
-    return !fields.isEmpty() || missing.stream().anyMatch(index -> index >= 0);
+    return !fields.isEmpty()
+        || missing.stream().anyMatch(index -> index >= 0)
+        || (filter != null && !filter.fields().isEmpty());
+  }
+
+  /** Whether it tests what only single entries have, and the groups of a statement lack. */
+  public boolean needsEntries() {
+    return words != null || (filter != null && filter.readsValues());
   }
 
   /** Tests only the site, which is null for the cluster's own entries. */
@@ -68,7 +80,7 @@ public record Selection(
         : !missing.contains(SITE) && (site == null || site.equals(itsSite));
   }
 
-  /** Tests all but the time. */
+  /** Tests all but the time, the filter and the words. */
   public boolean matches(
       String stream,
       @Nullable String itsSite,

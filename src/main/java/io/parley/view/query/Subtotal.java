@@ -1,20 +1,16 @@
 package io.parley.view.query;
 
-import io.parley.view.rows.Key;
-import java.math.BigDecimal;
+import io.parley.view.aggregate.Aggregate;
+import io.parley.view.aggregate.Latest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of one cell in one segment. */
 public record Subtotal(Label label, long count, List<Figure> figures) {
-  /** One of the view's values, by its position in the definition. */
-  public sealed interface Figure {}
-
-  /** A sum, minimum or maximum. */
-  public record Amount(int index, BigDecimal number) implements Figure {}
-
-  /** The text of the row with the first {@link io.parley.view.rows.Position}. */
-  public record Latest(int index, Key position, String text) implements Figure {}
+  /**
+   * One of the view's values, by its position in the definition. Nothing may change the aggregate.
+   */
+  public record Figure(int index, Aggregate aggregate) {}
 
   /** About what it takes of the heap. */
   public long bytes() {
@@ -25,7 +21,8 @@ public record Subtotal(Label label, long count, List<Figure> figures) {
       }
     }
     for (Figure figure : figures) {
-      bytes += figure instanceof Latest latest ? 96 + weight(latest.text()) : 64;
+      bytes +=
+          figure.aggregate() instanceof Latest latest ? 120 + weight(latest.result(count)) : 96;
     }
     return bytes;
   }

@@ -288,7 +288,14 @@ class ViewRoutesTest {
             append("usage.a", EntryAttributes.NONE, "{'type':'other'}"));
     assertEquals(
         List.of("counted", "rejected", "skipped"),
-        column(DryRun.of("b", bytes(DEFINITION), null, (filter, max) -> latest), "outcome"));
+        column(
+            DryRun.of(
+                new ViewType(views, statements, rights),
+                "b",
+                bytes(DEFINITION),
+                null,
+                (filter, max) -> latest),
+            "outcome"));
   }
 
   @Test

@@ -127,7 +127,7 @@ class ApiViewsIT extends ApiTest {
     for (String path :
         List.of(
             "/totals?windows=day",
-            "/totals?window=week",
+            "/totals?window=decade",
             "/totals?field.other=x",
             "/totals?field.model=x&field.model=y",
             "/totals?separator=tab",

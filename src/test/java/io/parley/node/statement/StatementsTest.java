@@ -370,7 +370,7 @@ class StatementsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "'period':'week' | period: got \"week\", want day or month",
+        "'period':'year' | period: got \"year\", want day, week, month or quarter",
         "'grace':'P3D' | grace: got \"P3D\", want it only together with a period",
         "'period':'day','grace':3 | grace: got \"3\", want a duration"
       })

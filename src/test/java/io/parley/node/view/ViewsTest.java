@@ -259,7 +259,7 @@ class ViewsTest {
   void wrongQueriesNameTheParameter() {
     node.define("v", LATEST);
     for (String query :
-        List.of("by=g", "window=week", "field.g=1", "values=x", "missing=g", "from=1.2.2027")) {
+        List.of("by=g", "window=decade", "field.g=1", "values=x", "missing=g", "from=1.2.2027")) {
       String message = assertThrows(InvalidInputException.class, () -> values(query)).getMessage();
       assertTrue(message.startsWith(query.substring(0, query.indexOf('=')) + ": "), message);
     }

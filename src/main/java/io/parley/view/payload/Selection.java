@@ -1,12 +1,12 @@
-package io.parley.view;
+package io.parley.view.payload;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The parts of a JSON value that some pointers lead to. A {@link JsonTree} keeps only these. */
-final class Selection {
-  static final Selection ALL = new Selection(true);
+public final class Selection {
+  public static final Selection ALL = new Selection(true);
   private static final Selection NONE = new Selection(false);
 
   private final Map<String, Selection> parts = new HashMap<>();
@@ -16,7 +16,7 @@ final class Selection {
     this.whole = whole;
   }
 
-  static Selection of(List<Pointer> pointers) {
+  public static Selection of(List<Pointer> pointers) {
     Selection root = new Selection(false);
     for (Pointer pointer : pointers) {
       Selection part = root;
@@ -37,6 +37,9 @@ final class Selection {
   }
 
   Selection ofItem(int index) {
-    return whole ? ALL : parts.isEmpty() ? NONE : ofMember(Integer.toString(index));
+    if (whole || parts.containsKey(Pointer.EACH)) {
+      return ALL;
+    }
+    return parts.isEmpty() ? NONE : ofMember(Integer.toString(index));
   }
 }

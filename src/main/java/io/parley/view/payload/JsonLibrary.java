@@ -1,4 +1,4 @@
-package io.parley.view;
+package io.parley.view.payload;
 
 import jakarta.json.spi.JsonProvider;
 

@@ -1,4 +1,4 @@
-package io.parley.view;
+package io.parley.view.payload;
 
 import jakarta.json.JsonException;
 import jakarta.json.spi.JsonProvider;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Reads JSON into maps, lists, strings, booleans and null. A number stays the string that was
  * written, so no server's parser rounds it or refuses it.
  */
-final class JsonTree {
-  static final JsonProvider PROVIDER = JsonLibrary.PROVIDER;
+public final class JsonTree {
+  public static final JsonProvider PROVIDER = JsonLibrary.PROVIDER;
 
   private static final JsonParserFactory PARSERS = PROVIDER.createParserFactory(Map.of());
   private static final int MAX_DEPTH = 128;
@@ -25,12 +25,12 @@ final class JsonTree {
 
   private JsonTree() {}
 
-  static @Nullable Object parse(String text) throws UnreadableException {
+  public static @Nullable Object parse(String text) throws UnreadableException {
     return parse(text, Selection.ALL);
   }
 
   /** Checks the whole text, but values outside the selection may come back as null. */
-  static @Nullable Object parse(String text, Selection wanted) throws UnreadableException {
+  public static @Nullable Object parse(String text, Selection wanted) throws UnreadableException {
     try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
       Object value = value(parser, parser.next(), 0, wanted);
       if (!parser.hasNext()) {
@@ -82,12 +82,12 @@ final class JsonTree {
     return items;
   }
 
-  static boolean isScalar(@Nullable Object value) {
+  public static boolean isScalar(@Nullable Object value) {
     return value instanceof String || value instanceof Boolean;
   }
 
   /** A value as a message shows it. */
-  static String shown(@Nullable Object value) {
+  public static String shown(@Nullable Object value) {
     if (value instanceof String text) {
       return text.codePointCount(0, text.length()) <= SHOWN_CHARS
           ? '"' + text + '"'

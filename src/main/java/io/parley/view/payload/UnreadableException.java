@@ -1,16 +1,16 @@
-package io.parley.view;
+package io.parley.view.payload;
 
 import org.jspecify.annotations.Nullable;
 
 /** A part of an entry cannot be read. It has no stack trace, because every entry may cause one. */
-final class UnreadableException extends Exception {
+public final class UnreadableException extends Exception {
   private static final long serialVersionUID = 1;
 
-  UnreadableException(String message) {
+  public UnreadableException(String message) {
     super(message, null, false, false);
   }
 
-  static UnreadableException of(@Nullable Object got, String want) {
+  public static UnreadableException of(@Nullable Object got, String want) {
     return new UnreadableException("got " + JsonTree.shown(got) + ", want " + want);
   }
 }
