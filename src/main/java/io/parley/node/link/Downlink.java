@@ -6,6 +6,7 @@ import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
 import io.parley.site.Wire;
 import io.parley.site.exchange.ErasureReceiver;
+import io.parley.site.exchange.ErasureRepeat;
 import io.parley.site.exchange.Received;
 import io.parley.site.exchange.Source;
 import io.parley.site.proto.DownRequest;
@@ -28,6 +29,7 @@ final class Downlink {
 
   Direction.Step step() {
     Rules rules = link.records.rules().orElseThrow();
+    new ErasureRepeat(host).requestRelayed();
     Progress progress = Received.from(host.records(), Provenance.HQ).progress();
     DownRequest.Builder asking =
         DownRequest.newBuilder()

@@ -18,6 +18,7 @@ import io.parley.site.LinkException;
 import io.parley.site.Position;
 import io.parley.site.Secret;
 import io.parley.site.exchange.ErasedContents;
+import io.parley.site.exchange.ErasureRepeat;
 import io.parley.site.exchange.ErasureSender;
 import io.parley.site.exchange.Received;
 import io.parley.site.exchange.RegisterIndex;
@@ -292,7 +293,9 @@ public final class Link {
     }
     // Read after the progress, so that it includes those erasures.
     if (parts.erased().getAsBoolean()) {
-      report.setErased(received.getErased());
+      report
+          .setErased(received.getErased())
+          .setErasedRelayed(!ErasureRepeat.lacksRelayed(received));
     }
     // A single failure is not worth reporting, and a request that arrives has been authenticated.
     Stream.of(up, down)

@@ -7,22 +7,27 @@ import io.parley.node.view.DefinitionService;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.RowQuery;
 import io.parley.sink.SinkDefinition;
+import io.parley.site.Original;
 import io.parley.view.DefinitionJson;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.RemovalSet;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers that an erasure could not search a table because its sink was deleted. The hash that
  * finds the rows is dropped when the erasure is finished, so a sink that takes the table over can
- * only warn. The notes outlive the sink, and are named after its table.
+ * only warn. The notes outlive the sink, and are named after its table. A site's sink also warns of
+ * another site's erasure, which cannot search its table either.
  */
 record MissedSearches(Sinks.Parts parts) {
   /** Has the streams of a deleted sink, and no streams once that is defined again. */
@@ -130,10 +135,36 @@ record MissedSearches(Sinks.Parts parts) {
 
   /** Says which rows a sink's table may have kept. */
   Optional<String> warning(Setup setup, long epoch) {
-    return table(setup.stored().name(), setup.definition())
-        .filter(table -> hasMissed(this::note, table, epoch))
+    SinkDefinition definition = setup.definition();
+    String table = table(setup.stored().name(), definition).orElse(null);
+    if (definition == null || table == null) {
+      return Optional.empty();
+    }
+    if (hasMissed(this::note, table, epoch)) {
+      return Optional.of(
+          "Single entries were erased while it was deleted, so its table may still have the rows of equal entries that had expired. Erase their keys or delete those rows, and then rewind the sink");
+    }
+    boolean takenOver = note(table + DELETED).filter(one -> one.time() >= epoch).isPresent();
+    return otherSite(definition.patterns(), takenOver ? 0 : epoch)
         .map(
-            table ->
-                "Single entries were erased while it was deleted, so its table may still have the rows of equal entries that had expired. Erase their keys or delete those rows, and then rewind the sink");
+            "Site %s has erased entries whose copies may have expired here, and their rows cannot be told from others. Erase their keys at headquarters or delete those rows, and then rewind the sink"
+                ::formatted);
+  }
+
+  /** A site whose erasure headquarters has passed on to this one since a time. */
+  private Optional<String> otherSite(List<String> streams, long since) {
+    RemovalSet removals = parts.views().removals();
+    if (removals.erasures().latest < since
+        || removals.expiries().latest(one -> Patterns.anyCovers(streams, one.name())) == 0) {
+      return Optional.empty();
+    }
+    String headquarters = Original.writer(Provenance.HQ);
+    return removals.erasures().all().stream()
+        .filter(one -> one.timestamp() >= since && headquarters.equals(one.by()))
+        .filter(one -> one.stream() == null || Patterns.anyCovers(streams, one.stream()))
+        .flatMap(one -> Stream.ofNullable(one.scope()))
+        .map(Provenance.Scope::site)
+        .filter(site -> !site.equals(Provenance.HQ))
+        .findFirst();
   }
 }

@@ -78,7 +78,7 @@ final class Contacts {
     boolean returned = here == null || now - here.getTime() > SILENCE;
     Report before = here == null || returned ? last(site).contact().getReport() : here.getReport();
     if (!said.hasErased()) {
-      report.setErased(before.getErased());
+      report.setErased(before.getErased()).setErasedRelayed(before.getErasedRelayed());
     }
     Report next = report.build();
     own.put(site, Contact.newBuilder().setSite(site).setTime(now).setReport(next).build());

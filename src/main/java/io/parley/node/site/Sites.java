@@ -244,12 +244,22 @@ public final class Sites implements SiteReports {
         .map(
             site ->
                 new ErasedContents.Peer(
-                    site.name(), site.rules().getDownList(), () -> unconfirmed(site.name())))
+                    site.name(),
+                    site.rules().getDownList(),
+                    () ->
+                        unconfirmed(
+                            site,
+                            contacts.last(site.name()).contact().getReport(),
+                            new HashMap<>())))
         .toList();
   }
 
-  private List<ErasureCell> unconfirmed(String name) {
-    return erasures.after(contacts.last(name).contact().getReport().getErased());
+  private List<ErasureCell> unconfirmed(
+      Site site, Report report, Map<ErasureMark, List<ErasureCell>> pending) {
+    List<ErasureCell> later = pending.computeIfAbsent(report.getErased(), erasures::after);
+    return report.getErasedRelayed()
+        ? later
+        : erasures.withRelayed(later, site.name(), site.rules().getDownList());
   }
 
   /** By writer, the single entries that were erased. A site's erasure is one of each copy. */
@@ -274,9 +284,7 @@ public final class Sites implements SiteReports {
     Contacts.Last last = contacts.last(site.name());
     Report report = last.contact().getReport();
     List<ErasureCell> unconfirmed =
-        access.getEnrolled() == 0
-            ? List.of()
-            : pending.computeIfAbsent(report.getErased(), erasures::after);
+        access.getEnrolled() == 0 ? List.of() : unconfirmed(site, report, pending);
     List<String> up = site.rules().getUpList();
     return new SiteStatus(
         site,

@@ -14,6 +14,7 @@ import io.parley.retention.Erasures;
 import io.parley.retention.internal.Originals;
 import io.parley.site.Original;
 import io.parley.site.Wire;
+import io.parley.site.proto.EntryErasure;
 import io.parley.site.proto.ErasedContent;
 import java.util.HashMap;
 import java.util.List;
@@ -99,8 +100,28 @@ public final class ErasedContents {
     };
   }
 
-  static Optional<ErasedContent> stored(SharedRecords records, EntryRef entry) {
-    return read(records, PREFIX + entry);
+  /** Keeps the hash that came with a site's erasure, until that has reached the other sites. */
+  static void keep(WriteBatch batch, String name, EntryErasure erasure) {
+    SharedRecords.write(
+        batch,
+        PREFIX + name,
+        ErasedContent.newBuilder()
+            .setHash(Wire.bytes(Wire.hash(erasure.getCopies().getHash())))
+            .setBefore(erasure.getCopies().getBefore())
+            .setStream(erasure.getStream())
+            .build());
+  }
+
+  /**
+   * @param name an entry's ref, or that of an erasure which is passed on
+   */
+  static Optional<ErasedContent> stored(SharedRecords records, String name) {
+    return read(records, PREFIX + name);
+  }
+
+  /** What a receiver of copies gets. */
+  static ErasedContent forCopies(ErasedContent kept) {
+    return ErasedContent.newBuilder().setHash(kept.getHash()).setBefore(kept.getBefore()).build();
   }
 
   private static Optional<ErasedContent> read(SharedRecords records, String name) {
@@ -164,7 +185,12 @@ public final class ErasedContents {
   }
 
   private static Set<String> names(List<ErasureCell> erasures) {
-    return erasures.stream().map(one -> PREFIX + one.name()).collect(Collectors.toSet());
+    return erasures.stream().map(ErasedContents::name).collect(Collectors.toSet());
+  }
+
+  private static String name(ErasureCell erasure) {
+    Provenance.Scope scope = erasure.scope();
+    return PREFIX + (scope == null ? erasure.name() : RelaySender.name(erasure, scope));
   }
 
   /** Takes note of a commit, without blocking. */

@@ -22,7 +22,9 @@ import io.parley.site.proto.ErasureMark;
 import io.parley.site.proto.KeyErasure;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Ref;
+import io.parley.site.proto.Relayed;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +66,10 @@ public record ErasureReceiver(ExchangeHost host) {
     // A batch that was made before a repeat was asked for would skip the earlier erasures.
     boolean restarting = before.getErasuresRepeated() && !before.hasErased();
     boolean done =
-        begun || (erasures.getKeysCount() + erasures.getEntriesCount() == 0 && !restarting);
+        begun
+            || (erasures.getKeysCount() + erasures.getEntriesCount() + erasures.getRelayedCount()
+                    == 0
+                && !restarting);
     host.commit(
         batch -> {
           Progress.Builder next = Received.from(batch, source.name()).progress().toBuilder();
@@ -94,13 +99,15 @@ public record ErasureReceiver(ExchangeHost host) {
     Search search = new Search(host);
     String reason = reason(source);
     List<Entry> found =
-        new ArrayList<>(copiesOf(source, erasures.getEntriesList(), patterns, search));
+        new ArrayList<>(
+            copiesOf(sentBy(source.name()), erasures.getEntriesList(), patterns, search));
     int spared = 0;
     if (source.isSite()) {
-      found.addAll(copiesWithKeys(source, erasures.getKeysList(), patterns, search));
+      found.addAll(copiesWithKeys(sentBy(source.name()), erasures.getKeysList(), patterns, search));
     } else {
       erasures.getEntriesList().forEach(one -> original(one, search).ifPresent(found::add));
       found.addAll(equalToOriginals(source, erasures.getEntriesList(), search));
+      found.addAll(relayed(erasures.getRelayedList(), search));
       spared = eraseKeys(source, erasures.getKeysList(), reason, search);
     }
     Remains remains = new Remains(host, source, reason, erasures, patterns);
@@ -136,28 +143,69 @@ public record ErasureReceiver(ExchangeHost host) {
         .toList();
   }
 
-  private static boolean isFrom(Source source, Entry entry) {
-    Provenance from = entry.attributes().from();
-    return from != null && from.site().equals(source.name());
+  /**
+   * Gives an entry as it was after its first link from the cluster that has erased it. It is empty
+   * for the entries of all others.
+   */
+  private interface FirstCopy {
+    Optional<Entry> of(Entry entry);
+  }
+
+  private static FirstCopy sentBy(String sender) {
+    return entry ->
+        Optional.ofNullable(entry.attributes().from())
+            .filter(from -> from.site().equals(sender))
+            .map(from -> entry);
+  }
+
+  /** Such a copy has crossed two links, and its original is the copy that headquarters had. */
+  private static FirstCopy passedOnFrom(String site) {
+    return entry ->
+        sentBy(Provenance.HQ)
+            .of(entry)
+            .flatMap(Original::of)
+            .flatMap(original -> sentBy(site).of(original.entry()));
+  }
+
+  /** The copies here of what other sites have erased. Each search may read the archive. */
+  private List<Entry> relayed(List<Relayed> all, Search search) {
+    List<Entry> found = new ArrayList<>();
+    all.stream()
+        .collect(Collectors.groupingBy(Relayed::getSite))
+        .forEach(
+            (site, some) -> {
+              Set<String> streams = new HashSet<>();
+              some.forEach(one -> streams.addAll(one.getStreamsList()));
+              List<KeyErasure> keys =
+                  some.stream().filter(Relayed::hasKey).map(Relayed::getKey).toList();
+              List<EntryErasure> entries =
+                  some.stream().filter(Relayed::hasEntry).map(Relayed::getEntry).toList();
+              found.addAll(copiesWithKeys(passedOnFrom(site), keys, streams, search));
+              found.addAll(copiesOf(passedOnFrom(site), entries, streams, search));
+            });
+    return found;
   }
 
   private static List<Entry> copiesOf(
-      Source source, List<EntryErasure> erasures, Set<String> patterns, Search search) {
+      FirstCopy firstCopy, List<EntryErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<EntryErasure>> byIdentity =
         erasures.stream().collect(Collectors.groupingBy(one -> Wire.hash(one.getSubject())));
     return search.withIdentities(byIdentity.keySet(), patterns).stream()
         .flatMap(ref -> search.withBody(ref).stream())
-        .filter(copy -> isFrom(source, copy))
         .filter(
             copy -> {
+              Entry first = firstCopy.of(copy).orElse(null);
+              if (first == null) {
+                return false;
+              }
               // Other content may have the same id.
-              ByteString digest = Wire.bytes(Original.of(copy).orElseThrow().entry().digest());
+              ByteString digest = Wire.bytes(Original.of(first).orElseThrow().entry().digest());
               return byIdentity.getOrDefault(copy.header().identity(), List.of()).stream()
                   .anyMatch(
                       one ->
                           !one.getHasIdentity()
                               || one.getDigest().equals(digest)
-                              || isRepeat(copy, one.getCopies()));
+                              || isRepeat(first, one.getCopies()));
             })
         .toList();
   }
@@ -194,17 +242,18 @@ public record ErasureReceiver(ExchangeHost host) {
 
   /** A site's erasure reaches only that site's own copies. */
   private List<Entry> copiesWithKeys(
-      Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
+      FirstCopy firstCopy, List<KeyErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<ErasureCell>> byKey =
         erasures.stream()
             .map(one -> probe(one, one.getTime()))
             .collect(Collectors.groupingBy(ErasureCell::target));
     List<Entry> found = new ArrayList<>();
     for (EntryRef ref : search.withKeys(byKey.keySet(), patterns)) {
-      Entry copy = search.withBody(ref).filter(one -> isFrom(source, one)).orElse(null);
+      Entry copy = search.withBody(ref).orElse(null);
+      Entry sent = copy == null ? null : firstCopy.of(copy).orElse(null);
       String key = copy == null ? null : copy.attributes().key();
-      if (copy != null && key != null) {
-        Entry first = LateCopies.at(copy, Objects.requireNonNull(copy.attributes().from()).time());
+      if (copy != null && sent != null && key != null) {
+        Entry first = LateCopies.at(copy, Objects.requireNonNull(sent.attributes().from()).time());
         if (byKey.getOrDefault(ErasureCell.hashOf(key), List.of()).stream()
             .anyMatch(one -> one.covers(first))) {
           found.add(copy);

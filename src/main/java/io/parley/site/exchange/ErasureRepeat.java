@@ -5,12 +5,14 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.proto.Progress;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Has each sender send all its erasures once more. Releases before protocol version 17 did not
- * apply them to the copies that they had archived and cut, or that had expired. Thread-safe.
+ * apply them to the copies that they had archived and cut, or that had expired, and ignored those
+ * that headquarters passes on from other sites. Thread-safe.
  */
 public record ErasureRepeat(ExchangeHost host) {
   private static final int SINCE = 17;
@@ -32,15 +34,28 @@ public record ErasureRepeat(ExchangeHost host) {
     List<String> due =
         senders.filter(sender -> isDue(Received.from(host.records(), sender).progress())).toList();
     if (!due.isEmpty() && host.isWritable()) {
-      host.commit(batch -> request(batch, due));
+      host.commit(batch -> request(batch, due, ErasureRepeat::isDue));
     }
+  }
+
+  /** Asks headquarters, if it has sent entries to this site. It may wait for a commit. */
+  public void requestRelayed() {
+    if (lacksRelayed(Received.from(host.records(), Provenance.HQ).progress())
+        && host.isWritable()) {
+      host.commit(batch -> request(batch, List.of(Provenance.HQ), ErasureRepeat::lacksRelayed));
+    }
+  }
+
+  /** Whether a site may have confirmed erasures from other sites without reading them. */
+  public static boolean lacksRelayed(Progress fromHeadquarters) {
+    return fromHeadquarters.getLanesCount() > 0 && !fromHeadquarters.getErasuresRepeated();
   }
 
   private static boolean isDue(Progress progress) {
     return progress.hasErased() && !progress.getErasuresRepeated();
   }
 
-  private static boolean request(WriteBatch batch, List<String> senders) {
+  private static boolean request(WriteBatch batch, List<String> senders, Predicate<Progress> due) {
     try {
       batch.require(SINCE);
     } catch (UnknownKindException e) {
@@ -49,7 +64,7 @@ public record ErasureRepeat(ExchangeHost host) {
     }
     for (String sender : senders) {
       Progress progress = Received.from(batch, sender).progress();
-      if (isDue(progress)) {
+      if (due.test(progress)) {
         Received.store(
             batch,
             sender,

@@ -20,6 +20,7 @@ import io.parley.site.proto.KeyErasure;
 import io.parley.site.proto.Progress;
 import io.parley.view.index.RemovalSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,18 +30,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds the erasures that the other end has yet to apply. Thread-safe. */
 public final class ErasureSender {
   private static final int BATCH = 1024;
 
-  /** The erasures in the log's order, and their mark. */
-  private record Sorted(RemovalSet.Erasures of, List<ErasureCell> all, ErasureMark mark) {}
+  private static final Comparator<ErasureCell> ORDER =
+      Comparator.comparingLong(ErasureCell::timestamp).thenComparing(ErasureCell::origin);
+
+  /** The erasures in the log's order, those of them that have a scope, and the mark of all. */
+  private record Sorted(
+      RemovalSet.Erasures of, List<ErasureCell> all, List<ErasureCell> scoped, ErasureMark mark) {}
 
   private final ExchangeHost host;
   private final ErasedContents contents;
   private volatile Sorted sorted =
-      new Sorted(RemovalSet.Erasures.NONE, List.of(), ErasureMark.getDefaultInstance());
+      new Sorted(RemovalSet.Erasures.NONE, List.of(), List.of(), ErasureMark.getDefaultInstance());
 
   public ErasureSender(ExchangeHost host) {
     this.host = host;
@@ -88,8 +94,9 @@ public final class ErasureSender {
     Sorted known = sorted;
     if (!known.of().equals(now)) {
       List<ErasureCell> all = new ArrayList<>(now.all());
-      all.sort(Comparator.comparingLong(ErasureCell::timestamp).thenComparing(ErasureCell::origin));
-      known = new Sorted(now, all, plus(ErasureMark.getDefaultInstance(), all));
+      all.sort(ORDER);
+      List<ErasureCell> scoped = all.stream().filter(one -> one.scope() != null).toList();
+      known = new Sorted(now, all, scoped, plus(ErasureMark.getDefaultInstance(), all));
       sorted = known;
     }
     return known;
@@ -128,6 +135,25 @@ public final class ErasureSender {
   }
 
   /**
+   * Adds the erasures that a site of an older release has confirmed without reading them.
+   *
+   * @param received the streams that the site gets
+   */
+  public List<ErasureCell> withRelayed(
+      List<ErasureCell> unconfirmed, String site, List<String> received) {
+    if (received.isEmpty()) {
+      return unconfirmed;
+    }
+    RelaySender relay = new RelaySender(host);
+    return Stream.concat(
+            unconfirmed.stream(),
+            sorted().scoped().stream().filter(one -> !relay.streams(one, site, received).isEmpty()))
+        .distinct()
+        .sorted(ORDER)
+        .toList();
+  }
+
+  /**
    * The next erasures for a receiver; empty if it has all.
    *
    * @param progress the receiver's
@@ -154,19 +180,16 @@ public final class ErasureSender {
     for (ErasureCell one : due) {
       String stream = one.stream();
       EntryRef entry = one.entry();
+      if (sender.equals(Provenance.HQ)) {
+        new RelaySender(host).relay(one, receiver, received).ifPresent(batch::addRelayed);
+      }
       if (one.scope() != null
           || Original.writer(receiver).equals(one.by())
           || (stream != null && !Patterns.anyCovers(shared, stream))) {
         continue;
       }
       if (entry == null) {
-        batch.addKeys(
-            KeyErasure.newBuilder()
-                .setKeyHash(Wire.bytes(one.target()))
-                .setStream(Objects.requireNonNullElse(stream, ""))
-                .addAllExcept(
-                    one.except().stream().filter(locked -> overlaps(shared, locked)).toList())
-                .setTime(one.absence().time()));
+        batch.addKeys(ofKey(one, shared, one.absence().time()));
       } else {
         host.records()
             .read(record(entry), EntryErasure.parser())
@@ -182,7 +205,19 @@ public final class ErasureSender {
     return Optional.of(batch.build());
   }
 
-  private static boolean overlaps(Set<String> patterns, String other) {
+  /**
+   * @param shared the receiver learns only of the locks on these streams
+   */
+  static KeyErasure ofKey(ErasureCell erasure, Collection<String> shared, long time) {
+    return KeyErasure.newBuilder()
+        .setKeyHash(Wire.bytes(erasure.target()))
+        .setStream(Objects.requireNonNullElse(erasure.stream(), ""))
+        .addAllExcept(erasure.except().stream().filter(locked -> overlaps(shared, locked)).toList())
+        .setTime(time)
+        .build();
+  }
+
+  private static boolean overlaps(Collection<String> patterns, String other) {
     return patterns.stream().anyMatch(one -> Patterns.intersection(one, other).isPresent());
   }
 
@@ -192,11 +227,11 @@ public final class ErasureSender {
     Hash identity =
         Original.identity(sender, Wire.hash(notice.getSubject())).hash(notice.getStream());
     EntryErasure.Builder sent = notice.toBuilder().clearSite().setSubject(Wire.bytes(identity));
-    Optional<ErasedContent> content = ErasedContents.stored(host.records(), entry);
+    Optional<ErasedContent> content = ErasedContents.stored(host.records(), entry.toString());
     if (!notice.getSite().equals(receiver)) {
       content
           .filter(one -> Patterns.anyCovers(received, notice.getStream()))
-          .map(one -> ErasedContent.newBuilder().setHash(one.getHash()).setBefore(one.getBefore()))
+          .map(ErasedContents::forCopies)
           .ifPresent(sent::setCopies);
       return sent.clearOriginal().clearOriginalDigest().build();
     }

@@ -11,6 +11,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.RowQuery;
 import io.parley.site.Original;
@@ -19,6 +20,7 @@ import io.parley.site.proto.EntryErasure;
 import io.parley.site.proto.ErasedContent;
 import io.parley.site.proto.ErasureBatch;
 import io.parley.site.proto.KeyErasure;
+import io.parley.site.proto.Relayed;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,9 +38,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Remains {
   /** An erasure's record, given the streams that forbid erasure. */
-  private interface Draft {
+  private interface Maker {
     ErasureCell at(Stamp stamp, List<String> locks);
   }
+
+  /**
+   * @param relayed the erasure of a site's entry, which other sites must get with the record
+   */
+  private record Draft(Maker maker, @Nullable EntryErasure relayed) {}
 
   private final ExchangeHost host;
   private final Source source;
@@ -66,10 +73,17 @@ final class Remains {
     findCopies(erasures.getEntriesList(), patterns);
     if (source.isSite()) {
       erasures.getKeysList().forEach(this::addKey);
+      // An older release does not say what finds a header.
+      erasures.getEntriesList().stream()
+          .filter(one -> !one.hasWritten() && Patterns.anyCovers(patterns, one.getStream()))
+          .forEach(this::addRelay);
     } else {
       erasures.getEntriesList().stream()
           .filter(EntryErasure::hasOriginal)
           .forEach(this::findOriginal);
+      erasures.getRelayedList().stream()
+          .filter(one -> hasExpiries(host, one.getStreamsList()))
+          .forEach(this::addUnreached);
     }
   }
 
@@ -80,6 +94,10 @@ final class Remains {
 
   static boolean hasExpiries(ExchangeHost host) {
     return host.removals().expiries().latest(one -> true) > 0;
+  }
+
+  static boolean hasExpiries(ExchangeHost host, List<String> streams) {
+    return host.removals().expiries().latest(one -> Patterns.anyCovers(streams, one.name())) > 0;
   }
 
   /** What tables must be asked for, because an expired entry's header does not say enough. */
@@ -113,11 +131,12 @@ final class Remains {
     return headers;
   }
 
-  private void add(Entry header) {
+  /** Returns whether it is one of those. */
+  private boolean add(Entry header) {
     Absence absence = header.absence();
-    if (!header.hasBody() && (absence == null || absence.cause() != Absence.Cause.ERASED)) {
-      headers.add(header);
-    }
+    return !header.hasBody()
+        && (absence == null || absence.cause() != Absence.Cause.ERASED)
+        && headers.add(header);
   }
 
   private void findCopies(List<EntryErasure> erasures, Set<String> patterns) {
@@ -135,13 +154,44 @@ final class Remains {
       Hash identity = Wire.hash(one.getSubject());
       ExpiredCopies copies =
           new ExpiredCopies(source, one, here.getOrDefault(Optional.of(identity), List.of()));
-      if (!copies.hasBody()) {
-        copies
-            .header()
-            .ifPresentOrElse(
-                this::add,
-                () -> addScoped(identity, one.getStream(), List.of(), copies.scope(host.now())));
+      if (copies.hasBody()) {
+        continue;
       }
+      Entry header = copies.header().orElse(null);
+      if (header == null) {
+        addScoped(
+            identity,
+            one.getStream(),
+            List.of(),
+            copies.scope(host.now()),
+            source.isSite() ? one : null);
+      } else if (add(header) && one.hasCopies() && source.isSite()) {
+        // The erasure of a header names its copies, but not the entries that equal them.
+        addRelay(one);
+      }
+    }
+  }
+
+  /** Adds a record that takes nothing here, and only carries an erasure to the other sites. */
+  private void addRelay(EntryErasure erasure) {
+    if (hasExpiries(host, List.of(erasure.getStream()))) {
+      Provenance.Scope nothing = new Provenance.Scope(source.name(), true, 0, 0, 0);
+      addScoped(Wire.hash(erasure.getDigest()), erasure.getStream(), List.of(), nothing, erasure);
+    }
+  }
+
+  /**
+   * A row here says only that its entry came from headquarters, so another site's erasure cannot
+   * find it. This record takes no row, but lets the sinks warn of that.
+   */
+  private void addUnreached(Relayed erasure) {
+    if (erasure.hasKey()) {
+      KeyErasure key = erasure.getKey();
+      addKey(key, new Provenance.Scope(erasure.getSite(), false, key.getTime(), 0, host.now()));
+    } else if (erasure.hasEntry()) {
+      EntryErasure entry = erasure.getEntry();
+      Provenance.Scope nothing = new Provenance.Scope(erasure.getSite(), true, 0, 0, 0);
+      addScoped(Wire.hash(entry.getDigest()), entry.getStream(), List.of(), nothing, null);
     }
   }
 
@@ -149,19 +199,30 @@ final class Remains {
   private void addKey(KeyErasure erasure) {
     long time = Math.max(0, erasure.getTime());
     long to = Math.max(0, Math.min(host.now(), time - source.skew()));
+    addKey(erasure, new Provenance.Scope(source.name(), false, time, 0, to));
+  }
+
+  private void addKey(KeyErasure erasure, Provenance.Scope scope) {
     addScoped(
         Wire.hash(erasure.getKeyHash()),
         erasure.getStream().isEmpty() ? null : erasure.getStream(),
         erasure.getExceptList(),
-        new Provenance.Scope(source.name(), false, time, 0, to));
+        scope,
+        null);
   }
 
   private void addScoped(
-      Hash target, @Nullable String stream, List<String> except, Provenance.Scope scope) {
+      Hash target,
+      @Nullable String stream,
+      List<String> except,
+      Provenance.Scope scope,
+      @Nullable EntryErasure relayed) {
     drafts.add(
-        (stamp, locks) ->
-            new ErasureCell(
-                stamp, reason, by, target, stream, union(except, locks), null, 0, false, scope));
+        new Draft(
+            (stamp, locks) ->
+                new ErasureCell(
+                    stamp, reason, by, target, stream, union(except, locks), null, 0, false, scope),
+            relayed));
   }
 
   private static List<String> union(Collection<String> some, Collection<String> others) {
@@ -175,7 +236,10 @@ final class Remains {
     Optional<Entry> header = host.entry(ref, EntryFilter.ALL);
     header.filter(one -> one.digest().equals(digest)).ifPresent(this::add);
     if (header.isEmpty() && ref.isCoveredBy(host.state().cuts())) {
-      drafts.add((stamp, locks) -> new ErasureCell(stamp, reason, by, digest, null, locks, ref));
+      drafts.add(
+          new Draft(
+              (stamp, locks) -> new ErasureCell(stamp, reason, by, digest, null, locks, ref),
+              null));
     }
   }
 
@@ -196,10 +260,12 @@ final class Remains {
     List<String> locks =
         union(CellKinds.locks(host.store(), batch.changes().put()).locks(), List.of());
     for (Draft draft : drafts) {
-      ErasureCell next = draft.at(new Stamp(batch.current(), 1, 0), locks);
+      ErasureCell next = draft.maker().at(new Stamp(batch.current(), 1, 0), locks);
       if (batch.named(ErasureCell.KIND, next.name()).stream()
           .noneMatch(one -> request(one).equals(request(next)))) {
-        batch.write(stamp -> draft.at(stamp, locks));
+        batch.write(stamp -> draft.maker().at(stamp, locks));
+        Optional.ofNullable(draft.relayed())
+            .ifPresent(entry -> RelaySender.describe(batch, next, entry));
       }
     }
     return true;

@@ -108,7 +108,8 @@ class SiteRemainsTest {
     erase(berlin, second);
     company.rest();
     assertEquals(List.of(2, 4), sales(company.table()));
-    assertEquals(hasTime && cut && offline ? 3 : 2, hq.data.retention().erasures().size());
+    // Beside a header's erasure, a further record carries the entry's hash to other sites.
+    assertEquals(!cut || (hasTime && offline) ? 3 : 2, hq.data.retention().erasures().size());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.local.LocalNetwork;
+import io.parley.merkle.Hash;
 import io.parley.node.retention.RetentionService;
 import io.parley.persistence.Address;
 import io.parley.postgres.SharedPostgres;
@@ -12,6 +13,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.Provenance;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -132,6 +134,41 @@ class ExpiredRowsTest {
         defineAgain(sink);
         assertEquals(List.of(), a.sinks.warnings(), "it has missed nothing since");
       }
+    }
+
+    @Test
+    void aSitesSinkWarnsOfAnotherSitesErasureUntilItIsRewound(@TempDir Path secrets)
+        throws SQLException {
+      try (Warehouse database = open()) {
+        a = new SinkNode("a", network, secrets, null, database.source);
+        network.settle();
+        a.put("dwh", "{'streams':'use','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+        a.node.append("use", "ann", "1", "{'n':1}");
+        run();
+        a.limit(RetentionLimits.NONE, new RetentionLimits(1, 0, 0));
+        run();
+
+        receiveErasureOf(Provenance.HQ);
+        assertEquals(List.of(), a.sinks.warnings());
+        receiveErasureOf("berlin");
+        assertTrue(a.sinks.warnings().toString().contains("Site berlin has erased"));
+        assertEquals(List.of("0"), database.sql("SELECT `sequence` FROM `t`"));
+        a.rewind("dwh");
+        run();
+        assertEquals(List.of(), a.sinks.warnings());
+      }
+    }
+
+    private void receiveErasureOf(String site) {
+      Provenance.Scope scope = new Provenance.Scope(site, false, 1, 0, network.time());
+      Hash key = ErasureCell.hashOf("ann");
+      a.node.local.write(
+          batch ->
+              batch.write(
+                  stamp ->
+                      new ErasureCell(
+                          stamp, "asked", "site:hq", key, null, List.of(), null, 0, false, scope)));
+      run();
     }
 
     private void defineAgain(String sink) {

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.TestInfo;
 /** I27: each entry crosses a link once, and an erasure follows it. */
 class SiteSimulationTest {
   private static final String NARROW =
-      "{'up':{'streams':['sales.{site}','shared']},'down':{'streams':['catalog','shared'],'registers':['price/']}}";
+      "{'up':{'streams':['sales.{site}','shared','brief']},'down':{'streams':['catalog','shared','brief'],'registers':['price/']}}";
   private static final String WIDE = NARROW.replace("'sales.{site}'", "'*.{site}'");
   private static final List<String> UP = List.of("sales.", "stock.");
 
@@ -73,6 +73,7 @@ class SiteSimulationTest {
               "erased",
               "forked",
               "headquarters restored",
+              "passed on",
               "set aside",
               "stored twice",
               "withheld"),
@@ -111,6 +112,10 @@ class SiteSimulationTest {
 
     private final boolean restoresShop;
     private final boolean restoresHq;
+
+    /** Whether berlin erases entries that paris has, and that have expired at headquarters. */
+    private final boolean relays;
+
     private boolean faulty = true;
     private boolean widened;
     private int count;
@@ -120,6 +125,7 @@ class SiteSimulationTest {
       olderShop = seed % 5 == 0;
       restoresShop = seed % 3 == 1;
       restoresHq = seed % 3 == 2;
+      relays = seed % 6 == 3;
       hq = new LinkedCluster("hq", LinkedCluster.START, seed).with(restoresHq ? 1 : 2);
       hq.members.forEach(one -> one.observer = changes -> requireWholeBatches(one, changes));
       hq.first().node.write(hq.first().sites().puttingTemplate("shop", NARROW.replace('\'', '"')));
@@ -215,7 +221,14 @@ class SiteSimulationTest {
     }
 
     void run() {
+      int erasesAt = relays ? 1 + random.nextInt(300) : -1;
+      if (relays) {
+        shareBriefly();
+      }
       for (int i = 0; i < 350; i++) {
+        if (i == erasesAt) {
+          shops.get(0).first().node.erase("brief");
+        }
         step();
       }
       faulty = false;
@@ -230,6 +243,28 @@ class SiteSimulationTest {
         clusters().forEach(one -> one.members.forEach(Member::eraseLateCopies));
       }
       check();
+    }
+
+    private void shareBriefly() {
+      faulty = false;
+      shops.get(0).first().node.append("brief", "brief", null, "1");
+      hq.first().node.append("brief", "brief", null, "2");
+      runAll(20);
+      assertEquals(2, shops.get(1).first().payloads("brief").size());
+      hq.first()
+          .write(
+              new StreamPolicy("brief", RetentionLimits.NONE, new RetentionLimits(1, 0, 0), true)
+                  ::write);
+      runAll(10);
+      assertEquals(List.of(), hq.first().payloads("brief"));
+      faulty = true;
+    }
+
+    private void runAll(int seconds) {
+      for (int i = 0; i < seconds; i++) {
+        clusters().forEach(LinkedCluster::second);
+        synchronize();
+      }
     }
 
     private void step() {
@@ -580,6 +615,10 @@ class SiteSimulationTest {
             copy.payload(), Original.of(copy).orElseThrow().receipt(true).verify(policy).payload());
       }
       shops.forEach(shop -> shop.members.forEach(one -> check(shop, one)));
+      if (relays) {
+        reached.add("passed on");
+        shops.get(1).members.forEach(one -> assertEquals(List.of("2"), one.payloads("brief")));
+      }
     }
 
     /** Within a stream, because a wider filter fills the new streams in later. */
