@@ -129,6 +129,7 @@ public final class Main implements Terminal.Owner {
   private static Exit report(Throwable failure, Terminal terminal) {
     if (failure instanceof CommandException expected) {
       terminal.error("error: " + expected.getMessage());
+      expected.details().forEach(terminal::error);
       return expected.exit;
     }
     if (failure instanceof VerificationException) {

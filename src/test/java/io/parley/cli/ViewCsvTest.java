@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.parley.cli.support.Terminal;
+import io.parley.client.testing.LoopbackCluster;
 import io.parley.text.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -82,6 +83,36 @@ class ViewCsvTest extends ViewFixture {
     Run run = parley("totals usage --csv");
     run.expect(0, "leave out 2 rejected entries and 1 conflict", "have expired", "erased since");
     assertEquals(CSV, run.out());
+  }
+
+  private static HttpHandler csv(String text) {
+    return exchange -> {
+      exchange.getResponseHeaders().add("Content-Type", "text/csv");
+      exchange.getResponseHeaders().add("Parley-Omitted", "rejected=2, conflicts=0");
+      send(exchange, 200, text.getBytes(UTF_8));
+    };
+  }
+
+  @Test
+  void aLimitKeepsTheFirstWholeRows() throws IOException {
+    HttpHandler many = csv(CSV + "c\t1\r\n".repeat(100_000));
+    cluster.next(TOTALS, many, many, csv(CSV));
+    assertEquals(CSV, parley("totals usage --csv -n 1").expect(0, "2 rejected entries").out());
+    Path saved = folder.resolve("top.csv");
+    parley("totals usage --csv -n 2 -o", saved).expect(0);
+    assertEquals(CSV + "c\t1\r\n", Files.readString(saved));
+    assertEquals(CSV, parley("totals usage --csv -n 5").expect(0).out());
+  }
+
+  @Test
+  void anEmptyResultComesWithItsWarnings() {
+    cluster.next(
+        TOTALS,
+        csv("calls\r\n"),
+        recorded(LoopbackCluster.json(200, "{'items':[],'warnings':['try like']}")));
+    Run run = parley("totals usage --csv --raw --separator tab --field model=x*");
+    assertEquals("calls\r\n", run.expect(0, "note: try like").out());
+    assertEquals(List.of("field.model=x*&limit=1"), queries);
   }
 
   @Test

@@ -67,6 +67,73 @@ class ViewQueriesTest extends ViewFixture {
   }
 
   @Test
+  void aLabelDoesNotPassForAnotherWindow() {
+    assertLabel("{}", "week", "2024-12-30T00:00:00+01:00", "WEEK", "2025-W01");
+    assertLabel("{}", "quarter", "2027-10-01T00:00:00+02:00", "QUARTER", "2027-Q4");
+    assertLabel("{'day':15}", "week", "2027-01-04T00:00:00Z", "WEEK", "2027-W01");
+    assertLabel("{'day':15}", "year", "2027-01-15T00:00:00Z", "YEAR FROM", "2027-01-15");
+    assertLabel("{'day':'sunday'}", "week", "2027-01-03T00:00:00Z", "WEEK FROM", "2027-01-03");
+    assertLabel("{'day':'sunday'}", "month", "2027-01-01T00:00:00Z", "MONTH", "2027-01");
+    assertLabel("{'time':'04:00'}", "day", "2027-01-01T04:00:00Z", "DAY FROM", "2027-01-01T04:00");
+    assertLabel("{'time':'04:00'}", "hour", "2027-01-01T05:00:00Z", "HOUR", "2027-01-01T05:00:00Z");
+  }
+
+  private void assertLabel(String periodStart, String unit, String start, String... column) {
+    viewIs(",'definition':{'periodStart':%s,'values':{}}".formatted(periodStart));
+    cluster.next(TOTALS, page("", total(start, "null", "1")));
+    assertEquals(
+        List.of(column), parley("totals usage --window", unit).expect(0).out().lines().toList());
+  }
+
+  @Test
+  void onlyTablesShowUnitsAndRound() {
+    viewIs(
+        """
+        ,'definition':{'values':{'cost':{'sum':'/c','unit':'>\\u001b€','decimals':2},\
+        'users':{'unique':'/u','unit':'people','decimals':1},'last':{'latest':'/l','decimals':0}}}""");
+    String values = "'values':{'cost':'-0.125','users':'7','last':'n/a'}";
+    cluster.next(TOTALS, page("", "{" + values + "}"), page("", "{" + values + "}"));
+    assertEquals(
+        """
+        COST (><U+001B>€)  USERS (people)  LAST
+                    -0.13             7.0   n/a
+        """,
+        parley("totals usage").expect(0).out());
+    parley("totals usage --json").expect(0, "\"-0.125\"");
+    cluster.next(ENTRIES, page("", entry(1, "," + values)));
+    parley("search usage").expect(0, "USERS  LAST", "-0.13      7   n/a");
+  }
+
+  @Test
+  void aValueMayBeginLikeAShortOption() {
+    cluster.next(TOTALS, page(""), page(""));
+    parley("totals usage --sort -net,key -q -old --filter", "-quantity > 0").expect(0);
+    parley("totals usage --sort=-n -n 3").expect(0);
+    assertEquals(
+        List.of("sort=-net,key&filter=-quantity > 0&q=-old&limit=10000", "sort=-n&limit=3"),
+        queries);
+  }
+
+  @Test
+  void anOlderNodesRefusalOfAnOptionIsExplained() {
+    cluster.next(
+        TOTALS,
+        problem(400, "invalid-request", "query parameter \\\"q\\\": unknown, want only [by]"));
+    assertEquals("", parley("totals usage -q tea").expect(2, "too old").out());
+    viewIs(",'rules':1");
+    parley("views show usage").expect(0, "rules       1");
+  }
+
+  @Test
+  void theCaretOfALongFormulaStaysOnItsLine() {
+    cluster.next(TOTALS, problem(400, "invalid-request", "filter: at position 101: wrong"));
+    parley("totals usage --filter", "a".repeat(100) + "#" + "b".repeat(100))
+        .expect(
+            2,
+            "\n  ..." + "a".repeat(36) + "#" + "b".repeat(35) + "...\n" + " ".repeat(41) + "^\n");
+  }
+
+  @Test
   void theSelectionReachesTheNodeAsItWasTyped() {
     cluster.next(ENTRIES, page(""));
     parley(
@@ -110,7 +177,12 @@ class ViewQueriesTest extends ViewFixture {
             Map.entry("-n 0", "1 or more"),
             Map.entry("--csv --json", "takes no"),
             Map.entry("--csv --partial", "takes no"),
-            Map.entry("--csv -n 5", "takes no"),
+            Map.entry("--filter=", "--filter: got an empty value"),
+            Map.entry("--text=", "--text: got an empty value"),
+            Map.entry("--sort=", "--sort: got an empty value"),
+            Map.entry("--sort", "--sort needs a value"),
+            Map.entry("--sort --json", "--sort needs a value"),
+            Map.entry("--filter a --filter b", "only once"),
             Map.entry("--separator tab", "need --csv"),
             Map.entry("-o out.csv", "need --csv"))
         .forEach((options, message) -> parley("totals usage " + options).expect(2, message));

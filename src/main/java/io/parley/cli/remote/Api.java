@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -29,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -192,7 +194,8 @@ public final class Api {
   /** The same for a request that may keep the node busy for {@code work} beyond the timeout. */
   public Reply send(HttpRequest.Builder request, Duration work) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    HttpResponse<Void> response = stream(request, work, bytes -> collect(body, bytes));
+    HttpResponse<Void> response =
+        stream(request, work, headers -> {}, bytes -> collect(body, bytes));
     String text = response.statusCode() == 204 ? "{}" : body.toString(UTF_8);
     return new Reply(
         response.statusCode(),
@@ -217,11 +220,40 @@ public final class Api {
    * a {@link CommandException}.
    */
   public HttpResponse<Void> stream(HttpRequest.Builder request, Consumer<byte[]> sink) {
-    return stream(request, Duration.ZERO, sink);
+    return stream(request, Duration.ZERO, headers -> {}, sink);
+  }
+
+  /** As {@link #stream}, but hangs up once {@code sink} returns false. */
+  public HttpHeaders streamWhile(HttpRequest.Builder request, Predicate<byte[]> sink) {
+    CompletableFuture<HttpHeaders> headers = new CompletableFuture<>();
+    try {
+      return stream(
+              request,
+              Duration.ZERO,
+              headers::complete,
+              bytes -> {
+                if (!sink.test(bytes)) {
+                  throw new HangUp();
+                }
+              })
+          .headers();
+    } catch (HangUp e) {
+      return headers.join();
+    }
+  }
+
+  /** Ends a transfer whose rest is not wanted. */
+  private static final class HangUp extends CommandException {
+    HangUp() {
+      super(Exit.OK, "the rest of the response is not needed");
+    }
   }
 
   private HttpResponse<Void> stream(
-      HttpRequest.Builder request, Duration work, Consumer<byte[]> sink) {
+      HttpRequest.Builder request,
+      Duration work,
+      Consumer<HttpHeaders> headers,
+      Consumer<byte[]> sink) {
     ByteArrayOutputStream problem = new ByteArrayOutputStream();
     CompletableFuture<HttpResponse<Void>> result = new CompletableFuture<>();
     BodyHandler<Void> handler =
@@ -230,6 +262,7 @@ public final class Api {
             return receiver(bytes -> collect(problem, bytes), result);
           }
           reached = true;
+          headers.accept(head.headers());
           return receiver(sink, result);
         };
     active(work);

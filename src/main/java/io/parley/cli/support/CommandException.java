@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ public class CommandException extends RuntimeException {
   public CommandException(Exit exit, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.exit = exit;
+  }
+
+  /** The lines that follow the message. */
+  public List<String> details() {
+    return List.of();
   }
 
   public static CommandException usage(String message) {

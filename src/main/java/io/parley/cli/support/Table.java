@@ -17,7 +17,8 @@ public final class Table {
   public Table(String... headings) {
     this.headings = List.of(headings);
     if (headings.length > 0) {
-      rows.add(Stream.of(headings).map(heading -> heading.replace(">", "")).toList());
+      rows.add(
+          Stream.of(headings).map(one -> Terminal.escaped(one.replaceFirst("^>", ""))).toList());
     }
   }
 

@@ -33,7 +33,11 @@ public final class CloseCommand extends OnePeriod {
     if (dryRun) {
       Fields status = get(periodPath());
       print(status, () -> Accounts.bySite(period, Accounts.ofPeriod(status)).print(terminal()));
-      warn(status);
+      if (StatementTables.isExcluded(status)) {
+        terminal().error("note: " + StatementTables.exclusion(period));
+      } else {
+        warn(status);
+      }
     } else {
       preview();
       close();
@@ -49,8 +53,10 @@ public final class CloseCommand extends OnePeriod {
       terminal().error("warning: the account cannot be shown: " + CommandException.reason(e));
       return;
     }
-    Accounts.bySite(period, Accounts.ofPeriod(status)).report(terminal());
-    warn(status);
+    if (!StatementTables.isExcluded(status)) {
+      Accounts.bySite(period, Accounts.ofPeriod(status)).report(terminal());
+      warn(status);
+    }
   }
 
   private void warn(Fields status) {

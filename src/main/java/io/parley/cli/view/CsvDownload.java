@@ -9,9 +9,10 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Terminal;
-import java.net.http.HttpResponse;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.util.Arrays;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,8 @@ public final class CsvDownload {
   private final @Nullable Filling filling;
   private final String path;
   private String omitted = "";
-  private @Nullable StatementRows rows;
+  private long maxRows = Long.MAX_VALUE;
+  private Rows rows = new Rows(maxRows);
 
   /** {@code path} has the query. */
   public CsvDownload(Api api, String path) {
@@ -37,11 +39,15 @@ public final class CsvDownload {
     this.path = path;
   }
 
-  /** Runs a transfer of this download, which must be of a statement, and counts its rows. */
-  StatementRows counting(Consumer<CsvDownload> transfer) {
-    rows = new StatementRows();
-    transfer.accept(this);
-    return Objects.requireNonNull(rows);
+  /** Ends the download after this many rows below the header. */
+  CsvDownload first(long count) {
+    maxRows = count;
+    return this;
+  }
+
+  /** The rows of the last transfer. */
+  Rows rows() {
+    return rows;
   }
 
   /** Starts again after a broken transfer. */
@@ -57,9 +63,9 @@ public final class CsvDownload {
     return filling == null ? api.retrying(attempt) : filling.await(attempt);
   }
 
-  private HttpResponse<Void> printOnce(CsvPrinter printer) {
+  private HttpHeaders printOnce(CsvPrinter printer) {
     try {
-      HttpResponse<Void> response =
+      HttpHeaders headers =
           transfer(
               bytes -> {
                 // A reader that takes its time, such as a pager, is no silence of the node.
@@ -67,7 +73,7 @@ public final class CsvDownload {
                 printer.print(bytes);
               });
       printer.finish();
-      return response;
+      return headers;
     } catch (CommandException e) {
       if (!printer.abort()) {
         throw e;
@@ -77,20 +83,24 @@ public final class CsvDownload {
     }
   }
 
-  private HttpResponse<Void> transfer(Consumer<byte[]> sink) {
-    StatementRows counted = rows == null ? null : new StatementRows();
+  private HttpHeaders transfer(Consumer<byte[]> sink) {
+    Rows counted = new Rows(maxRows);
     rows = counted;
-    HttpResponse<Void> response =
-        api.stream(
-            api.request(path).header("Accept", CSV),
-            counted == null ? sink : sink.andThen(counted::add));
-    String type = response.headers().firstValue("Content-Type").orElse("no media type");
+    HttpRequest.Builder request = api.request(path).header("Accept", CSV);
+    HttpHeaders headers =
+        api.streamWhile(
+            request,
+            bytes -> {
+              sink.accept(counted.take(bytes));
+              return counted.wantsMore();
+            });
+    String type = headers.firstValue("Content-Type").orElse("no media type");
     if (!type.toLowerCase(Locale.ROOT).startsWith(CSV)) {
       throw new CommandException(
-          Exit.UNAVAILABLE, "%s: got %s, want %s".formatted(response.uri(), type, CSV));
+          Exit.UNAVAILABLE, "%s: got %s, want %s".formatted(request.build().uri(), type, CSV));
     }
-    omitted = response.headers().firstValue("Parley-Omitted").orElse("");
-    return response;
+    omitted = headers.firstValue("Parley-Omitted").orElse("");
+    return headers;
   }
 
   /** What the downloaded totals lack, in the members with which a page of JSON says it. */
@@ -104,19 +114,29 @@ public final class CsvDownload {
     return Fields.of("omitted", all, "includesErased", all.flag("includes-erased"));
   }
 
-  /** Counts the rows of a statement's CSV as it arrives, whatever its separator. For one thread. */
-  static final class StatementRows {
-    /** The cells before it are a period and a number, which contain no separator. */
+  /** Counts the rows of CSV as it arrives, whatever its separator. For one thread. */
+  static final class Rows {
+    /**
+     * In a statement, the cells before it are a period and a number, which contain no separator.
+     */
     private static final int STATUS_COLUMN = 2;
 
     private final StringBuilder status = new StringBuilder();
+    private final long max;
     private boolean quoted;
     private int column;
     private long rows;
     private long erased;
 
-    void add(byte[] bytes) {
-      for (byte next : bytes) {
+    Rows(long max) {
+      this.max = max;
+    }
+
+    /** Returns the bytes that belong to the header and the wanted rows. */
+    byte[] take(byte[] bytes) {
+      int taken = 0;
+      while (taken < bytes.length && wantsMore()) {
+        byte next = bytes[taken++];
         if (next == '"') {
           quoted = !quoted;
         } else if (!quoted && next == '\n') {
@@ -130,13 +150,18 @@ public final class CsvDownload {
           status.append((char) next);
         }
       }
+      return taken == bytes.length ? bytes : Arrays.copyOf(bytes, taken);
+    }
+
+    boolean wantsMore() {
+      return rows <= max;
     }
 
     boolean hasOnlyHeader() {
       return rows == 1;
     }
 
-    /** The rows that stand for lines which are gone. */
+    /** The rows of a statement that stand for lines which are gone. */
     long erased() {
       return erased;
     }

@@ -1,14 +1,21 @@
 package io.parley.cli.view;
 
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.DefinitionFile;
+import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.FormulaException;
+import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Table;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +29,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Creates or replaces a view, which then fills in the background.",
       "A definition: {\"streams\":[\"sales\"], \"time\":\"/date\", \"zone\":\"Europe/Berlin\", \"fields\":{\"shop\":\"/shop\"}, \"values\":{\"total\":{\"sum\":\"/amount\"}}}",
+      "With \"computed\":{\"amount\":\"quantity * price\"}, the name amount can stand in place of a path.",
       "For statements, add \"period\":\"month\". With \"grace\":\"P3D\", each closes by itself.%n"
     })
 final class DefineCommand extends OneView {
@@ -55,6 +63,7 @@ final class DefineCommand extends OneView {
       Fields trial =
           put(path + "?dryRun=true&limit=" + Objects.requireNonNullElse(count, 20), text);
       print(trial, () -> showTrial(Fields.parse(text).orElseThrow(), trial.objects("items")));
+      trial.texts("warnings").forEach(warning -> terminal().error("note: " + warning));
     } else {
       Optional<Fields> before = api().find(path);
       Fields view = put(path, text);
@@ -64,7 +73,11 @@ final class DefineCommand extends OneView {
 
   private Fields put(String path, String text) {
     HttpRequest.Builder request = api().request("PUT", path, "application/json", text);
-    return api().retrying(() -> api().send(request)).body();
+    try {
+      return api().retrying(() -> api().send(request)).body();
+    } catch (ApiException e) {
+      throw FormulaException.explain(e, Fields.parse(text).orElseThrow());
+    }
   }
 
   private String outcome(Optional<Fields> before, Fields view) {
@@ -78,14 +91,42 @@ final class DefineCommand extends OneView {
 
   private void showTrial(Fields definition, List<Fields> entries) {
     EntryColumns columns = new EntryColumns(definition);
-    Table table = new Table(columns.headings("OUTCOME", "REASON", "PAYLOAD"));
+    Set<String> computed = definition.object("computed").json().keySet();
+    List<String> headings = new ArrayList<>();
+    // The sign tells a computed value from a field or a value of the same name.
+    computed.forEach(one -> headings.add("=" + EntryColumns.heading(one)));
+    headings.addAll(List.of("OUTCOME", "REASON", "PAYLOAD"));
+    Table table = new Table(columns.headings(headings.toArray(String[]::new)));
     for (Fields entry : entries) {
-      table.row(
-          columns.cells(
-              entry, entry.text("outcome"), entry.text("reason"), EntryColumns.payload(entry)));
+      List<String> cells = new ArrayList<>();
+      computed.forEach(one -> cells.add(computedCell(entry, one)));
+      cells.addAll(
+          List.of(entry.text("outcome"), entry.text("reason"), EntryColumns.payload(entry)));
+      table.row(columns.cells(entry, cells.toArray(String[]::new)));
     }
     table.flush(terminal());
+    computed.forEach(one -> noteErrors(entries, one));
     terminal().error("Nothing was stored. " + summary(entries));
+  }
+
+  private static String computedCell(Fields entry, String computed) {
+    return entry.object("errors").has(computed)
+        ? "(error)"
+        : Payloads.shortened(EntryColumns.cell(entry.object("computed"), computed));
+  }
+
+  /** Gives each reason once. */
+  private void noteErrors(List<Fields> entries, String computed) {
+    Set<String> reasons = new HashSet<>();
+    for (Fields entry : entries) {
+      String reason = entry.object("errors").text(computed);
+      if (!reason.isEmpty() && reasons.add(reason)) {
+        terminal()
+            .error(
+                "note: computed.%s fails for %s: %s"
+                    .formatted(computed, EntryName.textOf(entry), reason));
+      }
+    }
   }
 
   private static String summary(List<Fields> entries) {

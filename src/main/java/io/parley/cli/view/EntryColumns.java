@@ -1,10 +1,12 @@
 package io.parley.cli.view;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.Units;
+import io.parley.cli.view.column.ValueColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,15 +14,11 @@ import java.util.Locale;
 /** The columns that show what a view has read from an entry. */
 final class EntryColumns {
   private final List<String> fields;
-  private final List<String> values;
+  private final List<ValueColumn> values;
 
   EntryColumns(Fields definition) {
-    Fields measures = definition.object("values");
     fields = List.copyOf(definition.object("fields").json().keySet());
-    values =
-        measures.json().keySet().stream()
-            .filter(name -> !measures.object(name).has("count"))
-            .toList();
+    values = ValueColumn.ofEntries(definition);
   }
 
   static String heading(String name) {
@@ -31,7 +29,7 @@ final class EntryColumns {
   String[] headings(String... last) {
     List<String> all = new ArrayList<>(List.of("TIME", "ENTRY", "STREAM", "KEY"));
     fields.forEach(name -> all.add(heading(name)));
-    values.forEach(name -> all.add(">" + heading(name)));
+    values.forEach(value -> all.add(value.heading()));
     all.addAll(List.of(last));
     return all.toArray(String[]::new);
   }
@@ -43,15 +41,21 @@ final class EntryColumns {
     all.add(entry.text("stream"));
     all.add(entry.text("viewKey"));
     fields.forEach(name -> all.add(cell(entry.object("fields"), name)));
-    values.forEach(name -> all.add(cell(entry.object("values"), name)));
+    values.forEach(value -> all.add(value.cell(cell(entry.object("values"), value.name()))));
     all.addAll(List.of(last));
     return all.toArray(String[]::new);
   }
 
-  private static String cell(Fields read, String name) {
-    return read.json().get(name) instanceof JsonArray
-        ? String.join(", ", read.texts(name))
-        : read.text(name);
+  static String cell(Fields read, String name) {
+    JsonElement value = read.json().get(name);
+    return value instanceof JsonArray items
+        ? String.join(", ", items.asList().stream().map(EntryColumns::text).toList())
+        : read.has(name) ? text(value) : "";
+  }
+
+  /** A computed value may be any JSON. */
+  private static String text(JsonElement value) {
+    return value.isJsonPrimitive() ? value.getAsString() : value.toString();
   }
 
   /** The beginning of the payload, after the site that sent it. */

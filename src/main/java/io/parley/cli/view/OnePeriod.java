@@ -5,7 +5,10 @@ import picocli.CommandLine.Parameters;
 
 /** A command about one period of a view. */
 abstract class OnePeriod extends PeriodicView {
-  @Parameters(index = "1", paramLabel = "PERIOD", description = "Such as 2027-01 or 2027-01-05.")
+  @Parameters(
+      index = "1",
+      paramLabel = "PERIOD",
+      description = "Such as 2027-01-05, 2027-W01, 2027-01 or 2027-Q1.")
   String period = "";
 
   final String periodPath() {

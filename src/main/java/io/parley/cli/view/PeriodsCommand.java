@@ -12,7 +12,7 @@ public final class PeriodsCommand extends PeriodicView {
   @Option(
       names = "--state",
       paramLabel = "STATE",
-      description = "Only open, waiting or closed ones.")
+      description = "Only open, waiting, closed or excluded ones.")
   @Nullable String state;
 
   @Option(
@@ -34,7 +34,11 @@ public final class PeriodsCommand extends PeriodicView {
       return;
     }
     StatementTables.periods(periods).print(terminal());
-    List<Fields> uneven = periods.stream().filter(Accounts::leavesOut).toList();
+    List<Fields> uneven =
+        periods.stream()
+            .filter(one -> !StatementTables.isExcluded(one))
+            .filter(Accounts::leavesOut)
+            .toList();
     if (!uneven.isEmpty()) {
       terminal().error("note: these periods have, or may have, entries that are not billable:");
       Accounts.byPeriod(uneven).report(terminal());

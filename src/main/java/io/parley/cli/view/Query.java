@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The parameters of a request, each of which is named like its option. */
 final class Query {
   private final StringJoiner parameters = new StringJoiner("&");
+  private String filter = "";
 
   /** Null adds nothing. */
   void add(String name, @Nullable String value) {
@@ -19,12 +20,20 @@ final class Query {
     if (value.isEmpty()) {
       throw CommandException.usage("--%s: got an empty value".formatted(name));
     }
+    if (name.equals("filter")) {
+      filter = value;
+    }
     parameters.add(Api.encode(name) + "=" + Api.encode(value));
   }
 
   /** One parameter with commas between the names. */
   void addNames(String name, List<String> names) {
     add(name, names.isEmpty() ? null : String.join(",", names));
+  }
+
+  /** The formula that selects entries; empty if there is none. */
+  String filter() {
+    return filter;
   }
 
   @Override

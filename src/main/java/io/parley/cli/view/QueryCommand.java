@@ -1,7 +1,9 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.FormulaException;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
@@ -11,8 +13,10 @@ import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -101,12 +105,20 @@ abstract class QueryCommand extends OneView {
     query.add("raw", raw ? "true" : null);
     query.add("partial", partial ? "true" : null);
     addTo(query);
+    try {
+      printResult(query, file);
+    } catch (ApiException e) {
+      throw FormulaException.explain(e, Fields.of("filter", query.filter()));
+    }
+  }
+
+  private void printResult(Query query, Optional<OutputFile> file) {
     String path = path() + "/" + resource + "?" + query;
     Fields before = api().get(path());
     Filling filling = new Filling(api(), terminal(), path(), limit);
     Fields last =
         csv
-            ? download(new CsvDownload(api(), filling, path), file)
+            ? download(filling, path, file)
             : printPages(filling, path, layout(before.object("definition")));
     // Only now has the view read all that the result covers.
     Fields after = api().get(path());
@@ -119,7 +131,12 @@ abstract class QueryCommand extends OneView {
     }
   }
 
-  private Fields download(CsvDownload download, Optional<OutputFile> file) {
+  private long maxRows() {
+    return lines == null ? Long.MAX_VALUE : lines;
+  }
+
+  private Fields download(Filling filling, String path, Optional<OutputFile> file) {
+    CsvDownload download = new CsvDownload(api(), filling, path).first(maxRows());
     if (file.isEmpty()) {
       download.print(terminal());
     } else {
@@ -127,13 +144,17 @@ abstract class QueryCommand extends OneView {
         download.save(file.get(), bar);
       }
     }
+    if (download.rows().hasOnlyHeader()) {
+      // CSV has no place for the warnings that explain an empty result.
+      String json = path.replaceAll("(?<=[?&])(separator|raw)=[^&]*&?", "");
+      readPage(filling, json, 1, "").texts("warnings").forEach(this::note);
+    }
     return download.omissions();
   }
 
   private void checkArguments() {
-    if (csv && (wantsJson() || partial || lines != null)) {
-      throw CommandException.usage(
-          "--csv gives the whole result, and takes no --json, --lines or --partial");
+    if (csv && (wantsJson() || partial)) {
+      throw CommandException.usage("--csv takes no --json or --partial");
     }
     if (!csv && (separator != null || output.path != null)) {
       throw CommandException.usage("--separator and --output need --csv");
@@ -148,17 +169,14 @@ abstract class QueryCommand extends OneView {
 
   /** Returns the last page. */
   private Fields printPages(Filling filling, String path, Layout layout) {
-    long left = lines == null ? Long.MAX_VALUE : lines;
+    long left = maxRows();
+    Set<String> warnings = new LinkedHashSet<>();
     String after = "";
     boolean incomplete = false;
     Fields page;
     do {
-      String url =
-          path
-              + (path.endsWith("?") ? "limit=" : "&limit=")
-              + Math.min(left, pageSize)
-              + (after.isEmpty() ? "" : "&after=" + Api.encode(after));
-      page = filling.await(() -> api().send(api().request(url)).body());
+      page = readPage(filling, path, Math.min(left, pageSize), after);
+      warnings.addAll(page.texts("warnings"));
       List<Fields> items = page.objects("items");
       left -= items.size();
       after = page.text("next");
@@ -168,6 +186,7 @@ abstract class QueryCommand extends OneView {
         printItems(items, layout);
       }
     } while (!after.isEmpty() && left > 0);
+    warnings.forEach(this::note);
     if (incomplete) {
       terminal()
           .error(
@@ -176,6 +195,19 @@ abstract class QueryCommand extends OneView {
                   : "warning: entries have expired and their statements lack what was asked, so the result is partial");
     }
     return page;
+  }
+
+  private Fields readPage(Filling filling, String path, long size, String after) {
+    String url =
+        path
+            + (path.endsWith("?") || path.endsWith("&") ? "limit=" : "&limit=")
+            + size
+            + (after.isEmpty() ? "" : "&after=" + Api.encode(after));
+    return filling.await(() -> api().send(api().request(url)).body());
+  }
+
+  private void note(String warning) {
+    terminal().error("note: " + warning);
   }
 
   private void printItems(List<Fields> items, Layout layout) {

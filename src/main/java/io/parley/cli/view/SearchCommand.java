@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "search",
     description = {
-      "Finds a view's entries by time, key and fields, newest first.",
+      "Finds a view's entries by time, key, fields, values and words, newest first.",
       "The table shortens payloads. With --json, it prints one whole entry on each line.%n"
     })
 public final class SearchCommand extends QueryCommand {

@@ -1,6 +1,7 @@
 package io.parley.cli.view;
 
 import io.parley.cli.support.CommandException;
+import io.parley.cli.support.DashedValue;
 import io.parley.cli.support.Exit;
 import io.parley.text.internal.DurationText;
 import java.time.DateTimeException;
@@ -41,6 +42,21 @@ final class SelectionOptions {
       description = "Only entries that lack these: key, site, or names of fields.")
   List<String> missing = new ArrayList<>();
 
+  @Option(
+      names = "--filter",
+      paramLabel = "FORMULA",
+      parameterConsumer = DashedValue.class,
+      description =
+          "Only entries for which this is true, such as \"item like 'MUG%%' and revenue < 0\".")
+  @Nullable String filter;
+
+  @Option(
+      names = {"-q", "--text"},
+      paramLabel = "WORDS",
+      parameterConsumer = DashedValue.class,
+      description = "Only entries whose texts have all these words, \"phrases\" and prefixes*.")
+  @Nullable String text;
+
   /** An age counts from now, so all pages must use the result of one call. */
   void addTo(Query query) {
     Instant now = Instant.now();
@@ -61,6 +77,15 @@ final class SelectionOptions {
       query.add("field." + parts[0], parts[1]);
     }
     query.addNames("missing", missing);
+    query.add("filter", notBlank("--filter", filter));
+    query.add("q", notBlank("--text", text));
+  }
+
+  private static @Nullable String notBlank(String option, @Nullable String value) {
+    if (value != null && value.isBlank()) {
+      throw CommandException.usage(option + ": got an empty value");
+    }
+    return value;
   }
 
   private static @Nullable String time(String option, @Nullable String text, Instant now) {

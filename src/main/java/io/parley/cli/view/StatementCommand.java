@@ -166,6 +166,9 @@ public final class StatementCommand extends OnePeriod {
   /** The statements that the arguments name. */
   private List<Fields> select(Fields status) {
     List<Fields> all = status.objects("statements");
+    if (all.isEmpty() && StatementTables.isExcluded(status)) {
+      throw new CommandException(Exit.REFUSED, StatementTables.exclusion(period));
+    }
     List<Fields> named =
         all.stream().filter(one -> number == null || one.number("number") == number).toList();
     if (named.isEmpty()) {
@@ -286,8 +289,9 @@ public final class StatementCommand extends OnePeriod {
     }
     Fields status = get(periodPath());
     Fields statement = selectOne(status);
-    CsvDownload.StatementRows rows =
-        csvOf(pathOf(statement)).counting(download -> transfer(download, file));
+    CsvDownload download = csvOf(pathOf(statement));
+    transfer(download, file);
+    CsvDownload.Rows rows = download.rows();
     warn(statement, key != null && rows.hasOnlyHeader() ? erasedLines(statement) : rows.erased());
     noteUnbilled(status);
   }

@@ -3,6 +3,7 @@ package io.parley.cli.view;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
+import io.parley.cli.view.column.ValueColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +37,15 @@ final class StatementTables {
           awaitsRequest(period) ? "parley close" : nodes(period));
     }
     return table;
+  }
+
+  static boolean isExcluded(Fields period) {
+    return period.text("state").equals("excluded");
+  }
+
+  static String exclusion(String period) {
+    return "%s is before the view's first period (\"since\"), so it gets no statement"
+        .formatted(period);
   }
 
   private static boolean awaitsRequest(Fields period) {
@@ -102,10 +112,10 @@ final class StatementTables {
    * @param groups begins with the key
    */
   static Table lines(List<Fields> items, List<String> groups, Fields definition) {
-    List<String> values = List.copyOf(definition.object("values").json().keySet());
+    List<ValueColumn> values = ValueColumn.all(definition);
     List<String> headings = new ArrayList<>();
     groups.forEach(group -> headings.add(EntryColumns.heading(group)));
-    values.forEach(value -> headings.add(">" + EntryColumns.heading(value)));
+    values.forEach(value -> headings.add(value.heading()));
     Table table = new Table(headings.toArray(String[]::new));
     items.forEach(
         item -> table.row(TotalsCommand.cells(item, groups, values).toArray(String[]::new)));

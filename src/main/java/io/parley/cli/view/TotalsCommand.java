@@ -1,6 +1,9 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.Fields;
+import io.parley.cli.support.DashedValue;
+import io.parley.cli.view.column.ValueColumn;
+import io.parley.cli.view.column.WindowColumn;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,8 @@ public final class TotalsCommand extends QueryCommand {
   @Option(
       names = "--window",
       paramLabel = "UNIT",
-      description = "A total for each hour, day, month or year (default: one for all times).")
+      description =
+          "A total for each minute, hour, day, week, month, quarter or year (default: one for all times).")
   @Nullable String window;
 
   @Option(
@@ -39,6 +43,14 @@ public final class TotalsCommand extends QueryCommand {
       description = "Only these values (default: all).")
   List<String> values = new ArrayList<>();
 
+  @Option(
+      names = "--sort",
+      paramLabel = "NAMES",
+      parameterConsumer = DashedValue.class,
+      description =
+          "Sort by values, names in --by, or start. A minus sign puts the largest first, so --sort -revenue -n 10 gives the top ten.")
+  @Nullable String sort;
+
   @Mixin SelectionOptions selection = new SelectionOptions();
 
   public TotalsCommand() {
@@ -50,6 +62,7 @@ public final class TotalsCommand extends QueryCommand {
     query.add("window", window);
     query.addNames("by", names(by));
     query.addNames("values", names(values));
+    query.add("sort", sort);
     selection.addTo(query);
   }
 
@@ -60,42 +73,33 @@ public final class TotalsCommand extends QueryCommand {
   @Override
   Layout layout(Fields definition) {
     List<String> groups = names(by);
-    List<String> shown =
-        values.isEmpty() ? List.copyOf(definition.object("values").json().keySet()) : names(values);
+    List<ValueColumn> shown =
+        values.isEmpty() ? ValueColumn.all(definition) : ValueColumn.of(definition, names(values));
+    WindowColumn windows = window == null ? null : new WindowColumn(window, definition);
     List<String> headings = new ArrayList<>();
-    if (window != null) {
-      headings.add(EntryColumns.heading(window));
+    if (windows != null) {
+      headings.add(windows.heading());
     }
     groups.forEach(group -> headings.add(EntryColumns.heading(group)));
-    shown.forEach(value -> headings.add(">" + EntryColumns.heading(value)));
-    return new Layout(headings.toArray(String[]::new), total -> row(total, groups, shown));
+    shown.forEach(value -> headings.add(value.heading()));
+    return new Layout(
+        headings.toArray(String[]::new),
+        total -> {
+          List<String> cells = cells(total, groups, shown);
+          if (windows != null) {
+            cells.add(0, windows.cell(total.text("start")));
+          }
+          return cells.toArray(String[]::new);
+        });
   }
 
-  private String[] row(Fields total, List<String> groups, List<String> shown) {
-    List<String> cells = cells(total, groups, shown);
-    if (window != null) {
-      cells.add(0, label(window, total.text("start")));
-    }
-    return cells.toArray(String[]::new);
-  }
-
-  static List<String> cells(Fields total, List<String> groups, List<String> shown) {
+  static List<String> cells(Fields total, List<String> groups, List<ValueColumn> shown) {
     List<String> cells = new ArrayList<>();
     for (String group : groups) {
       boolean builtIn = List.of("key", "stream", "site").contains(group);
       cells.add((builtIn ? total : total.object("fields")).text(group));
     }
-    shown.forEach(value -> cells.add(total.object("values").text(value)));
+    shown.forEach(value -> cells.add(value.cell(total.object("values").text(value.name()))));
     return cells;
-  }
-
-  /** An hour keeps its offset, because clocks repeat one. */
-  private static String label(String unit, String start) {
-    return switch (unit) {
-      case "year" -> start.replaceFirst("-01-01T00:00.*", "");
-      case "month" -> start.replaceFirst("-01T00:00.*", "");
-      case "day" -> start.replaceFirst("T00:00.*", "");
-      default -> start;
-    };
   }
 }

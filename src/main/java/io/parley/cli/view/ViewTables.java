@@ -41,6 +41,9 @@ final class ViewTables {
     facts.row("view", view.text("name"));
     facts.row("defined", Units.time(view.text("defined")));
     facts.row("state", state(view));
+    if (view.number("rules") == 1) {
+      facts.row("rules", "1 (it reads payloads as earlier releases did)");
+    }
     if (view.has("problem")) {
       facts.row("problem", view.text("problem"));
     }

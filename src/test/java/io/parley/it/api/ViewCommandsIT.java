@@ -100,6 +100,14 @@ class ViewCommandsIT extends ApiTest {
     parley("search", name, "--site", "berlin").expect(0);
     parley("totals", name, "--by", "colour").expect(2, "colour", "shop");
 
+    Object[] top = {"totals", name, "--by", "shop", "--sort", "-total", "--csv", "--raw"};
+    assertEquals("shop,sales,total\r\nc,1,12.25\r\n", parley(top, "-n", 1).expect(0).out());
+    assertEquals(
+        "shop,sales,total\r\na & b,1,0.2\r\n",
+        parley(top, "--filter", "shop like 'a%' and total > 0.1").expect(0).out());
+    parley(top, "--filter", "total >").expect(2, "total >\n", "^");
+    parley(top, "--field", "shop=a*").expect(0, "like");
+
     Path saved = folder.resolve("totals.csv");
     Object[] csv = {totals, "--csv", "--separator", "semicolon"};
     String printed = parley(csv).expect(0, "12,25").out();
