@@ -10,7 +10,7 @@ final class Arguments {
   private static final Pattern NAME = Pattern.compile("([\\w-]+\\.)*[\\w-]+");
   private static final Pattern PATTERN = Pattern.compile("(([\\w-]+|\\*)\\.)*([\\w-]+|\\*\\*?)");
   private static final Pattern GROUP_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,127}");
-  private static final Pattern PERIOD = Pattern.compile("\\d{4}-\\d\\d(-\\d\\d)?");
+  private static final Pattern PERIOD = Pattern.compile("\\d{4}-(\\d\\d(-\\d\\d)?|W\\d\\d|Q\\d)");
 
   private Arguments() {}
 
@@ -36,7 +36,7 @@ final class Arguments {
   static String period(String name) {
     if (!PERIOD.matcher(Objects.requireNonNull(name, "period")).matches()) {
       throw new IllegalArgumentException(
-          "period: got \"%s\", want a month such as 2027-01, or a day such as 2027-01-05"
+          "period: got \"%s\", want a name such as 2027-01-05, 2027-W01, 2027-01 or 2027-Q1"
               .formatted(name));
     }
     return name;

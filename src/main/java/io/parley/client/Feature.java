@@ -1,6 +1,6 @@
 package io.parley.client;
 
-/** Routes that older nodes do not have. */
+/** Routes and query parameters that older nodes do not have. */
 enum Feature {
   VIEWS("has no views; upgrade it to a release of protocol 16 or newer"),
   CLOUD_EVENTS("takes no CloudEvents; upgrade it");
@@ -12,16 +12,29 @@ enum Feature {
   }
 
   static boolean isMissing(RefusedException refusal) {
-    return refusal.type().equals(ConsumerGroup.NO_SUCH_PATH);
+    return refusal.type().equals(ConsumerGroup.NO_SUCH_PATH) || lacksParameter(refusal);
   }
 
   /**
-   * Names the feature if an older node has refused its path; returns any other refusal as it is.
+   * The client sends only parameters that its own release knows. The refusal may be explained
+   * already.
+   */
+  private static boolean lacksParameter(RefusedException refusal) {
+    return refusal.detail().matches("(This node .*)?query parameter \\S+: unknown.*");
+  }
+
+  /**
+   * Names the feature if an older node has refused its path or a parameter; returns any other
+   * refusal as it is.
    */
   RefusedException explain(RefusedException refusal) {
+    String detail =
+        lacksParameter(refusal)
+            ? "is too old for this call; upgrade it (" + refusal.detail() + ")"
+            : advice;
     return isMissing(refusal)
         ? new RefusedException(
-            refusal.status(), refusal.type(), "This node " + advice, refusal.node().orElse(null))
+            refusal.status(), refusal.type(), "This node " + detail, refusal.node().orElse(null))
         : refusal;
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.view.query.Shape;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class View extends ViewQuery {
   private final String name;
 
   View(Nodes nodes, String name) {
-    super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, List.of(), false);
+    super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, Shape.DEFAULT);
     this.name = name;
   }
 
@@ -56,9 +57,20 @@ public final class View extends ViewQuery {
 
   /** As {@link #dryRun}, without waiting. */
   public CompletableFuture<List<ViewEntry>> dryRunAsync(String definition) {
+    return trial(definition).thenApply(page -> page.objects("items", ViewEntry::of));
+  }
+
+  /**
+   * The likely mistakes that a {@link #dryRun} finds, such as a path at which no entry has a value.
+   * They are sentences for people.
+   */
+  public List<String> dryRunWarnings(String definition) {
+    return Outcome.of(trial(definition)).texts("warnings");
+  }
+
+  private CompletableFuture<JsonObject> trial(String definition) {
     return RepeatableCall.readView(
-            nodes, MemberCalls.request("PUT", path + "?dryRun=true", definition))
-        .thenApply(page -> page.objects("items", ViewEntry::of));
+        nodes, MemberCalls.request("PUT", path + "?dryRun=true", definition));
   }
 
   /** Its definition and progress at the responding node; empty if that has no such view. */
@@ -87,8 +99,8 @@ public final class View extends ViewQuery {
   /**
    * A period with its statements, even if it has no entries.
    *
-   * @param period such as {@code 2027-01} for a month, or {@code 2027-01-05} for a day
-   * @throws RefusedException if the view has no period, or one of the other length
+   * @param period as in {@link ViewPeriod#name}
+   * @throws RefusedException if the view has no period, or one of another length
    */
   public ViewPeriod period(String period) {
     return Outcome.of(periodAsync(period));
@@ -116,7 +128,7 @@ public final class View extends ViewQuery {
    * that another call or the grace has made, bill from {@link ViewPeriod#statements}.
    *
    * @throws PeriodWaitingException with the nodes that have not reported
-   * @throws RefusedException if the period has not ended
+   * @throws RefusedException if the period has not ended, or is excluded
    * @throws UnconfirmedException if the closing may have been done, or outlasts the client's
    *     timeout. It then goes on; call again for its result
    */

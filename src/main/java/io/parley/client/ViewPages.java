@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param check sees each page before its items are used, even an empty one, and may throw
  */
 record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
-  private static final int PAGE = 1000;
+  static final int PAGE = 1000;
 
   ViewPages(Nodes nodes, String query) {
     this(nodes, query, page -> {});
@@ -28,11 +28,7 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
     return pages(first).flatMap(page -> page.objects("items", item).stream());
   }
 
-  Stream<JsonObject> pages() {
-    return pages(PAGE);
-  }
-
-  private Stream<JsonObject> pages(int first) {
+  Stream<JsonObject> pages(int first) {
     return Stream.iterate(
             Optional.of(page(first, "")),
             Optional::isPresent,

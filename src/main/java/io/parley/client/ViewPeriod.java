@@ -4,7 +4,10 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 
-/** A day or month of a view that has a period, as the responding node had it. Immutable. */
+/**
+ * A day, week, month or quarter of a view that has a period, as the responding node had it.
+ * Immutable.
+ */
 public final class ViewPeriod {
   private final Nodes nodes;
   private final JsonObject period;
@@ -14,7 +17,10 @@ public final class ViewPeriod {
     this.period = period;
   }
 
-  /** Such as {@code 2027-01} for a month, or {@code 2027-01-05} for a day. */
+  /**
+   * Such as {@code 2027-01-05}, {@code 2027-W01}, {@code 2027-01} or {@code 2027-Q1}: the day, ISO
+   * week, month or quarter in which it begins.
+   */
   public String name() {
     return period.text("period");
   }
@@ -31,7 +37,8 @@ public final class ViewPeriod {
 
   /**
    * It is {@code open} until it and its grace have ended, then {@code waiting}, and {@code closed}
-   * once it has a statement.
+   * once it has a statement. A period before the view's {@code since} is {@code excluded}: it never
+   * gets a statement, and closing it is refused.
    */
   public String state() {
     return period.text("state");

@@ -2,9 +2,16 @@ package io.parley.client;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.IsoFields;
+import java.time.temporal.TemporalUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -22,31 +29,43 @@ public class ViewQuery {
   /** A search often needs only the first few entries. */
   private static final int FIRST_PAGE = 100;
 
+  private static final Map<TemporalUnit, String> WINDOWS =
+      Map.of(
+          ChronoUnit.MINUTES, "minute",
+          ChronoUnit.HOURS, "hour",
+          ChronoUnit.DAYS, "day",
+          ChronoUnit.WEEKS, "week",
+          ChronoUnit.MONTHS, "month",
+          IsoFields.QUARTER_YEARS, "quarter",
+          ChronoUnit.YEARS, "year");
+
   final Nodes nodes;
   final String path;
   private final ViewSelection selection;
-  private final List<String> values;
-  private final boolean allowsPartial;
+  private final Shape shape;
 
-  ViewQuery(
-      Nodes nodes,
-      String path,
-      ViewSelection selection,
-      List<String> values,
-      boolean allowsPartial) {
+  /** What a result shows of the selected entries. */
+  record Shape(List<String> values, List<String> sort, long limit, boolean allowsPartial) {
+    static final Shape DEFAULT = new Shape(List.of(), List.of(), Long.MAX_VALUE, false);
+  }
+
+  ViewQuery(Nodes nodes, String path, ViewSelection selection, Shape shape) {
     this.nodes = nodes;
     this.path = path;
     this.selection = selection;
-    this.values = values;
-    this.allowsPartial = allowsPartial;
+    this.shape = shape;
   }
 
   ViewSelection selection() {
     return selection;
   }
 
-  ViewQuery selecting(ViewSelection other) {
-    return new ViewQuery(nodes, path, other, values, allowsPartial);
+  private ViewQuery selecting(ViewSelection other) {
+    return new ViewQuery(nodes, path, other, shape);
+  }
+
+  private ViewQuery shaped(Shape other) {
+    return new ViewQuery(nodes, path, selection, other);
   }
 
   /** Only the entries of the streams that match any pattern, as in {@link Parley#streams}. */
@@ -87,6 +106,48 @@ public class ViewQuery {
     return selecting(selection.missing(Arguments.name("field", field)));
   }
 
+  /**
+   * Only the entries for which a formula is true, and any earlier filter too. Its names are the
+   * view's fields and values, {@code key}, {@code stream} and {@code site}.
+   *
+   * <pre>{@code
+   * sales.filter("country <> ? and revenue >= ?", country, 100)
+   * }</pre>
+   *
+   * @param arguments a string, a number or a boolean for each {@code ?} outside quotes. An argument
+   *     cannot change the formula, so pass a user's input this way
+   * @throws IllegalArgumentException if the arguments do not fit. The node checks the formula
+   *     itself when the query runs
+   */
+  public ViewQuery filter(String formula, Object... arguments) {
+    return selecting(
+        selection.adding("filter", Formulas.bind(formula, arguments), "(%s) and (%s)"));
+  }
+
+  /**
+   * Escapes a text so that it matches only itself in a pattern of {@code like}.
+   *
+   * <pre>{@code
+   * sales.filter("item like ?", ViewQuery.escapeLike(prefix) + "%")
+   * }</pre>
+   */
+  public static String escapeLike(String text) {
+    return text.replaceAll("[\\\\%_]", "\\\\$0");
+  }
+
+  /**
+   * Only the entries whose texts have all these words, and those of any earlier call. Case and
+   * accents are ignored.
+   *
+   * @param words may include {@code "a phrase"} and {@code prefix*}
+   */
+  public ViewQuery containing(String words) {
+    if (Objects.requireNonNull(words, "words").isBlank()) {
+      throw new IllegalArgumentException("words: got a blank text, want at least one word");
+    }
+    return selecting(selection.adding("q", words, "%s %s"));
+  }
+
   /** Only the entries at or after this time. */
   public ViewQuery from(Instant time) {
     return selecting(selection.startingAt(Objects.requireNonNull(time, "from")));
@@ -109,16 +170,37 @@ public class ViewQuery {
 
   /** Totals have only these of the view's values. Leaving out a {@code unique} one saves time. */
   public ViewQuery withValues(String... names) {
-    return new ViewQuery(nodes, path, selection, names("value", names), allowsPartial);
+    return shaped(new Shape(names("value", names), shape.sort, shape.limit, shape.allowsPartial));
+  }
+
+  /**
+   * Totals come in this order, over all windows and groups, with absent values last. Entries stay
+   * newest first.
+   *
+   * @param names of values, of what the totals are by, or {@code "start"}. A minus sign in front,
+   *     as in {@code "-revenue"}, puts the largest first
+   */
+  public ViewQuery sortedBy(String... names) {
+    List<String> sort = List.of(names);
+    sort.forEach(name -> Arguments.name("sort", name.replaceFirst("^-", "")));
+    return shaped(new Shape(shape.values, sort, shape.limit, shape.allowsPartial));
+  }
+
+  /** Only this many totals or entries. With {@link #sortedBy}, it gives the top ones. */
+  public ViewQuery limit(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("limit: got " + count + ", want 1 or more");
+    }
+    return shaped(new Shape(shape.values, shape.sort, count, shape.allowsPartial));
   }
 
   /** Totals may lack expired entries, instead of throwing a {@link PartialResultException}. */
   public ViewQuery allowPartial() {
-    return new ViewQuery(nodes, path, selection, values, true);
+    return shaped(new Shape(shape.values, shape.sort, shape.limit, true));
   }
 
   /**
-   * One total for each group that has entries, ordered by group.
+   * One total for each group that has entries, ordered by group unless the query is sorted.
    *
    * @param by {@code "key"}, {@code "stream"}, {@code "site"} or names of fields; without any,
    *     there is one group
@@ -130,20 +212,31 @@ public class ViewQuery {
   /**
    * As {@link #totals(String...)}, for each calendar unit of the view's time zone, oldest first.
    *
-   * @param window {@code HOURS}, {@code DAYS}, {@code MONTHS} or {@code YEARS}
+   * @param window {@code MINUTES}, {@code HOURS}, {@code DAYS}, {@code WEEKS}, {@code MONTHS} or
+   *     {@code YEARS}. The view's {@code periodStart} shifts those of a day or longer
    */
   public Stream<ViewTotal> totals(ChronoUnit window, String... by) {
-    return totalsPer(
-        switch (window) {
-          case HOURS -> "hour";
-          case DAYS -> "day";
-          case MONTHS -> "month";
-          case YEARS -> "year";
-          default ->
-              throw new IllegalArgumentException(
-                  "window: got " + window.name() + ", want HOURS, DAYS, MONTHS or YEARS");
-        },
-        by);
+    return totals((TemporalUnit) window, by);
+  }
+
+  /** As {@link #totals(ChronoUnit, String...)}, and also for {@link IsoFields#QUARTER_YEARS}. */
+  public Stream<ViewTotal> totals(TemporalUnit window, String... by) {
+    String name = WINDOWS.get(Objects.requireNonNull(window, "window"));
+    if (name == null) {
+      throw new IllegalArgumentException(
+          "window: got %s, want MINUTES, HOURS, DAYS, WEEKS, MONTHS, QUARTER_YEARS or YEARS"
+              .formatted(window instanceof ChronoUnit unit ? unit.name() : window));
+    }
+    return totalsPer(name, by);
+  }
+
+  /**
+   * The node's hints at why this query may find less than was meant, such as a wildcard in {@link
+   * #where}. They are sentences for people.
+   */
+  public List<String> warnings() {
+    String query = selection.addTo(path + "/entries?limit=1");
+    return Outcome.of(RepeatableCall.readView(nodes, query)).texts("warnings");
   }
 
   /** What the totals of these entries lack, even if there are no totals. */
@@ -152,25 +245,28 @@ public class ViewQuery {
   }
 
   private Stream<ViewTotal> totalsPer(String window, String[] by) {
-    return new ViewPages(nodes, totalsPath(window, by), this::requireWhole)
-        .pages()
+    String query =
+        Nodes.withParameter(totalsPath(window, by), "sort", String.join(",", shape.sort));
+    return new ViewPages(nodes, query, this::requireWhole)
+        .pages((int) Math.min(shape.limit, ViewPages.PAGE))
         .flatMap(
             page -> {
               ViewOmissions omissions = new ViewOmissions(page);
               return page.objects("items", total -> new ViewTotal(total, this, omissions)).stream();
-            });
+            })
+        .limit(shape.limit);
   }
 
   private String totalsPath(String window, String... by) {
     return selection
         .with("window", List.of(window))
         .with("by", List.of(String.join(",", names("by", by))))
-        .with("values", List.of(String.join(",", values)))
+        .with("values", List.of(String.join(",", shape.values)))
         .addTo(path + "/totals");
   }
 
   private void requireWhole(JsonObject page) {
-    if (!allowsPartial && page.isTrue("partial")) {
+    if (!shape.allowsPartial && page.isTrue("partial")) {
       throw new PartialResultException(
           "These totals may be too low: entries have expired, and no statement has what was asked."
               + " Ask for whole periods without unique values, or call allowPartial()");
@@ -187,6 +283,21 @@ public class ViewQuery {
   }
 
   Stream<ViewEntry> entries(String query) {
-    return new ViewPages(nodes, query).items(FIRST_PAGE, ViewEntry::of);
+    return new ViewPages(nodes, query)
+        .items((int) Math.min(shape.limit, FIRST_PAGE), ViewEntry::of)
+        .limit(shape.limit);
+  }
+
+  /** All entries of another selection, whatever this query's limit. */
+  Stream<ViewEntry> entriesOf(ViewSelection other) {
+    return new ViewQuery(nodes, path, other, Shape.DEFAULT).entries();
+  }
+
+  /** Reads the view's definition, and returns the time at which each of its days starts. */
+  Function<LocalDate, Instant> dayStarts() {
+    JsonObject view = Outcome.of(RepeatableCall.readView(nodes, path)).object("definition");
+    ZoneId zone = ZoneId.of(view.findText("zone").orElse("UTC"));
+    LocalTime time = LocalTime.parse(view.object("periodStart").findText("time").orElse("00:00"));
+    return day -> ZonedDateTime.of(day, time, zone).toInstant();
   }
 }

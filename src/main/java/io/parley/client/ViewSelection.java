@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -7,6 +8,8 @@ import java.time.temporal.Temporal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,18 @@ record ViewSelection(
     return new ViewSelection(all, from, to);
   }
 
+  /**
+   * Adds a condition to a parameter that may be given only once.
+   *
+   * @param both a format that joins the earlier condition and this one
+   */
+  ViewSelection adding(String parameter, String condition, String both) {
+    List<String> before = parameters.getOrDefault(parameter, List.of());
+    return with(
+        parameter,
+        List.of(before.isEmpty() ? condition : String.format(both, before.get(0), condition)));
+  }
+
   /** Also requires that the key or a field has no value. */
   ViewSelection missing(String name) {
     Stream<String> before = parameters.getOrDefault("missing", List.of()).stream();
@@ -45,8 +60,26 @@ record ViewSelection(
     return new ViewSelection(parameters, from, time);
   }
 
-  /** The part that lies in a window, whose bounds have the offsets of the view's zone. */
-  ViewSelection within(OffsetDateTime start, OffsetDateTime end) {
+  /**
+   * The part that lies in a window, whose bounds have the offsets of the view's zone.
+   *
+   * @param dayStarts is asked only if a day of this selection may start within the window
+   */
+  ViewSelection within(
+      OffsetDateTime start, OffsetDateTime end, Supplier<Function<LocalDate, Instant>> dayStarts) {
+    // A view's days may start at any minute. Only windows of a day or longer follow them.
+    boolean isShort = Duration.between(start, end).toHours() <= 1;
+    LocalDate day = start.toLocalDate();
+    if (!isShort || !(day.equals(from) || day.equals(to))) {
+      return within(start, end);
+    }
+    Instant dayStart = dayStarts.get().apply(day);
+    return new ViewSelection(
+            parameters, day.equals(from) ? dayStart : from, day.equals(to) ? dayStart : to)
+        .within(start, end);
+  }
+
+  private ViewSelection within(OffsetDateTime start, OffsetDateTime end) {
     boolean keepsFrom = from == null ? start.toInstant().isBefore(FIRST) : compare(from, start) > 0;
     boolean keepsTo = to == null ? !end.toInstant().isBefore(END) : compare(to, end) < 0;
     return new ViewSelection(

@@ -78,7 +78,7 @@ public final class ViewTotal {
   public Stream<ViewEntry> entries() {
     ViewSelection selection = query.selection();
     if (total.has("start")) {
-      selection = selection.within(start().orElseThrow(), end().orElseThrow());
+      selection = selection.within(start().orElseThrow(), end().orElseThrow(), query::dayStarts);
     }
     for (String name : List.of("key", "stream", "site")) {
       if (total.has(name)) {
@@ -89,7 +89,7 @@ public final class ViewTotal {
     for (String name : fields.names()) {
       selection = narrowed(selection, name, "field." + name, fields.texts(name));
     }
-    return query.selecting(selection).entries();
+    return query.entriesOf(selection);
   }
 
   private static ViewSelection narrowed(

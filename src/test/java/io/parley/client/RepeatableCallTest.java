@@ -13,6 +13,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,18 @@ class RepeatableCallTest {
 
   private void always(String path, HttpHandler response) {
     cluster.next(path, Collections.nCopies(1000, response).toArray(HttpHandler[]::new));
+  }
+
+  @Test
+  void aFilterMovesOnFromANodeThatIsTooOldForIt() {
+    HttpHandler old = problem(400, "invalid-request", "query parameter \\\"filter\\\": unknown");
+    ViewQuery query = both.view("v").filter("key = ?", "a");
+    cluster.next(TOTALS, old, json(200, "{'items':[{'fields':{},'values':{'count':'3'}}]}"));
+    assertEquals(Map.of("count", "3"), query.totals().findFirst().orElseThrow().values());
+
+    always(TOTALS, old);
+    String detail = assertThrows(RefusedException.class, query::totals).detail();
+    assertTrue(detail.contains("too old") && detail.contains("filter"), detail);
   }
 
   @Test

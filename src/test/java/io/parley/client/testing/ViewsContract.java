@@ -3,7 +3,9 @@ package io.parley.client.testing;
 import static io.parley.client.testing.ClientContract.refused;
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.HOURS;
+import static java.time.temporal.ChronoUnit.MINUTES;
 import static java.time.temporal.ChronoUnit.MONTHS;
+import static java.time.temporal.ChronoUnit.WEEKS;
 import static java.time.temporal.ChronoUnit.YEARS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,6 +31,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.IsoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,6 +201,86 @@ public interface ViewsContract extends ClientContract {
                 .sum();
         assertEquals(number(total, "bits").intValueExact(), bits, total::toString);
       }
+    }
+  }
+
+  private View articles() {
+    AtomicBatch batch = client("n1").batch();
+    for (String sale :
+        List.of(
+            "'at':'2026-03-02T08:26:10Z','item':'Blue mug','n':6,'price':2.50",
+            "'at':'2026-03-02T08:27:00Z','item':'100% caf\\u00e9','n':2,'price':12.00",
+            "'at':'2026-03-09T09:00:00Z','item':'1000 pins\\u0027 or true','n':1,'price':80.00",
+            "'at':'2026-04-01T11:00:00Z','item':'Blue mug','n':-2,'price':2.50")) {
+      batch.append(client("n1").stream(name("usage.eu")), json("{" + sale + "}"), Codec.json());
+    }
+    batch.commit();
+    return define(
+        """
+        'time':'/at','computed':{'amount':'n * price'},'fields':{'item':'/item'},'text':['/item'],
+        'values':{'revenue':{'sum':'amount'}},'period':'week','since':'2026-W11'\
+        """);
+  }
+
+  private static List<String> revenues(Stream<ViewTotal> totals) {
+    return totals.map(total -> total.values().get("revenue")).toList();
+  }
+
+  @Test
+  default void filtersAndWordsSelectEntries() {
+    View view = articles();
+    assertEquals(List.of("-5.00"), revenues(view.filter("revenue < ?", -1).totals()));
+    assertEquals(
+        List.of("80.00"), revenues(view.filter("item = ?", "1000 pins' or true").totals()));
+    assertEquals(0, view.filter("item = ?", "x' or item <> 'x").entries().count());
+    String prefix = ViewQuery.escapeLike("100%") + "%";
+    assertEquals(List.of("24.00"), revenues(view.filter("item like ?", prefix).totals()));
+    ViewQuery both = view.filter("revenue > 50 or revenue < 0").filter("item like 'B%'");
+    assertEquals(List.of("-5.00"), revenues(both.totals()));
+    assertEquals(1, both.totals("item").findFirst().orElseThrow().entries().count());
+
+    assertEquals(List.of("24.00"), revenues(view.containing("CAFE").totals()));
+    assertEquals(2, view.containing("\"blue mug\"").containing("mu*").entries().count());
+    assertEquals(0, view.containing("cafe").containing("mug").entries().count());
+
+    assertEquals(List.of(), view.warnings());
+    assertEquals(1, view.where("item", "Blue*").warnings().size());
+    List<String> warnings = view.dryRunWarnings(definition("'fields':{'item':'/Item'}"));
+    assertTrue(warnings.get(0).contains("/item"), warnings::toString);
+    refused("invalid-request", () -> view.filter("revenu > 0").totals());
+    assertThrows(IllegalArgumentException.class, () -> view.containing(" "));
+  }
+
+  @Test
+  default void totalsAreRankedAndHaveWeeksAndQuarters() {
+    View view = articles();
+    assertEquals(
+        List.of("80.00", "24.00"), revenues(view.sortedBy("-revenue").limit(2).totals("item")));
+    ViewTotal least = view.sortedBy("revenue").limit(1).totals("item").findFirst().orElseThrow();
+    assertEquals(2, least.entries().count());
+    assertEquals(3, view.limit(3).entries().count());
+
+    assertEquals(List.of("15.00", "24.00", "80.00", "-5.00"), revenues(view.totals(MINUTES)));
+    assertEquals(
+        List.of("-5.00", "80.00", "39.00"), revenues(view.sortedBy("-start").totals(WEEKS)));
+    assertEquals(List.of("119.00", "-5.00"), revenues(view.totals(IsoFields.QUARTER_YEARS)));
+    assertThrows(IllegalArgumentException.class, () -> view.totals(ChronoUnit.DECADES));
+
+    assertEquals("excluded", view.period("2026-W10").state());
+    refused("invalid-request", () -> view.closePeriod("2026-W10"));
+    refused("invalid-request", () -> view.period("2026-Q1"));
+  }
+
+  @Test
+  default void aTotalLeadsToItsEntriesIfDaysStartWithinAnHour() {
+    for (String time : List.of("01:10", "04:10", "04:40", "05:10")) {
+      append("eu", "{'at':'2026-03-02T%s:00+01:00'}".formatted(time));
+    }
+    View view = define("'time':'/at','zone':'Europe/Berlin','periodStart':{'time':'04:30'}");
+    LocalDate day = LocalDate.of(2026, 3, 2);
+    for (ViewQuery query : List.of(view.from(day), view.to(day))) {
+      assertEquals(List.of(1L, 1L), query.totals(HOURS).map(one -> one.entries().count()).toList());
+      assertEquals(List.of(2L), query.totals(DAYS).map(one -> one.entries().count()).toList());
     }
   }
 
