@@ -1761,7 +1761,7 @@
         <parley.bench/>
         <!-- For retention and expiry: entries kept, appends at the first and the second reading, registers. -->
         <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
-        <!-- For metering, upgrade, views and statements: the number of events. -->
+        <!-- For metering, questions, upgrade, views and statements: the number of events. -->
         <parley.bench.events>1000000</parley.bench.events>
         <parley.bench.databases>H2,PostgreSQL</parley.bench.databases>
         <!-- For metering and upgrade; see src/docs/benchmarks.md. -->

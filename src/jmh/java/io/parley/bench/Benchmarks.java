@@ -1,6 +1,7 @@
 package io.parley.bench;
 
 import io.parley.bench.metering.Metering;
+import io.parley.bench.metering.Questions;
 import io.parley.bench.metering.Upgrade;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -54,6 +55,7 @@ public final class Benchmarks {
     ALL.put("bootstrap", new Bootstrap());
     ALL.put("export", ExportBenchmark::measure);
     ALL.put("metering", Metering::measure);
+    ALL.put("questions", Questions::measure);
     ALL.put("upgrade", Upgrade::measure);
     ALL.put("views", ViewBenchmark::measure);
     ALL.put("statements", StatementBenchmark::measure);

@@ -42,12 +42,16 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
 
   /** Returns once every node has the view. */
   void defineView() throws IOException, InterruptedException {
+    defineView("usage", UsageEvents.VIEW);
+  }
+
+  void defineView(String name, String definition) throws IOException, InterruptedException {
     server.sendUntilDone(
         server
-            .request(0, VIEW)
+            .request(0, "/views/" + name)
             .header("Content-Type", "application/json")
             .header("Parley-Nodes", Integer.toString(nodes))
-            .PUT(BodyPublishers.ofString(UsageEvents.VIEW)));
+            .PUT(BodyPublishers.ofString(definition)));
   }
 
   @Override
@@ -70,9 +74,13 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
   /** The count of the node that is furthest behind. */
   @Override
   public long counted() throws IOException, InterruptedException {
+    return counted("usage");
+  }
+
+  long counted(String name) throws IOException, InterruptedException {
     long least = Long.MAX_VALUE;
     for (int node = 0; node < nodes; node++) {
-      JsonObject view = view(node);
+      JsonObject view = get(node, "/views/" + name);
       if (view.getInt("rejected") + view.getInt("conflicts") + view.getInt("duplicates") > 0) {
         throw new AssertionError("The view has left events out: " + view);
       }
@@ -120,7 +128,7 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
     }
   }
 
-  private JsonObject get(int node, String path) throws IOException, InterruptedException {
+  JsonObject get(int node, String path) throws IOException, InterruptedException {
     return ServerNode.json(server.sendUntilDone(server.request(node, path)));
   }
 

@@ -69,7 +69,7 @@ final class PlainTable implements Target, AutoCloseable {
     execute("vacuum analyze events");
   }
 
-  private void execute(String sql) throws SQLException {
+  void execute(String sql) throws SQLException {
     try (Statement statement = connections.get(0).createStatement()) {
       statement.execute(sql);
     }
@@ -85,6 +85,18 @@ final class PlainTable implements Target, AutoCloseable {
       }
     }
     return totals;
+  }
+
+  /** The rows of a query with two columns, each as one text. */
+  List<String> pairs(String sql) throws SQLException {
+    List<String> pairs = new ArrayList<>();
+    try (Statement statement = connections.get(0).createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      while (row.next()) {
+        pairs.add(row.getString(1) + " " + row.getString(2));
+      }
+    }
+    return pairs;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.parley.bench.metering;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +13,10 @@ import java.util.TreeMap;
 /**
  * One month of CloudEvents of 254 bytes. Each is computed from its number and written over a
  * template, so the generator needs little time and no memory. Thread-safe.
+ *
+ * @param notes whether each event also has one of the {@link Notes}, which adds 51 bytes
  */
-record UsageEvents(int count) {
+record UsageEvents(int count, boolean notes) {
   static final int BATCH = 1000;
   static final String MONTH = "2026-01";
 
@@ -35,6 +38,10 @@ record UsageEvents(int count) {
           + "\"time\":\"2026-01-01T00:00:00.000Z\",\"partitionkey\":\"customer-0000\","
           + "\"data\":{\"model\":\"m0\",\"region\":\"r0\",\"user\":\"u00000\",\"tokens\":1000}}";
   private static final byte[] BYTES = TEMPLATE.getBytes(US_ASCII);
+  private static final byte[] WITH_NOTE =
+      TEMPLATE
+          .replace("}}", ",\"note\":\"" + Notes.text(new int[Notes.LENGTH]) + "\"}}")
+          .getBytes(US_ASCII);
   private static final int ID = after("\"id\":\"");
   private static final int DAY = after(MONTH + "-");
   private static final int KEY = after("customer-");
@@ -42,6 +49,8 @@ record UsageEvents(int count) {
   private static final int REGION = after("\"region\":\"r");
   private static final int USER = after("\"user\":\"u");
   private static final int TOKENS = after("\"tokens\":");
+
+  private static final int NOTE = TOKENS + "1000,\"note\":\"w".length();
 
   /** What a key has used in the month. */
   record Total(long calls, long tokens, long users) {}
@@ -57,6 +66,22 @@ record UsageEvents(int count) {
     }
   }
 
+  UsageEvents(int count) {
+    this(count, false);
+  }
+
+  private byte[] template() {
+    return notes ? WITH_NOTE : BYTES;
+  }
+
+  Instant time(int number) {
+    return Instant.parse(MONTH + "-01T00:00:00Z").plusMillis(millis(number));
+  }
+
+  private long millis(int number) {
+    return MONTH_MILLIS * number / count;
+  }
+
   private static int after(String text) {
     return TEMPLATE.indexOf(text) + text.length();
   }
@@ -67,9 +92,9 @@ record UsageEvents(int count) {
 
   /** A JSON array, which is the same each time that it is asked for. */
   byte[] batch(int number) {
-    byte[] json = new byte[BATCH * (BYTES.length + 1) + 1];
+    byte[] json = new byte[BATCH * (template().length + 1) + 1];
     for (int i = 0; i < BATCH; i++) {
-      int at = i * (BYTES.length + 1);
+      int at = i * (template().length + 1);
       json[at] = (byte) (i == 0 ? '[' : ',');
       write(number * BATCH + i, json, at + 1);
     }
@@ -78,7 +103,7 @@ record UsageEvents(int count) {
   }
 
   private void write(int number, byte[] json, int at) {
-    System.arraycopy(BYTES, 0, json, at, BYTES.length);
+    System.arraycopy(template(), 0, json, at, template().length);
     SplittableRandom random = new SplittableRandom(number);
     Usage usage = Usage.of(random);
     digits(json, at + KEY, 4, usage.key());
@@ -92,12 +117,18 @@ record UsageEvents(int count) {
         json[i] = (byte) Character.forDigit(random.nextInt() & 15, 16);
       }
     }
-    long millis = MONTH_MILLIS * number / count;
+    long millis = millis(number);
     digits(json, at + DAY, 2, 1 + millis / 86_400_000);
     digits(json, at + DAY + 3, 2, millis / 3_600_000 % 24);
     digits(json, at + DAY + 6, 2, millis / 60_000 % 60);
     digits(json, at + DAY + 9, 2, millis / 1000 % 60);
     digits(json, at + DAY + 12, 3, millis % 1000);
+    if (notes) {
+      int[] words = Notes.of(number);
+      for (int i = 0; i < words.length; i++) {
+        digits(json, at + NOTE + i * "w00000 ".length(), 5, words[i]);
+      }
+    }
   }
 
   private static void digits(byte[] json, int at, int width, long value) {
