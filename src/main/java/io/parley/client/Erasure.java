@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  *     key or as a field's value; see {@link Erasures#withMentions}
  * @param incompleteViews the views that could not be searched to the end, so that their counts may
  *     be too low
+ * @param copiesUnknown whether the entry had no body any more, so that equal entries could not be
+ *     recognised and may remain
  */
 public record Erasure(
     Instant time,
@@ -30,7 +32,8 @@ public record Erasure(
     List<String> skippedPatterns,
     Map<String, Long> unbilled,
     Map<String, Long> remaining,
-    List<String> incompleteViews) {
+    List<String> incompleteViews,
+    boolean copiesUnknown) {
   /** Copies the collections. */
   public Erasure {
     skippedStreams = List.copyOf(skippedStreams);
@@ -38,6 +41,30 @@ public record Erasure(
     unbilled = Map.copyOf(unbilled);
     remaining = Map.copyOf(remaining);
     incompleteViews = List.copyOf(incompleteViews);
+  }
+
+  /** An erasure whose copies are known. */
+  public Erasure(
+      Instant time,
+      String reason,
+      long entries,
+      boolean more,
+      List<String> skippedStreams,
+      List<String> skippedPatterns,
+      Map<String, Long> unbilled,
+      Map<String, Long> remaining,
+      List<String> incompleteViews) {
+    this(
+        time,
+        reason,
+        entries,
+        more,
+        skippedStreams,
+        skippedPatterns,
+        unbilled,
+        remaining,
+        incompleteViews,
+        false);
   }
 
   /** An erasure that concerns no view. */
@@ -76,7 +103,8 @@ public record Erasure(
         erasure.items("skippedPatterns").stream().map(Json::text).toList(),
         byView(erasure, "unbilled", "entries"),
         byView(erasure, "remaining", "count"),
-        erasure.texts("incompleteViews"));
+        erasure.texts("incompleteViews"),
+        erasure.isTrue("copiesUnknown"));
   }
 
   private static Map<String, Long> byView(JsonObject erasure, String list, String count) {

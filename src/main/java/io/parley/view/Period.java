@@ -48,7 +48,7 @@ public record Period(String name, long start, long end) {
       case QUARTER -> {
         TemporalAccessor parts = QUARTERS.parse(name);
         yield LocalDate.of(
-            parts.get(ChronoField.YEAR), 3 * parts.get(IsoFields.QUARTER_OF_YEAR), 1);
+            parts.get(ChronoField.YEAR), 3 * (int) parts.getLong(IsoFields.QUARTER_OF_YEAR), 1);
       }
     };
   }

@@ -69,7 +69,11 @@ public final class StatementMetrics {
                 .filter(one -> !one.isSealed())
                 .count())
         .register(registry);
-    addFates(periods.stream().map(one -> one.account().total()).toList());
+    addFates(
+        periods.stream()
+            .filter(one -> one.state() != PeriodStatus.State.EXCLUDED)
+            .map(one -> one.account().total())
+            .toList());
   }
 
   /** A sum is a lower bound while some period does not know its count. */

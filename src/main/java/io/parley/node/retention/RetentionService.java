@@ -1,5 +1,6 @@
 package io.parley.node.retention;
 
+import io.parley.archive.ArchiveException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.erasure.ErasedErrors;
@@ -162,12 +163,23 @@ public final class RetentionService {
   }
 
   private List<Found> withCopies(Entry header) {
-    // An archived entry is stable, so all its copies are here. Without any, its body is not needed.
-    if (header.header().identity() == null
-        || !mayHaveBody(header)
-        || (header.isArchived() && copies.candidates(header, Long.MAX_VALUE).isEmpty())) {
+    if (header.header().identity() == null || !mayHaveBody(header)) {
       return List.of(alone(header));
     }
+    try {
+      // Even without a copy in the log, its content names the rows of expired copies in tables.
+      return withEqualCopies(header);
+    } catch (ArchiveException e) {
+      // An archived entry is stable, so all its copies are here. Without any, the erasure need not
+      // wait.
+      if (header.isArchived() && copies.candidates(header, Long.MAX_VALUE).isEmpty()) {
+        return List.of(alone(header));
+      }
+      throw e;
+    }
+  }
+
+  private List<Found> withEqualCopies(Entry header) {
     return whole
         .entry(EntryRef.of(header), EntryFilter.ALL)
         .flatMap(EqualCopies::traceOf)

@@ -133,7 +133,9 @@ public final class ClosedTotals {
   /** Whether selected entries may have expired, or got lost at a site, before they were billed. */
   public boolean lacksUnbilled(ViewReader rows) {
     boolean overrun =
-        Overruns.since(ledger.views, ledger.view.name(), 0) > 0 || ledger.expiredBefore(chain) > 0;
+        Overruns.since(ledger.views, ledger.view.name(), 0) > 0
+            || ledger.expiredBefore(chain) > 0
+            || ledger.definition().since() != null;
     if (!hasSiteLosses() && !(overrun && ledger.expiredUpTo(selection.streams()) > 0)) {
       return false;
     }

@@ -159,9 +159,18 @@ public final class Statements implements StatementHolds {
    * {@link #books} does.
    */
   public Optional<ViewDefinition> billedDefinition(String name) {
-    return Views.hasStatements(name, parts.log())
-        ? catalog.chain(name).last().map(last -> last.heading().definition())
-        : Optional.empty();
+    return statementsOf(name).last().map(last -> last.heading().definition());
+  }
+
+  /** Also of a view that was deleted. */
+  private Chain statementsOf(String name) {
+    if (!Views.hasStatements(name, parts.log())) {
+      return Chain.EMPTY;
+    }
+    if (parts.views().ofStatements().isEmpty()) {
+      parts.views().findStatements();
+    }
+    return catalog.chain(name);
   }
 
   /**
@@ -179,11 +188,9 @@ public final class Statements implements StatementHolds {
             e);
       }
     }
-    if (Views.hasStatements(name, parts.log())) {
-      String obstacle = Catalog.obstacle(catalog.chain(name), definition);
-      if (obstacle != null) {
-        throw new MergeConflictException("view \"%s\": %s".formatted(name, obstacle));
-      }
+    String obstacle = Catalog.obstacle(statementsOf(name), definition);
+    if (obstacle != null) {
+      throw new MergeConflictException("view \"%s\": %s".formatted(name, obstacle));
     }
   }
 

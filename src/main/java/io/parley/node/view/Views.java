@@ -63,6 +63,7 @@ public final class Views {
   private volatile @Nullable List<Definition> known;
 
   private volatile Map<String, View> views = Map.of();
+  private volatile boolean findsStatements;
   private volatile Cleared cleared = new Cleared(null, RemovalSet.Erasures.NONE);
 
   /** The definitions for which the directory was last put in order. For {@link #advance} alone. */
@@ -199,6 +200,17 @@ public final class Views {
     return views.values().stream().filter(view -> !view.stored().equals(STATEMENTS)).toList();
   }
 
+  /**
+   * Makes {@link #ofStatements} exist from now on, so that those of a deleted view can be found.
+   */
+  public synchronized void findStatements() {
+    if (!findsStatements) {
+      findsStatements = true;
+      refresh();
+      cleared = new Cleared(null, RemovalSet.Erasures.NONE);
+    }
+  }
+
   /** The view over the entries of all statements. It exists while any view has periods. */
   public Optional<View> ofStatements() {
     refresh();
@@ -231,14 +243,14 @@ public final class Views {
 
   private synchronized List<Definition> refresh() {
     List<Definition> now = definitions.all();
-    if (!isSame(now, known)) {
+    if (!isSame(now, known) || (findsStatements && !views.containsKey(STATEMENTS.name()))) {
       Map<String, View> next = new LinkedHashMap<>();
       for (Definition one : now) {
         if (one.kind().equals(KIND)) {
           next.put(one.name(), viewOf(one));
         }
       }
-      if (next.values().stream().anyMatch(View::hasPeriods)) {
+      if (findsStatements || next.values().stream().anyMatch(View::hasPeriods)) {
         next.put(STATEMENTS.name(), viewOf(STATEMENTS));
       }
       views.values().stream().filter(view -> !next.containsValue(view)).forEach(View::retire);

@@ -15,6 +15,9 @@ final class Columns {
   /** The stored bytes, from which a row or a trace is decoded. */
   static final String CONTENT = "content";
 
+  /** The stored words of a row, which are needed when the row changes and is written again. */
+  static final String WORDS = "storedWords";
+
   /** The term that no other document has. */
   static final String NAME = "name";
 

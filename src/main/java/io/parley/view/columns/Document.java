@@ -74,7 +74,7 @@ public final class Document {
    * @param searchable whether a search finds the row
    */
   public void words(String joined, boolean searchable) {
-    fields.add(new StoredField(WordIndex.FIELD, joined));
+    fields.add(new StoredField(Columns.WORDS, joined));
     if (searchable) {
       fields.add(WordIndex.field(joined));
     }

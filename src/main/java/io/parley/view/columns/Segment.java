@@ -118,7 +118,7 @@ final class Segment {
 
   /** What {@link Document#words} has stored; null if nothing. */
   @Nullable String words(int doc) throws IOException {
-    return reader.storedFields().document(doc, Set.of(WordIndex.FIELD)).get(WordIndex.FIELD);
+    return reader.storedFields().document(doc, Set.of(Columns.WORDS)).get(Columns.WORDS);
   }
 
   TermsEnum names() throws IOException {

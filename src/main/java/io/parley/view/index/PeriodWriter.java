@@ -58,9 +58,11 @@ final class PeriodWriter {
       return;
     }
     long period = periodOf(row);
-    // No statement would ever release the trace of an excluded period.
-    if (!view.excludes(build.periodAt(period))
-        && !row.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY))) {
+    if (view.excludes(build.periodAt(period))) {
+      // No statement would ever release a trace, and retention has not waited for one.
+      boolean lost = fate != Fate.ERASED && row.status() == ViewRow.Status.COUNTED;
+      count(period, Trace.of(row, lost ? Fate.LOST : fate), 1);
+    } else if (!row.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY))) {
       Trace trace = Trace.of(row, fate);
       added.add(Documents.of(trace, Keys.traces(period), period));
       count(period, trace, 1);

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Indexes the words of rows with their positions, and finds them again. */
 public final class WordIndex {
-  /** The words are also stored, because a row that changes is written again. */
-  public static final String FIELD = "words";
+  private static final String FIELD = "words";
 
   private static final FieldType TYPE = new FieldType();
 

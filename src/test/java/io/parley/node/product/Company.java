@@ -69,7 +69,10 @@ final class Company implements AutoCloseable {
                         ChangingZone.ID,
                         setup.hasTime() ? "'time':'/time'," : "",
                         setup.hasGrace() ? "'grace':'2h'," : "")
-                + "'values':{'count':{'count':true},'amount':{'sum':'/amount'}}}");
+                + (setup.seed() % 2 == 0
+                    ? "'values':{'count':{'count':true},'amount':{'sum':'/amount'}}}"
+                    : "'computed':{'net':'amount * 3 - amount * 2'},'filter':'sale is not null','text':['/sale'],"
+                        + "'values':{'count':{'count':true},'amount':{'sum':'net'}}}"));
     hq = new Cluster(HQ, setup.nodes(), clock, setup.seed());
     hq.settings.put("parley.sinks.data-sources", "jdbc/dwh");
     hq.warehouse = failing(database);

@@ -43,7 +43,14 @@ final class StoredTexts {
   private void add(LeafReader segment) throws IOException {
     var stored = segment.storedFields();
     for (int doc = 0; doc < segment.maxDoc(); doc++) {
-      stored.document(doc).forEach(field -> add(field.binaryValue()));
+      stored
+          .document(doc)
+          .forEach(
+              field ->
+                  add(
+                      field.binaryValue() == null
+                          ? new BytesRef(field.stringValue())
+                          : field.binaryValue()));
     }
     for (FieldInfo field : segment.getFieldInfos()) {
       add(Terms.getTerms(segment, field.name).iterator());
