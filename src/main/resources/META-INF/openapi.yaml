@@ -7911,6 +7911,20 @@ components:
           type: string
           description: Else the payload
           format: byte
+        correction:
+          type: object
+          description: Only in a correction. It is empty once the body is gone. In a view's results, the payload is the replacement
+          properties:
+            reason: {type: string}
+            by: {type: string}
+            time: {$ref: '#/components/schemas/Time'}
+            void: {type: boolean}
+            corrects:
+              type: object
+              description: The event's own entry, in the cluster that has written the correction
+              properties:
+                origin: {type: string}
+                sequence: {type: integer, format: int64}
         stream:
           $ref: '#/components/schemas/StreamName'
         key:
@@ -9314,6 +9328,7 @@ components:
         duplicates: {type: integer, format: int64}
         conflicts: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
+        voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
         rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
         problem: {type: string, description: Why it is failing}
@@ -9331,6 +9346,7 @@ components:
         duplicates: {type: integer, format: int64}
         conflicts: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
+        voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
         rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
         problem: {type: string, description: Why it is failing}
@@ -9405,6 +9421,7 @@ components:
         repeated: {type: integer, format: int64, nullable: true, description: 'Another entry with the same identity and content has counted'}
         rejected: {type: integer, format: int64, nullable: true, description: 'The view cannot read them'}
         conflicts: {type: integer, format: int64, nullable: true, description: 'Another entry with the same identity and other content has counted'}
+        voided: {type: integer, format: int64, nullable: true, description: 'Voided or replaced by a correction. If such an entry was billed, it leaves `billed`, which is then negative in a supplement''s account'}
         erased: {type: integer, format: int64, nullable: true, description: 'Erased before a statement had read them'}
         lost: {type: integer, format: int64, nullable: true, description: 'Taken by a hard limit or a gap before they were billed'}
     SiteAccount:
@@ -9431,6 +9448,7 @@ components:
         state: {type: string, enum: [open, waiting, closed, excluded], description: '`excluded`: it is before the view''s `since`'}
         billed: {type: integer, format: int64, description: The entries in its statements}
         unbilled: {type: integer, format: int64, description: The counted entries that are in none of them}
+        credits: {type: integer, format: int64, description: 'The billed entries that corrections have voided, and that no statement has credited yet. `unbilled` includes them. Absent if there are none'}
         rejected: {type: integer, format: int64, description: Its entries that the view cannot read. One whose time is unreadable counts when it was appended}
         partial: {type: boolean, description: True if entries may have been lost before they could be billed}
         account: {$ref: '#/components/schemas/Account'}
@@ -9464,6 +9482,7 @@ components:
         missing: {type: array, items: {type: string}, description: The nodes and sites that had not reported when it was forced}
         partial: {type: boolean, description: True if entries may have expired before it was made}
         entries: {type: integer, format: int64}
+        credited: {type: integer, format: int64, description: 'The entries of earlier statements that it takes back. Counts and sums are less their values. Absent if there are none'}
         keys: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
         repeats: {type: integer, format: int64, description: The entries that it leaves out because another period has billed their identity in an entry that has expired}
@@ -9492,6 +9511,7 @@ components:
         stream: {$ref: '#/components/schemas/StreamName'}
         site: {type: string, nullable: true, description: Null for the cluster's own entries}
         entries: {type: integer, format: int64}
+        credited: {type: integer, format: int64, description: 'The entries of earlier statements that it takes back. Counts and sums are less their values. Absent if there are none'}
         fields: {type: object, additionalProperties: {type: string, nullable: true}}
         values: {$ref: '#/components/schemas/StatementValues'}
     StatementLog:
@@ -9537,6 +9557,7 @@ components:
         status: {type: string, enum: [final, provisional]}
         key: {type: string}
         entries: {type: integer, format: int64}
+        credited: {type: integer, format: int64, description: 'The entries of earlier statements that it takes back. Counts and sums are less their values. Absent if there are none'}
         values: {$ref: '#/components/schemas/StatementValues'}
         receipts:
           type: object
@@ -9546,6 +9567,7 @@ components:
             line: {type: string}
             seal: {type: string, description: Only if the statement is final}
         entryReceipts: {type: array, items: {type: string}, description: Only with `entries=true`}
+        creditReceipts: {type: array, items: {type: string}, description: 'With `entries=true`, the receipts of the credited entries'}
     StreamOrPattern:
       type: string
       description: A stream's name, or a pattern in which `*` is one token and a final `**` all remaining ones

@@ -1,16 +1,12 @@
 package io.parley.site;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.parley.head.KeyNames;
 import io.parley.merkle.Hash;
 import io.parley.merkle.InclusionProof;
 import io.parley.replica.CanonicalReader;
 import io.parley.replica.CanonicalWriter;
-import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
-import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.Originals;
@@ -20,14 +16,12 @@ import io.parley.tlog.SignedNote;
 import io.parley.tlog.TreeHead;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /** An entry of another cluster, with its proof under that cluster's signature. */
 public final class Original {
-  private static final int TAG = 1;
 
   private final Entry entry;
   private final long headSize;
@@ -115,7 +109,7 @@ public final class Original {
         entry.payload(),
         new EntryAttributes(
             its.key(),
-            identity(site, subject(entry)),
+            Originals.identity(site, Originals.subject(entry)),
             writer(site),
             its.fingerprint(),
             null,
@@ -124,7 +118,7 @@ public final class Original {
                 entry.origin(),
                 entry.sequence(),
                 entry.timestamp(),
-                time(entry),
+                Originals.time(entry),
                 skew,
                 proof)));
   }
@@ -132,40 +126,5 @@ public final class Original {
   /** The writer of a site's copies and erasures. No user's name has a colon. */
   public static String writer(String site) {
     return "site:" + site;
-  }
-
-  /**
-   * Is the same for an entry, a client's repeat of it, and what a fork's resolution makes of it.
-   */
-  public static Hash subject(Entry entry) {
-    Hash identity = entry.header().identity();
-    if (identity != null) {
-      return identity;
-    }
-    CopyNote first = firstWritten(entry);
-    return Hash.sha256(
-        new CanonicalWriter(TAG)
-            .text(first.origin().node())
-            .number(first.origin().incarnation())
-            .number(first.sequence())
-            .number(first.timestamp())
-            .toByteArray());
-  }
-
-  /** When an entry was first written, which is the {@link Provenance#time} of its copies. */
-  public static long time(Entry entry) {
-    return Math.max(0, firstWritten(entry).timestamp());
-  }
-
-  private static CopyNote firstWritten(Entry entry) {
-    CopyNote own = new CopyNote(entry.origin(), entry.sequence(), entry.timestamp());
-    return entry.attributes().copyOf() == null ? own : CopyNote.in(entry).orElse(own);
-  }
-
-  /** A copy's id, which no other site can produce. */
-  public static Identity identity(String site, Hash subject) {
-    byte[] hash = Hash.sha256(subject.bytes(), site.getBytes(UTF_8)).bytes();
-    return Identity.of(
-        Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(hash, 16)));
   }
 }

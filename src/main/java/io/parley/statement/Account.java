@@ -99,7 +99,7 @@ public record Account(Fates anywhere, SortedMap<String, Fates> bySite) {
   private static JsonObjectBuilder json(Fates fates) {
     JsonObjectBuilder json = Records.object();
     Stream.of(Fate.values())
-        .filter(fate -> fates.count(fate) > 0)
+        .filter(fate -> fates.count(fate) != 0)
         .forEach(fate -> json.add(fate.label(), fates.count(fate)));
     List<String> unknown =
         Stream.of(Fate.values()).filter(fate -> !fates.isKnown(fate)).map(Fate::label).toList();

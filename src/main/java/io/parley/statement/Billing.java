@@ -3,9 +3,12 @@ package io.parley.statement;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.statement.IdentityBlock.Listed;
+import io.parley.view.Correction;
+import io.parley.view.Fate;
 import io.parley.view.Period;
 import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Revision;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Identified;
 import io.parley.view.index.ViewRow.Status;
@@ -17,8 +20,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +61,7 @@ public final class Billing {
   private final Map<EntryRef, List<IdentityBlock>> identities = new HashMap<>();
   private final Map<EntryRef, Range> ranges = new HashMap<>();
   private @Nullable Period lastPeriod;
+  private Predicate<EntryRef> gone = entry -> false;
 
   /**
    * @param upTo rows beyond it are ignored
@@ -73,6 +79,12 @@ public final class Billing {
     this.upTo = upTo;
     this.lacking = lacking;
     this.source = source;
+  }
+
+  /** Tells it which entries have no body any more. */
+  Billing knowing(Predicate<EntryRef> withoutBody) {
+    gone = withoutBody;
+    return this;
   }
 
   /** Whether a statement of the row's period has read it. */
@@ -97,6 +109,77 @@ public final class Billing {
    * @param copies all rows of the view with its identity. May be empty if there is no other
    */
   public Verdict judge(ViewRow row, List<ViewRow> copies) {
+    return judge(row, copies, upTo);
+  }
+
+  /** What the statement that has read a row has made of it, whatever corrections have followed. */
+  public Status statusWhenRead(ViewRow row, List<ViewRow> copies) {
+    return judge(row, copies, readerOf(row).map(one -> one.summary().cursor()).orElse(upTo))
+        .status();
+  }
+
+  /**
+   * Whether the next statement of the row's period is the first to see a correction of it, after
+   * another has read it.
+   */
+  public boolean isNewlyVoided(ViewRow row) {
+    return row.isVoidedAt(upTo) && isRead(row) && !row.isVoidedAt(chain.cursor(periodOf(row)));
+  }
+
+  private Optional<Statement> readerOf(ViewRow row) {
+    return chain.of(periodOf(row)).stream().filter(one -> isReadBy(one, row)).findFirst();
+  }
+
+  private Verdict judge(ViewRow row, List<ViewRow> copies, VersionVector corrections) {
+    Verdict verdict =
+        row.status() == Status.CORRECTION
+            ? new Verdict(Status.CORRECTION, false, false)
+            : judgeCopies(row, copies);
+    if (verdict.status() != Status.DUPLICATE
+        && verdict.status() != Status.CORRECTION
+        && row.isVoidedAt(corrections)) {
+      return new Verdict(Status.VOIDED, verdict.fixed(), false);
+    }
+    return verdict.status() != Status.REJECTED && lacksCredit(row)
+        ? new Verdict(Status.CONFLICT, true, false)
+        : verdict;
+  }
+
+  /**
+   * Whether a row corrects an entry that may be billed, and that was gone before it could be
+   * credited.
+   */
+  private boolean lacksCredit(ViewRow row) {
+    Revision revision = row.revision();
+    Correction correction = row.correction();
+    // A view that was built again has forgotten what it had matched, but the statement knows.
+    if (revision == null
+        || correction == null
+        || !correction.first()
+        || revision.matched()
+        || readerOf(row)
+            .filter(one -> !one.summary().account().total().mayHave(Fate.CONFLICT))
+            .isPresent()) {
+      return false;
+    }
+    EntryRef original = correction.original();
+    for (Statement one : lacking) {
+      boolean listed =
+          IdentityBlock.find(identities(one), revision.event()).stream()
+              .map(Listed::sighting)
+              .anyMatch(its -> its == null || correction.covers(its));
+      if (listed
+          || (original != null
+              && original.isCoveredBy(one.summary().cursor())
+              && gone.test(original))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** As {@link #judge}, but as if there were no corrections. */
+  Verdict judgeCopies(ViewRow row, List<ViewRow> copies) {
     Status alone = row.reading().rejection() == null ? Status.COUNTED : Status.REJECTED;
     Key identity = row.identity();
     Identified identified = row.identified();

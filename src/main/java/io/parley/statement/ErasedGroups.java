@@ -170,6 +170,14 @@ public final class ErasedGroups {
     return true;
   }
 
+  /**
+   * Whether totals must leave a credit out, because the erasure of its key hides what it takes
+   * back.
+   */
+  public boolean hasCredit(Cell credit) {
+    return coversKey(erasures, credit, opened);
+  }
+
   /** Whether a group that was left out may also have had entries that were not erased. */
   public boolean mayHideTooMuch() {
     return hidesTooMuch;

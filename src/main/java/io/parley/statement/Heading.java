@@ -28,6 +28,9 @@ public record Heading(
    */
   public static final int LENIENT_RULES = 3;
 
+  /** As the {@link #LENIENT_RULES}, for a period that a correction concerns. */
+  public static final int CORRECTION_RULES = 4;
+
   /** The first protocol version whose nodes can read statements with the {@link #REUSE_RULES}. */
   public static final int REUSE_SINCE = 17;
 
@@ -42,7 +45,7 @@ public record Heading(
 
   /** Raises the rules to those that the definition needs. */
   public Heading {
-    rules = definition.usesLaterMembers() ? LENIENT_RULES : rules;
+    rules = definition.usesLaterMembers() ? Math.max(rules, LENIENT_RULES) : rules;
   }
 
   public Heading(String view, ViewDefinition definition, Period period, int number) {
@@ -78,7 +81,7 @@ public record Heading(
     long reading =
         json.containsKey(READING) ? Records.number(json, READING) : ViewDefinition.STRICT_RULES;
     if (rules < FIRST_RULES
-        || rules > LENIENT_RULES
+        || rules > CORRECTION_RULES
         || reading < ViewDefinition.STRICT_RULES
         || reading > ViewDefinition.LENIENT_RULES) {
       throw new IllegalArgumentException("the statement follows the rules of a later release");

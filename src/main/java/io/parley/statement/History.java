@@ -1,6 +1,7 @@
 package io.parley.statement;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.PeriodRows;
@@ -11,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A view's statements, and what it takes to compare rows with them.
@@ -28,6 +29,11 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
 
     /** How many entries of a {@link Tally#keyOf key} a statement has billed. */
     long entriesOf(Statement statement, String key);
+
+    /** Whether an entry without an identity has lost its body. No statement lists such an entry. */
+    default boolean isGoneUnlisted(EntryRef entry) {
+      return false;
+    }
   }
 
   /** Some rows, which can be read more than once. */
@@ -42,16 +48,17 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
   public Billing billing(Chunks rows, VersionVector upTo) {
     AtomicReference<IdentitySet> known = new AtomicReference<>();
     return new Billing(
-        view,
-        chain,
-        upTo,
-        lacking,
-        statement -> {
-          if (known.get() == null) {
-            known.set(identitiesOf(rows));
-          }
-          return source.identitiesAmong(statement, Objects.requireNonNull(known.get()));
-        });
+            view,
+            chain,
+            upTo,
+            lacking,
+            statement -> {
+              if (known.get() == null) {
+                known.set(identitiesOf(rows));
+              }
+              return source.identitiesAmong(statement, Objects.requireNonNull(known.get()));
+            })
+        .knowing(source::isGoneUnlisted);
   }
 
   private IdentitySet identitiesOf(Chunks rows) {
@@ -59,8 +66,8 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
     rows.forEach(
         chunk ->
             chunk.stream()
-                .filter(this::mayBeListed)
-                .flatMap(row -> Stream.ofNullable(row.identity()))
+                .filter(row -> row.correction() != null || mayBeListed(row))
+                .map(ViewRow::event)
                 .forEach(identities::add));
     return identities;
   }
@@ -119,6 +126,47 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
                       billing.judge(row, copies.getOrDefault(row.identity(), List.of())).status()
                           == Status.COUNTED)
               .forEach(action);
+        });
+  }
+
+  /** Those of the wanted rows that a statement has credited. */
+  public void forEachCredited(
+      PeriodRows rows, Statement statement, Predicate<ViewRow> wanted, Consumer<ViewRow> action) {
+    if (statement.summary().figures().credited() > 0) {
+      new History(view, chain.before(statement), lacking, source)
+          .forEachVoided(
+              rows,
+              statement.period(),
+              statement.summary().cursor(),
+              (row, before) -> {
+                if (before == Status.COUNTED && wanted.test(row)) {
+                  action.accept(row);
+                }
+              });
+    }
+  }
+
+  /**
+   * Reads the rows that the period's statements have read, and that corrections have voided since.
+   *
+   * @param action also gets what a statement has made of the row
+   */
+  void forEachVoided(
+      PeriodRows rows, Period period, VersionVector upTo, BiConsumer<ViewRow, Status> action) {
+    if (chain.of(period).isEmpty() || chain.cursor(period).covers(rows.corrections(period))) {
+      return;
+    }
+    Chunks chunks = each -> rows.forEachRevised(period, each);
+    Billing billing = billing(chunks, upTo);
+    chunks.forEach(
+        chunk -> {
+          Map<Key, List<ViewRow>> copies = rows.copies(chunk);
+          for (ViewRow row : chunk) {
+            if (row.status() != Status.CORRECTION && billing.isNewlyVoided(row)) {
+              action.accept(
+                  row, billing.statusWhenRead(row, copies.getOrDefault(row.identity(), List.of())));
+            }
+          }
         });
   }
 }

@@ -7,7 +7,6 @@ import io.parley.view.ViewLimits;
 import io.parley.view.index.Cell;
 import io.parley.view.index.Sums;
 import io.parley.view.index.ViewRow;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,8 @@ final class KeyTally {
   /** So many characters take the memory of one group. */
   private static final int CHARS_IN_A_GROUP = 256;
 
-  private record Dimensions(String stream, @Nullable String site, List<List<String>> fields) {
+  private record Dimensions(
+      boolean credit, String stream, @Nullable String site, List<List<String>> fields) {
     int weight() {
       return 1
           + fields.stream().flatMap(List::stream).mapToInt(text -> 24 + text.length()).sum()
@@ -78,18 +78,28 @@ final class KeyTally {
     return 1 + groupsWeight + (int) (bytes / GROUP_BYTES);
   }
 
-  void add(ViewRow row) {
-    group(row.stream(), row.site(), row.reading().fields()).add(row);
+  /** Adds a row that the statement credits. */
+  void credit(ViewRow row) {
+    addToGroup(true, row);
+  }
+
+  private void addToGroup(boolean credit, ViewRow row) {
+    group(credit, row.stream(), row.site(), row.reading().fields()).add(row);
     if (detail == Detail.FIELDS && groups.size() > MAX_GROUPS) {
       dropFields();
     }
+  }
+
+  void add(ViewRow row) {
+    addToGroup(false, row);
     distinct.forEach((index, seen) -> row.reading().values().get(index).forEach(seen::add));
     distinct.values().removeIf(seen -> seen.size() > ViewLimits.DISTINCT);
   }
 
-  private Sums group(String stream, @Nullable String site, List<List<String>> fields) {
+  private Sums group(
+      boolean credit, String stream, @Nullable String site, List<List<String>> fields) {
     return groups.computeIfAbsent(
-        new Dimensions(stream, site, detail == Detail.FIELDS ? fields : List.of()),
+        new Dimensions(credit, stream, site, detail == Detail.FIELDS ? fields : List.of()),
         first -> {
           groupsWeight += first.weight();
           return new Sums(view.values());
@@ -102,7 +112,9 @@ final class KeyTally {
     groupsWeight = 0;
     detail = Detail.STREAMS;
     before.forEach(
-        (dimensions, sums) -> group(dimensions.stream(), dimensions.site(), List.of()).add(sums));
+        (dimensions, sums) ->
+            group(dimensions.credit(), dimensions.stream(), dimensions.site(), List.of())
+                .add(sums));
   }
 
   void addEarlier(ViewRow row) {
@@ -115,28 +127,30 @@ final class KeyTally {
    */
   Line line(long billed) {
     Sums all = new Sums(view.values());
-    groups.values().forEach(all::add);
-    List<@Nullable String> values = new ArrayList<>();
-    for (int i = 0; i < view.values().size(); i++) {
-      TextSet seen = earlier < billed ? null : distinct.get(i);
-      values.add(seen == null ? all.text(i) : Integer.toString(seen.remaining()));
+    Sums credits = new Sums(view.values());
+    addTo(all, credits);
+    List<@Nullable String> values = Sums.net(view.values(), all, credits);
+    if (earlier >= billed) {
+      distinct.forEach((index, seen) -> values.set(index, Integer.toString(seen.remaining())));
     }
-    Line line = new Line(key, all.count(), values, detail, cells());
+    Line line =
+        new Line(key, all.count(), values, detail, cells(false), credits.count(), cells(true));
     if (detail == Detail.FIELDS && isTooLarge(line)) {
       dropFields();
-      line = new Line(key, all.count(), values, detail, cells());
+      line = new Line(key, all.count(), values, detail, cells(false), credits.count(), cells(true));
     }
     return detail == Detail.STREAMS && isTooLarge(line)
-        ? new Line(key, all.count(), values, Detail.NONE, List.of())
+        ? new Line(key, all.count(), values, Detail.NONE, List.of(), credits.count(), List.of())
         : line;
   }
 
-  void addTo(Sums total) {
-    groups.values().forEach(total::add);
+  void addTo(Sums billed, Sums credited) {
+    groups.forEach((dimensions, sums) -> (dimensions.credit() ? credited : billed).add(sums));
   }
 
-  private List<Cell> cells() {
+  private List<Cell> cells(boolean credit) {
     return groups.entrySet().stream()
+        .filter(group -> group.getKey().credit() == credit)
         .sorted(Comparator.comparing(group -> group.getKey().sortKey()))
         .map(
             one ->

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,19 @@ import org.jspecify.annotations.Nullable;
  * @param key null for the entries without one
  * @param values in a supplement, {@code unique} counts only new values. It is null if that count is
  *     unknown
+ * @param entries those that it bills
  * @param groups the same entries again, without {@code unique}. Each is in one group
+ * @param credited the entries of earlier statements that it takes back; see {@link Sums#net}
+ * @param credits the groups of those
  */
 public record Line(
     @Nullable String key,
     long entries,
     List<@Nullable String> values,
     Detail detail,
-    List<Cell> groups) {
+    List<Cell> groups,
+    long credited,
+    List<Cell> credits) {
 
   /** What the groups tell apart. A key with too many groups gets less detail. */
   public enum Detail {
@@ -42,14 +48,22 @@ public record Line(
 
   /** The members that do not depend on the statement. */
   public JsonObjectBuilder json(ViewDefinition view) {
+    JsonObjectBuilder json =
+        Records.object()
+            .add("key", Records.value(key))
+            .add("entries", entries)
+            .add("values", Records.values(view.values(), values))
+            .add("detail", detail.name().toLowerCase(Locale.ROOT))
+            .add("groups", json(view, groups));
+    return credited == 0
+        ? json
+        : json.add("credited", credited).add("credits", json(view, credits));
+  }
+
+  private static JsonArrayBuilder json(ViewDefinition view, List<Cell> groups) {
     JsonArrayBuilder all = Records.array();
     groups.forEach(group -> all.add(json(view, group)));
-    return Records.object()
-        .add("key", Records.value(key))
-        .add("entries", entries)
-        .add("values", Records.values(view.values(), values))
-        .add("detail", detail.name().toLowerCase(Locale.ROOT))
-        .add("groups", all);
+    return all;
   }
 
   private static JsonObjectBuilder json(ViewDefinition view, Cell group) {
@@ -82,12 +96,18 @@ public record Line(
   }
 
   /**
-   * The streams that a line bills; none if it has no groups. Call it within {@link Records#read}.
+   * The streams that a line bills or credits; none if it has no groups. Call it within {@link
+   * Records#read}.
    */
   public static List<String> streams(JsonObject json) {
-    return Records.member(json, "groups")
-        .asJsonArray()
-        .getValuesAs((JsonObject group) -> Records.name(group, "stream"));
+    return Stream.of(Records.member(json, "groups"), credits(json))
+        .flatMap(groups -> groups.asJsonArray().stream())
+        .map(group -> Records.name(group.asJsonObject(), "stream"))
+        .toList();
+  }
+
+  private static JsonValue credits(JsonObject json) {
+    return json.getOrDefault("credits", JsonValue.EMPTY_JSON_ARRAY);
   }
 
   /** Call it within {@link Records#read}. */
@@ -100,6 +120,10 @@ public record Line(
         Records.values(view.values(), Records.member(json, "values")),
         detail,
         Records.member(json, "groups")
+            .asJsonArray()
+            .getValuesAs((JsonObject group) -> group(view, key, detail, group)),
+        json.containsKey("credited") ? Records.number(json, "credited") : 0,
+        credits(json)
             .asJsonArray()
             .getValuesAs((JsonObject group) -> group(view, key, detail, group)));
   }

@@ -131,7 +131,7 @@ public final class Reconciliation {
             if (!row.copied() && !its && billing.isRead(row)) {
               continue;
             }
-            billed[0] += its && billing.judge(row, copies).status() == Status.COUNTED ? 1 : 0;
+            billed[0] += its && billing.statusWhenRead(row, copies) == Status.COUNTED ? 1 : 0;
             // Two rows that both count are no rivals, so an id that is reused daily costs little.
             collect(billing, row, copies, pins);
             copies.stream()
@@ -149,7 +149,7 @@ public final class Reconciliation {
   private void collect(
       Billing billing, ViewRow row, List<ViewRow> copies, Map<EntryRef, ViewRow> pins) {
     if (row.ref().isCoveredBy(upTo) && !pins.containsKey(row.ref())) {
-      Billing.Verdict verdict = billing.judge(row, copies);
+      Billing.Verdict verdict = billing.judgeCopies(row, copies);
       boolean counts = verdict.status() == Status.COUNTED && row.status() == Status.COUNTED;
       if (verdict.fixed() && !counts && row.identity() != null && isListed(row)) {
         pins.put(row.ref(), row.with(verdict.status(), row.copied()));

@@ -56,11 +56,13 @@ public record Summary(
   /**
    * What all lines add up to.
    *
+   * @param entries those that it bills
    * @param keys the number of lines
    * @param rejected the entries of the period so far that the view cannot read
    * @param repeats those that it leaves out because another period has billed an expired copy
    * @param earliest the least timestamp of a billed entry; the opening's if there is none
    * @param values {@code unique} is null, because keys may share values
+   * @param credited the entries of earlier statements that it takes back
    */
   public record Figures(
       long entries,
@@ -68,7 +70,19 @@ public record Summary(
       long rejected,
       long repeats,
       long earliest,
-      List<@Nullable String> values) {}
+      List<@Nullable String> values,
+      long credited) {
+    /** Of a statement without credits. */
+    public Figures(
+        long entries,
+        long keys,
+        long rejected,
+        long repeats,
+        long earliest,
+        List<@Nullable String> values) {
+      this(entries, keys, rejected, repeats, earliest, values, 0);
+    }
+  }
 
   /** As in the member {@code statement} of its entries. */
   public String id() {
@@ -94,26 +108,28 @@ public record Summary(
     if (erasers != null) {
       erasers.asMap().forEach((origin, version) -> versions.add(origin.toString(), version));
     }
-    return Records.of(Records.SUMMARY, id())
-        .addAll(heading.json())
-        .add("serial", serial)
-        .add("previous", Records.value(previous == null ? null : previous.toString()))
-        .add("logs", all)
-        .add("erasers", versions)
-        .add("entries", figures.entries())
-        .add("keys", figures.keys())
-        .add("rejected", figures.rejected())
-        .add("repeats", figures.repeats())
-        .add("account", account.json())
-        .add("earliest", EventTime.instant(figures.earliest()).toString())
-        .add("values", Records.values(heading.definition().values(), figures.values()))
-        .add("opened", EventTime.instant(place.opened()).toString())
-        .add("linesAfter", place.linesAfter())
-        .add("hash", place.hash().hex())
-        .add("forced", forced)
-        .add("missing", Records.strings(missing))
-        .add("partial", partial)
-        .add("by", Records.value(by));
+    JsonObjectBuilder json =
+        Records.of(Records.SUMMARY, id())
+            .addAll(heading.json())
+            .add("serial", serial)
+            .add("previous", Records.value(previous == null ? null : previous.toString()))
+            .add("logs", all)
+            .add("erasers", versions)
+            .add("entries", figures.entries())
+            .add("keys", figures.keys())
+            .add("rejected", figures.rejected())
+            .add("repeats", figures.repeats())
+            .add("account", account.json())
+            .add("earliest", EventTime.instant(figures.earliest()).toString())
+            .add("values", Records.values(heading.definition().values(), figures.values()))
+            .add("opened", EventTime.instant(place.opened()).toString())
+            .add("linesAfter", place.linesAfter())
+            .add("hash", place.hash().hex())
+            .add("forced", forced)
+            .add("missing", Records.strings(missing))
+            .add("partial", partial)
+            .add("by", Records.value(by));
+    return figures.credited() == 0 ? json : json.add("credited", figures.credited());
   }
 
   /** Call it within {@link Records#read}. */
@@ -137,7 +153,8 @@ public record Summary(
             Records.number(json, "rejected"),
             json.containsKey("repeats") ? Records.number(json, "repeats") : 0,
             time(json, "earliest"),
-            Records.values(heading.definition().values(), Records.member(json, "values"))),
+            Records.values(heading.definition().values(), Records.member(json, "values")),
+            json.containsKey("credited") ? Records.number(json, "credited") : 0),
         json.get("account") instanceof JsonObject account
             ? Account.parse(account)
             : Account.ofBilled(Records.number(json, "entries"), json.getBoolean("partial", false)),

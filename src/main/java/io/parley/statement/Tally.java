@@ -6,6 +6,7 @@ import io.parley.view.index.ViewRow;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,15 @@ public final class Tally {
 
   /** Adds a row that the statement bills. */
   public void add(ViewRow row) {
+    change(row, KeyTally::add);
+  }
+
+  /** Adds a row that an earlier statement has billed, and that this one credits. */
+  public void credit(ViewRow row) {
+    change(row, KeyTally::credit);
+  }
+
+  private void change(ViewRow row, BiConsumer<KeyTally, ViewRow> change) {
     String key = keyOf(row);
     if ((after != null && key.compareTo(after) <= 0)
         || (dropped != null && key.compareTo(dropped) >= 0)) {
@@ -58,7 +68,7 @@ public final class Tally {
     } else {
       weight -= tally.weight();
     }
-    tally.add(row);
+    change.accept(tally, row);
     weight += tally.weight();
     while (keys.size() > maxKeys || (weight > MAX_GROUPS && keys.size() > 1)) {
       Map.Entry<String, KeyTally> last = keys.pollLastEntry();
@@ -90,8 +100,8 @@ public final class Tally {
   }
 
   /** Adds what its lines hold. */
-  public void addTo(Sums total) {
-    keys.values().forEach(tally -> tally.addTo(total));
+  public void addTo(Sums billed, Sums credited) {
+    keys.values().forEach(tally -> tally.addTo(billed, credited));
   }
 
   /** The last key of this pass; null if none follows it. */

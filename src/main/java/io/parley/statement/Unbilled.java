@@ -14,6 +14,7 @@ import io.parley.view.rows.Key;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,9 @@ public final class Unbilled {
    * What a pass has found.
    *
    * @param repeats the rows that repeat an entry of another period's statement, which is gone
+   * @param credits the billed rows that corrections have voided since
    */
-  public record Found(Account account, long repeats) {}
+  public record Found(Account account, long repeats, long credits) {}
 
   /** The lines are made as they are consumed. */
   public record Pass(Tally tally, Stream<Line> lines, Found found) {}
@@ -59,10 +61,30 @@ public final class Unbilled {
 
   /** Gives an observer the rows that count, and accounts for all others. */
   public Found forEach(Observer observer) {
+    return forEach(observer, row -> {});
+  }
+
+  /** As {@link #forEach(Observer)}, and gives another the rows that the statement credits. */
+  public Found forEach(Observer observer, Consumer<ViewRow> credits) {
     Account gone = traces();
     Account.Builder account = new Account.Builder().add(gone);
     Scan scan = new Scan(account, observer);
     chunks.forEach(scan::add);
+    long[] credited = {0};
+    history.forEachVoided(
+        rows,
+        period,
+        upTo,
+        (row, before) -> {
+          if (before != Status.DUPLICATE) {
+            Fate was = before == Status.COUNTED ? Fate.BILLED : before.fate();
+            account.add(row.site(), Fates.of(was, -1).plus(Fates.of(Fate.VOIDED, 1)));
+          }
+          if (before == Status.COUNTED) {
+            credited[0]++;
+            credits.accept(row);
+          }
+        });
     Account now = traces();
     if (!now.equals(gone)) {
       // A row that has left meanwhile may or may not have been passed.
@@ -71,7 +93,7 @@ public final class Unbilled {
         account.addAnywhere(Fates.unknown(Fate.LOST));
       }
     }
-    return new Found(account.build(), scan.repeats);
+    return new Found(account.build(), scan.repeats, credited[0]);
   }
 
   private Account traces() {
@@ -109,7 +131,9 @@ public final class Unbilled {
         if (billing.isNew(row)) {
           List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
           Billing.Verdict verdict = billing.judge(row, copies);
-          account.add(row.site(), Fates.of(verdict.status().fate(), 1));
+          if (verdict.status() != Status.CORRECTION) {
+            account.add(row.site(), Fates.of(verdict.status().fate(), 1));
+          }
           repeats += verdict.elsewhere() ? 1 : 0;
           if (verdict.status() == Status.COUNTED) {
             requireSameCopies(row, copies);
@@ -158,18 +182,20 @@ public final class Unbilled {
             (row, rules) -> {
               observer.accept(row, rules);
               tally.add(row);
-            });
+            },
+            tally::credit);
     if (earlier.isEmpty()
         || view.values().stream().noneMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
       return new Pass(tally, tally.lines(key -> 0), found);
     }
     long[] present = {0};
+    Billing voided = history.billing(action -> rows.forEachRevised(period, action), upTo);
     rows.forEach(
         period,
         null,
         chunk ->
             chunk.stream()
-                .filter(row -> row.status() == Status.COUNTED && row.ref().isCoveredBy(base))
+                .filter(row -> row.ref().isCoveredBy(base) && wasBilled(row, voided))
                 .forEach(
                     row -> {
                       present[0]++;
@@ -187,5 +213,14 @@ public final class Unbilled {
                         .mapToLong(one -> history.source().entriesOf(one, key))
                         .sum()),
         found);
+  }
+
+  private boolean wasBilled(ViewRow row, Billing voided) {
+    if (row.status() != Status.VOIDED) {
+      return row.status() == Status.COUNTED;
+    }
+    List<ViewRow> alone = List.of(row);
+    return voided.statusWhenRead(row, rows.copies(alone).getOrDefault(row.identity(), List.of()))
+        == Status.COUNTED;
   }
 }

@@ -57,12 +57,23 @@ public final class EntryReader {
   }
 
   /**
-   * Reads an entry of the view's streams that has a body.
+   * Reads an entry of the view's streams that has a body. Of a correction, it reads the
+   * replacement.
    *
-   * @return empty if it does not meet the view's conditions, or is part of a statement that only a
-   *     wildcard has selected
+   * @return empty if it is a void, does not meet the view's conditions, or is part of a statement
+   *     that only a wildcard has selected
    */
   public Optional<Reading> read(Entry entry) {
+    return event(entry).flatMap(this::readEvent);
+  }
+
+  /** The entry itself, or what it replaces its event by. */
+  public static Optional<Entry> event(Entry entry) {
+    Optional<Correction> correction = Correction.in(entry);
+    return correction.isEmpty() ? Optional.of(entry) : correction.get().replacement(entry);
+  }
+
+  private Optional<Reading> readEvent(Entry entry) {
     boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
     if (readsStatements
         ? StatementStreams.isForged(entry.stream(), entry.attributes().writer())

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What has become of an entry in a view's period. Each entry has exactly one fate. */
 public enum Fate {
-  /** It is in a statement, whatever has happened to it since. */
+  /** It is in a statement, and no correction has voided it since. */
   BILLED,
   /** It counts, and is in no statement yet. */
   UNBILLED,
@@ -14,6 +14,10 @@ public enum Fate {
   REJECTED,
   /** Another entry with its identity, but other content, has counted. */
   CONFLICT,
+  /**
+   * A correction has voided or replaced it. If it was billed, a statement has credited it, or will.
+   */
+  VOIDED,
   /** It was erased before a statement had read it. */
   ERASED,
   /** A hard limit or a gap took it before it was billed. */

@@ -44,7 +44,7 @@ public final class Fates {
 
   /** Whether any entry has this fate, or may have it. */
   public boolean mayHave(Fate fate) {
-    return count(fate) > 0 || !isKnown(fate);
+    return count(fate) != 0 || !isKnown(fate);
   }
 
   /** The number of all entries; empty if any count is unknown. */

@@ -52,6 +52,11 @@ public record Measure(
       };
     }
 
+    /** Whether totals can take an entry back out of it. */
+    public boolean canBeCredited() {
+      return this == COUNT || this == SUM || this == AVG;
+    }
+
     /** An empty one. */
     public Aggregate aggregate() {
       return switch (this) {

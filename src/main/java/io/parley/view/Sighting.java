@@ -30,12 +30,7 @@ public record Sighting(long event, int content, int writer, long appended) {
 
   /** For an entry with a body. */
   public static Sighting of(ViewDefinition view, Entry entry, Reading reading) {
-    CanonicalWriter content = new CanonicalWriter(1).text(entry.attributes().key());
-    Hash fingerprint = entry.attributes().fingerprint();
-    long hash =
-        fingerprint == null
-            ? bits(content.text(entry.mediaType()).toByteArray(), entry.payload())
-            : bits(content.text(null).toByteArray(), fingerprint.bytes());
+    long hash = contentOf(entry);
     Provenance from = entry.attributes().from();
     return new Sighting(
         // An entry that the view cannot read describes no event, so it stands in no event's way.
@@ -43,6 +38,14 @@ public record Sighting(long event, int content, int writer, long appended) {
         (int) hash,
         (from == null ? entry.origin().node() : from.origin().toString()).hashCode(),
         EntryReader.appended(entry));
+  }
+
+  static long contentOf(Entry entry) {
+    CanonicalWriter content = new CanonicalWriter(1).text(entry.attributes().key());
+    Hash fingerprint = entry.attributes().fingerprint();
+    return fingerprint == null
+        ? bits(content.text(entry.mediaType()).toByteArray(), entry.payload())
+        : bits(content.text(null).toByteArray(), fingerprint.bytes());
   }
 
   /**

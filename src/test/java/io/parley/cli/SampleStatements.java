@@ -150,7 +150,7 @@ public final class SampleStatements {
       digests.writeBytes(entry.digest().bytes());
     }
     Sums total = new Sums(VIEW.values());
-    tally.addTo(total);
+    tally.addTo(total, new Sums(VIEW.values()));
     own(
         new Summary(
                 heading,

@@ -67,7 +67,7 @@ class HeadingTest {
             .getMessage()
             .contains("later release"));
     assertTrue(
-        assertThrows(IllegalArgumentException.class, () -> parse(",\"rules of a later release\":4"))
+        assertThrows(IllegalArgumentException.class, () -> parse(",\"rules of a later release\":5"))
             .getMessage()
             .contains("later release"));
   }

@@ -14,8 +14,11 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
+import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.Original;
+import io.parley.view.CorrectionBody;
+import io.parley.view.EntryReader;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +53,27 @@ public final class EntryJson {
         : Json.bytes(fields);
   }
 
+  /** An item of a view. For a correction, it has the replacement in place of the payload. */
+  public static byte[] ofEvent(Entry entry, JsonObjectBuilder json) {
+    Entry event = EntryReader.event(entry).orElse(entry);
+    JsonObjectBuilder fields =
+        withoutPayload(entry, false, json)
+            .add("mediaType", event.mediaType())
+            .add("size", event.header().size());
+    return event.hasBody()
+        ? Payloads.object(fields, event.mediaType(), event.payload())
+        : Json.bytes(fields);
+  }
+
+  private static JsonObjectBuilder correction(Entry entry, CorrectionBody body) {
+    return Json.object()
+        .add("reason", body.reason())
+        .add("by", body.by())
+        .add("time", Times.rfc3339(EntryReader.appended(entry)))
+        .add("corrects", body.corrects().json())
+        .add("void", body.replacement() == null);
+  }
+
   static JsonObjectBuilder withoutPayload(Entry entry, boolean conflict, JsonObjectBuilder json) {
     json.add("origin", entry.origin().toString())
         .add("sequence", entry.sequence())
@@ -64,6 +88,11 @@ public final class EntryJson {
       json.add("conflict", true);
     }
     json.add("mediaType", entry.mediaType()).add("size", entry.header().size());
+    if (Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
+      json.add(
+          "correction",
+          CorrectionBody.in(entry).map(body -> correction(entry, body)).orElseGet(Json::object));
+    }
     addAbsence(json, entry);
     Provenance from = attributes.from();
     return from == null ? json : json.add("from", from(entry, from));

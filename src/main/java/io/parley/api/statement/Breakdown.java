@@ -45,6 +45,7 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
       @Nullable String key,
       List<@Nullable String> group,
       long entries,
+      long credited,
       List<@Nullable String> values) {
     long bytes() {
       return ITEM_BYTES
@@ -86,7 +87,8 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
 
   private List<Item> items(Line line) {
     if (by.isEmpty() && !sites.needsSite()) {
-      return List.of(new Item(line.key(), List.of(), line.entries(), line.values()));
+      return List.of(
+          new Item(line.key(), List.of(), line.entries(), line.credited(), line.values()));
     }
     if (line.detail() == Line.Detail.NONE) {
       throw tooDetailed(line, "its line has only the totals; want by=key, and no site");
@@ -94,8 +96,28 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
     if (line.detail() == Line.Detail.STREAMS && by.stream().anyMatch(one -> one >= 0)) {
       throw tooDetailed(line, "its line has no fields; want by=key, or by=key,stream,site");
     }
+    Map<List<@Nullable String>, Sums> billed = sums(line, line.groups());
+    Map<List<@Nullable String>, Sums> credited = sums(line, line.credits());
+    Sums none = new Sums(view.values());
+    credited.keySet().forEach(group -> billed.putIfAbsent(group, none));
+    List<Item> items = new ArrayList<>();
+    billed.forEach(
+        (group, sums) -> {
+          Sums credits = credited.getOrDefault(group, none);
+          items.add(
+              new Item(
+                  line.key(),
+                  group,
+                  sums.count(),
+                  credits.count(),
+                  Sums.net(view.values(), sums, credits)));
+        });
+    return items;
+  }
+
+  private Map<List<@Nullable String>, Sums> sums(Line line, List<Cell> cells) {
     Map<List<@Nullable String>, Sums> groups = new TreeMap<>(Breakdown::compare);
-    for (Cell cell : line.groups()) {
+    for (Cell cell : cells) {
       if (!sites.matchesSite(cell.site())) {
         continue;
       }
@@ -107,10 +129,7 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
             line, "they exceed the %d of a page; want fewer fields".formatted(ViewLimits.GROUPS));
       }
     }
-    List<Item> items = new ArrayList<>();
-    groups.forEach(
-        (group, sums) -> items.add(new Item(line.key(), group, sums.count(), values(sums))));
-    return items;
+    return groups;
   }
 
   /** As in totals, entries are in a group for each element of an array. */
@@ -135,14 +154,6 @@ record Breakdown(ViewDefinition view, List<Integer> by, Selection sites) {
       groups = longer;
     }
     return groups;
-  }
-
-  private List<@Nullable String> values(Sums sums) {
-    List<@Nullable String> values = new ArrayList<>();
-    for (int i = 0; i < view.values().size(); i++) {
-      values.add(sums.text(i));
-    }
-    return values;
   }
 
   private static int compare(List<@Nullable String> one, List<@Nullable String> other) {

@@ -18,6 +18,7 @@ import io.parley.statement.Heading;
 import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
+import io.parley.view.index.ViewRow;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.ByteArrayOutputStream;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,8 +81,9 @@ public final class CustomerFile {
     }
     if (withEntries) {
       Map<Origin, Long> last = new HashMap<>();
-      query.forEachEntry(
-          statement, key, row -> last.merge(row.stamp().origin(), row.sequence(), Math::max));
+      Consumer<ViewRow> note = row -> last.merge(row.stamp().origin(), row.sequence(), Math::max);
+      query.forEachEntry(statement, key, note);
+      query.forEachCredit(statement, key, note);
       last.forEach(
           (origin, sequence) ->
               unlessExpired(() -> Optional.of(request(origin, sequence)))
@@ -125,6 +128,7 @@ public final class CustomerFile {
         .add("status", StatementJson.status(statement))
         .add("key", key)
         .add("entries", line.entries())
+        .addAll(StatementJson.count("credited", line.credited()))
         .add("values", Records.values(heading.definition().values(), line.values()))
         .build();
   }
@@ -183,19 +187,20 @@ public final class CustomerFile {
     }
     write(out, "\n  }");
     if (withEntries) {
-      write(out, ",\n  \"entryReceipts\": [");
-      writeEntries(out);
-      write(out, "\n  ]");
+      writeEntries(out, "entryReceipts", action -> query.forEachEntry(statement, key, action));
+      if (readable.containsKey("credited")) {
+        writeEntries(out, "creditReceipts", action -> query.forEachCredit(statement, key, action));
+      }
     }
     write(out, "\n}\n");
   }
 
-  private void writeEntries(OutputStream out) throws IOException {
+  private void writeEntries(OutputStream out, String member, Consumer<Consumer<ViewRow>> rows)
+      throws IOException {
+    write(out, ",\n  \"" + member + "\": [");
     boolean[] first = {true};
     try {
-      query.forEachEntry(
-          statement,
-          key,
+      rows.accept(
           row ->
               unlessExpired(
                       () ->
@@ -210,6 +215,7 @@ public final class CustomerFile {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+    write(out, "\n  ]");
   }
 
   private static void writeEntry(OutputStream out, boolean first, String proof) {

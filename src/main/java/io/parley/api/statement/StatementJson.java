@@ -26,7 +26,9 @@ final class StatementJson {
             .add("billed", status.billed())
             .add("unbilled", status.unbilled())
             .add("rejected", status.rejected());
-    json.add("partial", status.isPartial()).add("account", AccountJson.brief(status.account()));
+    json.addAll(count("credits", status.credits()))
+        .add("partial", status.isPartial())
+        .add("account", AccountJson.brief(status.account()));
     status.due().ifPresent(due -> json.add("due", Times.rfc3339(due)));
     return json.add("overdue", status.overdue())
         .add("missing", Json.strings(status.missing()))
@@ -69,6 +71,7 @@ final class StatementJson {
         .add("missing", Json.strings(summary.missing()))
         .add("partial", summary.partial())
         .add("entries", summary.figures().entries())
+        .addAll(count("credited", summary.figures().credited()))
         .add("keys", summary.figures().keys())
         .add("rejected", summary.figures().rejected())
         .add("repeats", summary.figures().repeats())
@@ -109,8 +112,14 @@ final class StatementJson {
           .add(ViewJson.name(view, dimension), ViewJson.text(item.group().get(i)));
     }
     return json.add("entries", item.entries())
+        .addAll(count("credited", item.credited()))
         .add("fields", fields)
         .add("values", Records.values(view.values(), item.values()));
+  }
+
+  /** A member that is left out if it is 0. */
+  static JsonObjectBuilder count(String name, long count) {
+    return count == 0 ? Json.object() : Json.object().add(name, count);
   }
 
   /** The members that end a page. */

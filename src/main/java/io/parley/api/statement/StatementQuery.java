@@ -242,6 +242,14 @@ public final class StatementQuery {
         });
   }
 
+  void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+    read(
+        () -> {
+          books().forEachCredit(statement, key, action);
+          return true;
+        });
+  }
+
   /** Orders the period's next statement, and does not wait for it. */
   public CompletableFuture<Statements.Closed> close(String period, String by) {
     return statements

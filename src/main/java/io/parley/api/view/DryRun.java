@@ -8,6 +8,7 @@ import io.parley.node.view.Views;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.GroupCell;
+import io.parley.replica.internal.Corrections;
 import io.parley.view.EntryReader;
 import io.parley.view.Reading;
 import io.parley.view.Texts;
@@ -46,7 +47,11 @@ public final class DryRun {
     int max = Paging.limit(limit, DEFAULT_LIMIT, Paging.MAX);
     ViewDefinition view = views.read(name, TextBody.text(body));
     EntryReader reader = new EntryReader(view);
-    List<Entry> sample = latest.read(view.filter(), Math.max(max, SAMPLE));
+    List<Entry> sample =
+        latest.read(view.filter(), Math.max(max, SAMPLE)).stream()
+            .filter(
+                entry -> !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()))
+            .toList();
     List<String> warnings = new ArrayList<>(Trial.warnings(view, sample));
     if (view.rules() == ViewDefinition.STRICT_RULES && !warnings.isEmpty()) {
       warnings.add(

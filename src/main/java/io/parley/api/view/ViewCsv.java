@@ -8,6 +8,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.node.view.View;
 import io.parley.replica.Entry;
+import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
 import io.parley.view.Measure;
 import io.parley.view.Reading;
@@ -179,7 +180,7 @@ public final class ViewCsv {
   private static void referenceAndPayload(CsvWriter csv, Entry entry) throws IOException {
     csv.text(entry.origin().toString());
     csv.number(Long.toString(entry.sequence()));
-    csv.payload(entry);
+    csv.payload(EntryReader.event(entry).orElse(entry));
   }
 
   /** Several texts are a JSON array, because any separator could be part of one. */

@@ -74,7 +74,7 @@ public final class ViewJson {
   /** An entry in any list of a view, which begins with the fields of {@code json}. */
   static byte[] item(Entry entry, JsonObjectBuilder json) {
     String site = EntryReader.site(entry);
-    return EntryJson.of(entry, false, site == null ? json : json.add("site", site));
+    return EntryJson.ofEvent(entry, site == null ? json : json.add("site", site));
   }
 
   /** The fields that a view adds to an entry that it counts. */

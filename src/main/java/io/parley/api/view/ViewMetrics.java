@@ -42,6 +42,7 @@ public final class ViewMetrics {
   private void add(ViewStatus status) {
     gauge("lag", "Writes that a view has yet to pass", status.lag());
     gauge("entries", "Entries that a view counts", status.counts().entries());
+    gauge("voided", "Entries that corrections have voided or replaced", status.counts().voided());
     gauge("rejected", "Entries that a view cannot read", status.counts().rejected());
     gauge(
         "conflicts",

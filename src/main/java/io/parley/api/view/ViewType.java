@@ -194,7 +194,8 @@ public final class ViewType implements DefinitionType {
               .add("entries", status.counts().entries())
               .add("duplicates", status.counts().duplicates())
               .add("conflicts", status.counts().conflicts())
-              .add("rejected", status.counts().rejected());
+              .add("rejected", status.counts().rejected())
+              .add("voided", status.counts().voided());
       size(view).ifPresent(bytes -> json.add("bytes", bytes));
       if (view.isServed()) {
         json.add("rules", view.definition().rules());

@@ -153,7 +153,7 @@ final class Recount {
     tallies.forEach(
         (key, tally) -> {
           lines.put(key, tally.lines(same -> 0).findFirst().orElseThrow());
-          tally.addTo(total);
+          tally.addTo(total, new Sums(heading.definition().values()));
         });
     long billedBefore =
         statements.chain().before(stored.statement).of(heading.period()).stream()

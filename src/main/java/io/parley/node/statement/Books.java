@@ -97,6 +97,18 @@ public final class Books {
         });
   }
 
+  /** The entries of a key that a statement has credited and that still exist. */
+  public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+    read(
+        rows -> {
+          ledger
+              .history(chain)
+              .forEachCredited(
+                  new PeriodRows(rows), statement, row -> key.equals(row.reading().key()), action);
+          return true;
+        });
+  }
+
   private <T> T read(Function<ViewReader, T> query) {
     return ledger.read(chain, false, query).value();
   }

@@ -15,6 +15,7 @@ import io.parley.view.Window;
 import io.parley.view.index.Cell;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.RemovalSet;
+import io.parley.view.index.Sums;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
@@ -156,7 +157,26 @@ public final class ClosedTotals {
     }
     ledger
         .unbilled(rows, chain, period, ledger.view.cursor())
-        .forEach((row, rules) -> single.accept(row));
+        .forEach((row, rules) -> single.accept(row), row -> credit(row, cells));
+  }
+
+  private void credit(ViewRow row, Consumer<Cell> cells) {
+    Sums sums = new Sums(ledger.definition().values());
+    sums.add(row);
+    credit(
+        new Cell(row.stream(), row.site(), row.reading().key(), row.reading().fields(), sums),
+        cells);
+  }
+
+  private void credit(Cell group, Consumer<Cell> cells) {
+    // A minimum, a maximum or a latest value may be that of the voided entry.
+    partial |=
+        selection.matches(group.stream(), group.site(), group.key(), group.fields())
+            && query.neededValues().stream()
+                .anyMatch(index -> !ledger.definition().values().get(index).kind().canBeCredited());
+    cells.accept(
+        new Cell(
+            group.stream(), group.site(), group.key(), group.fields(), group.sums().negated()));
   }
 
   /** The rows that still exist take the place of a line that is gone. */
@@ -200,6 +220,16 @@ public final class ClosedTotals {
                 found[0]++;
                 single.accept(row);
               });
+      ledger
+          .history(chain)
+          .forEachCredited(
+              rows,
+              statement,
+              missing::had,
+              row -> {
+                found[0]++;
+                credit(row, cells);
+              });
       partial |= found[0] + erased.outsideLines() < missing.entries();
     }
   }
@@ -221,6 +251,15 @@ public final class ClosedTotals {
             erased.mayHaveSome(line, group)
                 && selection.matches(group.stream(), group.site(), group.key(), group.fields());
         cells.accept(group);
+      }
+    }
+    for (Cell group : line.credits()) {
+      if (selection.streams().test(group.stream()) && !erased.hasCredit(group)) {
+        if (needsFields && line.detail() != Line.Detail.FIELDS) {
+          partial = true;
+        } else {
+          credit(group, cells);
+        }
       }
     }
     partial |= erased.mayHideTooMuch();

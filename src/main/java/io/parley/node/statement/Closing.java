@@ -77,7 +77,9 @@ final class Closing {
       ReplicaState state, ViewReader rows, List<String> missing, BooleanSupplier unchanged) {
     Period period = order.period();
     VersionVector erasers = erasers(state);
-    if (rows.hasLenientRows(period)) {
+    if (rows.hasRevisedRows(period)) {
+      rules = Heading.CORRECTION_RULES;
+    } else if (rows.hasLenientRows(period)) {
       rules = Heading.LENIENT_RULES;
     }
     Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
@@ -102,19 +104,18 @@ final class Closing {
     }
     writeIdentities();
     Sums total = new Sums(ledger.definition().values());
-    long keys = writeLines(pass, total);
+    Sums credits = new Sums(ledger.definition().values());
+    long keys = writeLines(pass, total, credits);
     while (pass.tally().next() != null) {
       pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, (row, needed) -> {});
-      keys += writeLines(pass, total);
+      keys += writeLines(pass, total, credits);
     }
-    if (total.count() != account.total().count(Fate.UNBILLED)) {
+    if (total.count() != account.total().count(Fate.UNBILLED)
+        || credits.count() != found.credits()) {
       throw new ReplicationException(
           "Entries were removed while %s was written; try again".formatted(heading()));
     }
-    List<@Nullable String> values = new ArrayList<>();
-    for (int i = 0; i < ledger.definition().values().size(); i++) {
-      values.add(total.text(i));
-    }
+
     Summary summary =
         new Summary(
             heading(),
@@ -129,7 +130,8 @@ final class Closing {
                 PeriodStatus.rejected(earlier, account),
                 found.repeats(),
                 Math.min(earliest, output().opened()),
-                values),
+                Sums.net(ledger.definition().values(), total, credits),
+                credits.count()),
             account.billed(),
             order.force(),
             missing,
@@ -165,12 +167,12 @@ final class Closing {
   }
 
   /** Returns their number. */
-  private long writeLines(Unbilled.Pass pass, Sums total) {
+  private long writeLines(Unbilled.Pass pass, Sums total, Sums credits) {
     long keys = 0;
     for (Iterator<Line> lines = pass.lines().iterator(); lines.hasNext(); keys++) {
       output().add(lines.next());
     }
-    pass.tally().addTo(total);
+    pass.tally().addTo(total, credits);
     return keys;
   }
 

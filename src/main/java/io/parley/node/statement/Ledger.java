@@ -65,14 +65,21 @@ final class Ledger {
    * @param earliest the least timestamp of an unbilled one
    */
   private record Late(
-      String statement, List<Span> spans, Account account, Needed needed, long earliest) {
+      String statement,
+      List<Span> spans,
+      VersionVector corrections,
+      Account account,
+      Needed needed,
+      long earliest) {
+    /** The entries that the next statement bills or credits. */
     long count() {
-      return account.total().count(Fate.UNBILLED);
+      return account.total().count(Fate.UNBILLED) - account.total().count(Fate.BILLED);
     }
 
     /** Removals change the spans all the time, and can leave nothing new to read. */
-    boolean holdsFor(String last, List<Span> now) {
+    boolean holdsFor(String last, List<Span> now, VersionVector corrected) {
       return statement.equals(last)
+          && corrections.equals(corrected)
           && (account.equals(Account.EMPTY)
               ? PeriodRows.ends(spans).covers(PeriodRows.ends(now))
               : spans.equals(now));
@@ -243,19 +250,21 @@ final class Ledger {
       return new Late(
           "",
           spans,
+          VersionVector.EMPTY,
           account.build(),
           Needed.beyond(VersionVector.EMPTY, spans),
           spans.stream().mapToLong(Span::earliest).min().orElse(0));
     }
     Needed needed = new Needed();
-    VersionVector ends = PeriodRows.ends(spans);
+    VersionVector corrections = new PeriodRows(rows).corrections(period);
+    VersionVector ends = PeriodRows.ends(spans).merge(corrections);
     if (chain.cursor(period).covers(ends)) {
-      return new Late("", spans, Account.EMPTY, needed, 0);
+      return new Late("", spans, corrections, Account.EMPTY, needed, 0);
     }
     // A statement of another period can hold a copy.
     String last = chain.last().orElseThrow().id();
     Late known = late.get(period);
-    if (known != null && known.holdsFor(last, spans)) {
+    if (known != null && known.holdsFor(last, spans, corrections)) {
       return known;
     }
     long[] earliest = {Long.MAX_VALUE};
@@ -265,8 +274,13 @@ final class Ledger {
                 (row, rules) -> {
                   earliest[0] = Math.min(earliest[0], row.stamp().timestamp());
                   needed.add(row.stamp().origin(), row.stream(), row.stamp().version());
+                },
+                credited -> {
+                  earliest[0] = Math.min(earliest[0], credited.voidedBy().get(0).timestamp());
+                  needed.add(
+                      credited.stamp().origin(), credited.stream(), credited.stamp().version());
                 });
-    Late read = new Late(last, spans, found.account(), needed, earliest[0]);
+    Late read = new Late(last, spans, corrections, found.account(), needed, earliest[0]);
     if (rows.isCurrent()) {
       late.put(period, read);
     }

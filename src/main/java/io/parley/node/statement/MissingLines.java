@@ -88,7 +88,7 @@ final class MissingLines {
   void see(Line line) {
     if (possible) {
       present.add(Objects.requireNonNullElse(line.key(), Tally.NO_KEY));
-      entries += line.entries();
+      entries += line.entries() + line.credited();
     }
   }
 
@@ -153,8 +153,10 @@ final class MissingLines {
     return !present.contains(Tally.keyOf(row));
   }
 
-  /** How many entries the lines that are gone have billed. */
+  /** How many entries the lines that are gone have billed or credited. */
   long entries() {
-    return statement.summary().figures().entries() - entries;
+    return statement.summary().figures().entries()
+        + statement.summary().figures().credited()
+        - entries;
   }
 }

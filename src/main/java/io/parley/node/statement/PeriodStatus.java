@@ -43,9 +43,14 @@ public record PeriodStatus(
     return all.build();
   }
 
-  /** The counted entries that are in no statement. */
+  /** The counted entries that are in no statement, and the {@link #credits}. */
   public long unbilled() {
-    return pending.total().count(Fate.UNBILLED);
+    return pending.total().count(Fate.UNBILLED) + credits();
+  }
+
+  /** The billed entries that corrections have voided, and that no statement has credited. */
+  public long credits() {
+    return -pending.total().count(Fate.BILLED);
   }
 
   /** The period's entries that the view cannot read, as far as they are known. */
@@ -66,8 +71,10 @@ public record PeriodStatus(
         || statements.stream().anyMatch(one -> one.summary().partial());
   }
 
-  /** The entries in its statements. */
+  /** The entries that its statements have billed and not credited. */
   public long billed() {
-    return statements.stream().mapToLong(one -> one.summary().figures().entries()).sum();
+    return statements.stream()
+        .mapToLong(one -> one.summary().figures().entries() - one.summary().figures().credited())
+        .sum();
   }
 }

@@ -7,6 +7,7 @@ import io.parley.node.state.WholeLog;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.History;
@@ -135,6 +136,19 @@ public final class StatementReader implements History.Source {
   /** Empty while the statement is not final. */
   public Optional<Entry> seal(Statement statement) {
     return Optional.ofNullable(statement.seal()).flatMap(catalog::entry);
+  }
+
+  @Override
+  public boolean isGoneUnlisted(EntryRef entry) {
+    return log
+        .index()
+        .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
+        .stream()
+        .allMatch(
+            header ->
+                header.header().identity() == null
+                    && header.absence() != null
+                    && !header.isArchived());
   }
 
   @Override

@@ -1,6 +1,11 @@
 package io.parley.retention.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
 import io.parley.replica.CanonicalReader;
+import io.parley.replica.CanonicalWriter;
+import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryBody;
@@ -8,6 +13,8 @@ import io.parley.replica.EntryHeader;
 import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.Provenance;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -77,5 +84,44 @@ public final class Originals {
             attributes.partition(),
             identity == null ? null : identity.hash(stream)),
         body);
+  }
+
+  /**
+   * Is the same for an entry, a client's repeat of it, and what a fork's resolution makes of it.
+   */
+  public static Hash subject(Entry entry) {
+    Hash identity = entry.header().identity();
+    if (identity != null) {
+      return identity;
+    }
+    return subject(firstNote(entry));
+  }
+
+  /** The {@link #subject(Entry)} of an entry without an identity. */
+  public static Hash subject(CopyNote first) {
+    return Hash.sha256(
+        new CanonicalWriter(TAG)
+            .text(first.origin().node())
+            .number(first.origin().incarnation())
+            .number(first.sequence())
+            .number(first.timestamp())
+            .toByteArray());
+  }
+
+  /** When an entry was first written, which is the {@link Provenance#time} of its copies. */
+  public static long time(Entry entry) {
+    return Math.max(0, firstNote(entry).timestamp());
+  }
+
+  private static CopyNote firstNote(Entry entry) {
+    CopyNote own = new CopyNote(entry.origin(), entry.sequence(), entry.timestamp());
+    return entry.attributes().copyOf() == null ? own : CopyNote.in(entry).orElse(own);
+  }
+
+  /** A copy's id, which no other site can produce. */
+  public static Identity identity(String site, Hash subject) {
+    byte[] hash = Hash.sha256(subject.bytes(), site.getBytes(UTF_8)).bytes();
+    return Identity.of(
+        Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(hash, 16)));
   }
 }

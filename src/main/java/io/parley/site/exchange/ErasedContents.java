@@ -142,7 +142,7 @@ public final class ErasedContents {
       Hash identity = entry.header().identity();
       return identity != null
           && byIdentity.getOrDefault(Wire.bytes(identity), List.of()).stream()
-              .filter(one -> Original.time(entry) - skew < one.getBefore())
+              .filter(one -> Originals.time(entry) - skew < one.getBefore())
               .anyMatch(
                   one ->
                       Erasures.contentOf(entry)

@@ -9,6 +9,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
+import io.parley.retention.internal.Originals;
 import io.parley.site.Original;
 import io.parley.site.Position;
 import io.parley.site.Wire;
@@ -73,7 +74,7 @@ public final class ErasureSender {
         EntryErasure.newBuilder()
             .setStream(entry.stream())
             .setDigest(Wire.bytes(entry.digest()))
-            .setSubject(Wire.bytes(Original.subject(entry)))
+            .setSubject(Wire.bytes(Originals.subject(entry)))
             .setHasIdentity(entry.header().identity() != null)
             .setWritten(ExpiredCopies.describe(entry, host.localIndex()));
     Original.of(entry)
@@ -225,7 +226,7 @@ public final class ErasureSender {
   private EntryErasure forReceiver(
       EntryRef entry, EntryErasure notice, String sender, String receiver, Set<String> received) {
     Hash identity =
-        Original.identity(sender, Wire.hash(notice.getSubject())).hash(notice.getStream());
+        Originals.identity(sender, Wire.hash(notice.getSubject())).hash(notice.getStream());
     EntryErasure.Builder sent = notice.toBuilder().clearSite().setSubject(Wire.bytes(identity));
     Optional<ErasedContent> content = ErasedContents.stored(host.records(), entry.toString());
     if (!notice.getSite().equals(receiver)) {

@@ -4,7 +4,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.LogIndex;
 import io.parley.replica.internal.Provenance;
-import io.parley.site.Original;
+import io.parley.retention.internal.Originals;
 import io.parley.site.Wire;
 import io.parley.site.proto.EntryErasure;
 import io.parley.site.proto.Written;
@@ -31,10 +31,10 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
 
   /** What the receiver must know about an entry that is about to be erased. */
   static Written describe(Entry entry, LogIndex index) {
-    long time = Original.time(entry);
+    long time = Originals.time(entry);
     Written.Builder written =
         Written.newBuilder()
-            .setSubject(Wire.bytes(Original.subject(entry)))
+            .setSubject(Wire.bytes(Originals.subject(entry)))
             .setTime(time)
             .setSize(entry.header().size())
             .setPartition(entry.header().partition());
@@ -43,15 +43,15 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
       List<Entry> later =
           index.locate(Set.of(identity)).getOrDefault(identity, List.of()).stream()
               .flatMap(place -> index.find(place).stream())
-              .filter(one -> Original.time(one) > time)
-              .sorted(Comparator.comparingLong(Original::time))
+              .filter(one -> Originals.time(one) > time)
+              .sorted(Comparator.comparingLong(Originals::time))
               .toList();
       Written own = written.build();
-      written.setNext(later.isEmpty() ? 0 : Original.time(later.get(0)));
+      written.setNext(later.isEmpty() ? 0 : Originals.time(later.get(0)));
       later.stream()
           .filter(one -> fits(one, own))
           .limit(MAX_LATER)
-          .forEach(one -> written.addLater(Original.time(one)));
+          .forEach(one -> written.addLater(Originals.time(one)));
     }
     return written.build();
   }
@@ -60,7 +60,7 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
   static boolean canFind(Source source, EntryErasure erasure) {
     return erasure.hasWritten()
         && erasure.getWritten().getTime() > 0
-        && Original.identity(source.name(), Wire.hash(erasure.getWritten().getSubject()))
+        && Originals.identity(source.name(), Wire.hash(erasure.getWritten().getSubject()))
             .hash(erasure.getStream())
             .equals(Wire.hash(erasure.getSubject()));
   }

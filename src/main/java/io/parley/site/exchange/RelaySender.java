@@ -8,7 +8,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
-import io.parley.site.Original;
+import io.parley.retention.internal.Originals;
 import io.parley.site.Wire;
 import io.parley.site.proto.EntryErasure;
 import io.parley.site.proto.Relayed;
@@ -89,7 +89,7 @@ record RelaySender(ExchangeHost host) {
   }
 
   private EntryErasure forReceiver(String name, EntryErasure notice) {
-    Identity copy = Original.identity(Provenance.HQ, Wire.hash(notice.getSubject()));
+    Identity copy = Originals.identity(Provenance.HQ, Wire.hash(notice.getSubject()));
     EntryErasure.Builder sent =
         notice.toBuilder().setSubject(Wire.bytes(copy.hash(notice.getStream())));
     ErasedContents.stored(host.records(), name)

@@ -21,6 +21,11 @@ public interface Aggregate {
   void combine(Aggregate other);
 
   /**
+   * A new one that cancels these entries when it is combined. It is empty if that cannot be done.
+   */
+  Aggregate negated();
+
+  /**
    * Null if no entry has the value.
    *
    * @param entries the number of all entries, with or without the value

@@ -12,7 +12,7 @@ public final class Average extends Sum {
 
   @Override
   public @Nullable String result(long entries) {
-    if (number == null) {
+    if (number == null || count == 0) {
       return null;
     }
     BigDecimal mean =
@@ -38,5 +38,10 @@ public final class Average extends Sum {
     if (!result.equals(result(count))) {
       throw new IllegalArgumentException("an average does not follow from its sum and its count");
     }
+  }
+
+  @Override
+  public Aggregate negated() {
+    return cancelledIn(new Average());
   }
 }

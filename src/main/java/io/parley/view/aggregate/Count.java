@@ -20,4 +20,9 @@ public final class Count implements Aggregate {
 
   @Override
   public void restore(String result, @Nullable String parts) {}
+
+  @Override
+  public Aggregate negated() {
+    return new Count();
+  }
 }

@@ -46,4 +46,9 @@ public final class Latest implements Aggregate {
     text = result;
     position = parts == null ? null : new Key(HexFormat.of().parseHex(parts));
   }
+
+  @Override
+  public Aggregate negated() {
+    return new Latest();
+  }
 }

@@ -13,4 +13,9 @@ public final class Maximum extends NumberAggregate {
   public long apply(long one, long other) {
     return Math.max(one, other);
   }
+
+  @Override
+  public Aggregate negated() {
+    return new Maximum();
+  }
 }

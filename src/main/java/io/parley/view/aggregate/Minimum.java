@@ -13,4 +13,9 @@ public final class Minimum extends NumberAggregate {
   public long apply(long one, long other) {
     return Math.min(one, other);
   }
+
+  @Override
+  public Aggregate negated() {
+    return new Minimum();
+  }
 }

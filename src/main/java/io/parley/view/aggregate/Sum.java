@@ -13,4 +13,16 @@ public class Sum extends NumberAggregate {
   public long apply(long one, long other) {
     return one + other;
   }
+
+  @Override
+  public Aggregate negated() {
+    return cancelledIn(new Sum());
+  }
+
+  Sum cancelledIn(Sum empty) {
+    if (number != null) {
+      empty.add(number.negate(), -count);
+    }
+    return empty;
+  }
 }

@@ -23,4 +23,9 @@ public final class Unique implements Aggregate {
 
   @Override
   public void restore(String result, @Nullable String parts) {}
+
+  @Override
+  public Aggregate negated() {
+    return new Unique();
+  }
 }

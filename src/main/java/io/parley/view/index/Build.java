@@ -5,6 +5,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.LogHead;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import io.parley.view.Fates;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
@@ -13,6 +14,7 @@ import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
@@ -52,6 +54,12 @@ final class Build {
 
   /** By a period's start, the cursor of its last statement that the rows follow. */
   final Map<Long, VersionVector> settled = new TreeMap<>();
+
+  /** By a period's start, the last corrections that have voided rows of it. */
+  final Map<Long, VersionVector> corrected = new ConcurrentHashMap<>();
+
+  /** Whether it has ever read a correction. */
+  volatile boolean hasCorrections;
 
   volatile VersionVector cursor = VersionVector.EMPTY;
   volatile PeriodState state;
@@ -138,6 +146,8 @@ final class Build {
     counts.forEach((part, its) -> part.write(out).bytes(its.encode()));
     out.natural(settled.size());
     settled.forEach((period, upTo) -> out.fixed(period).vector(upTo));
+    out.natural(hasCorrections ? 1 : 0).natural(corrected.size());
+    corrected.forEach((period, upTo) -> out.fixed(period).vector(upTo));
     spans().forEach(span -> out.bytes(span.encode()));
     return out;
   }
@@ -150,6 +160,10 @@ final class Build {
     }
     for (int left = in.count(); left > 0; left--) {
       settled.put(in.fixed(), in.vector());
+    }
+    hasCorrections = in.count() == 1;
+    for (int left = in.count(); left > 0; left--) {
+      corrected.put(in.fixed(), in.vector());
     }
     while (in.hasMore()) {
       change(List.of(Span.decode(in.key().bytes())));
@@ -186,6 +200,13 @@ final class Build {
     Period period = view.periodAt(time);
     periods.put(period.start(), period);
     return period;
+  }
+
+  void corrected(long period, Stamp correction) {
+    corrected.merge(
+        period,
+        VersionVector.of(Map.of(correction.origin(), correction.version())),
+        VersionVector::merge);
   }
 
   synchronized void change(Collection<Span> changes) {

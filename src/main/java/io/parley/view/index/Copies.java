@@ -50,7 +50,8 @@ final class Copies {
           || removed
           || pinned != storedPin
           || row.status() != stored.status()
-          || row.copied() != stored.copied();
+          || row.copied() != stored.copied()
+          || !Objects.equals(row.revision(), stored.revision());
     }
   }
 

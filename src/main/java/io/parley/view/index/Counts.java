@@ -3,8 +3,14 @@ package io.parley.view.index;
 import io.parley.view.rows.Bytes;
 
 /** How many of a view's entries have each {@link ViewRow.Status}. */
-public record Counts(long entries, long duplicates, long conflicts, long rejected) {
+public record Counts(
+    long entries, long duplicates, long conflicts, long rejected, long voided, long corrections) {
   public static final Counts NONE = new Counts(0, 0, 0, 0);
+
+  /** Without corrections. */
+  public Counts(long entries, long duplicates, long conflicts, long rejected) {
+    this(entries, duplicates, conflicts, rejected, 0, 0);
+  }
 
   static Counts of(ViewRow.Status status, int count) {
     return switch (status) {
@@ -12,12 +18,15 @@ public record Counts(long entries, long duplicates, long conflicts, long rejecte
       case DUPLICATE -> new Counts(0, count, 0, 0);
       case CONFLICT -> new Counts(0, 0, count, 0);
       case REJECTED -> new Counts(0, 0, 0, count);
+      case VOIDED -> new Counts(0, 0, 0, 0, count, 0);
+      case CORRECTION -> new Counts(0, 0, 0, 0, 0, count);
     };
   }
 
   static Counts decode(byte[] bytes) {
     Bytes.Reader in = new Bytes.Reader(bytes);
-    return new Counts(in.natural(), in.natural(), in.natural(), in.natural());
+    return new Counts(
+        in.natural(), in.natural(), in.natural(), in.natural(), in.natural(), in.natural());
   }
 
   byte[] encode() {
@@ -26,6 +35,8 @@ public record Counts(long entries, long duplicates, long conflicts, long rejecte
         .natural(duplicates)
         .natural(conflicts)
         .natural(rejected)
+        .natural(voided)
+        .natural(corrections)
         .toBytes();
   }
 
@@ -34,6 +45,8 @@ public record Counts(long entries, long duplicates, long conflicts, long rejecte
         entries + other.entries,
         duplicates + other.duplicates,
         conflicts + other.conflicts,
-        rejected + other.rejected);
+        rejected + other.rejected,
+        voided + other.voided,
+        corrections + other.corrections);
   }
 }

@@ -9,6 +9,7 @@ import io.parley.view.columns.Kind;
 import io.parley.view.index.ViewRow.Status;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,8 @@ final class Documents {
                 .toBytes());
     Shared its = shared.computeIfAbsent(new Place(row.part(), row.site()), Documents::sharedOf);
     document.term(its.part()).row(row.stamp(), its.origin(), its.source());
-    Key identity = row.identity();
-    if (identity != null) {
-      document.identity(Keys.bits(identity));
+    if (row.identity() != null || row.revision() != null) {
+      document.identity(Keys.bits(row.event()));
     }
     addTerms(document, row);
     if (counted) {
@@ -90,6 +90,9 @@ final class Documents {
     }
     if (row.status().isListed()) {
       document.term(Keys.LISTED);
+    }
+    if (row.correction() != null || !row.voidedBy().isEmpty()) {
+      document.term(Keys.REVISED);
     }
     if (row.reading().lenient()) {
       document.term(Keys.LENIENT);

@@ -4,6 +4,7 @@ import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.view.Correction;
 import io.parley.view.EntryReader;
 import io.parley.view.Fate;
 import io.parley.view.Reading;
@@ -37,6 +38,10 @@ final class Intake {
    */
   int take(Entry entry) {
     boolean counts = entry.hasBody() && !removals.covers(entry);
+    boolean corrects = Correction.in(entry).isPresent();
+    if (corrects && !counts) {
+      added.add(ViewRow.ofCorrection(entry));
+    }
     if (!counts && (build.view.period() == null || StatementStreams.includes(entry.stream()))) {
       return 0;
     }
@@ -44,6 +49,9 @@ final class Intake {
       Optional<Reading> reading = reader.read(entry);
       reading.ifPresent(
           one -> (counts ? added : erased).add(ViewRow.of(build.view, entry, one, windows)));
+      if (corrects && counts && reading.isEmpty()) {
+        added.add(ViewRow.ofCorrection(entry));
+      }
       uncounted |= !counts || reading.isEmpty();
       return reading.map(RowWriter::weightOf).orElse(0);
     }

@@ -5,6 +5,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Stamp;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ final class Keys {
    * Views that were built with another format are built again. Raise it when the encoding changes,
    * or what is read from an entry.
    */
-  static final int FORMAT = 6;
+  static final int FORMAT = 7;
 
   static final int LONG_HASH = 16;
   private static final int SHORT_HASH = 8;
@@ -24,6 +25,9 @@ final class Keys {
 
   /** The term of rows whose reading was {@link io.parley.view.Reading#lenient}. */
   static final Key LENIENT = start('N').toKey();
+
+  /** The term of the rows of corrections, and of those that they have voided. */
+  static final Key REVISED = start('V').toKey();
 
   private Keys() {}
 

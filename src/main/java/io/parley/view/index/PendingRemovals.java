@@ -11,6 +11,7 @@ import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.index.RemovalSet.Expiries;
 import io.parley.view.query.Match;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import io.parley.view.rows.Position;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -170,9 +170,10 @@ public final class PeriodRows {
     return build.state;
   }
 
-  /** Whether any row of the view has lost against another with its identity. */
+  /** Whether any row of the view may have lost against another with its identity. */
   public boolean hasRivals() {
-    return build.counts.values().stream().anyMatch(one -> one.duplicates() + one.conflicts() > 0);
+    return build.counts.values().stream()
+        .anyMatch(one -> one.duplicates() + one.conflicts() + one.voided() > 0);
   }
 
   /** Of all periods, the earliest first. */
@@ -195,7 +196,22 @@ public final class PeriodRows {
       read(snapshot -> snapshot.forEachRow(period.start(), period.end(), decoding(action)));
       return;
     }
-    List<Key> terms = List.of(Keys.keyed(ErasureCell.hashOf(key)));
+    newest(period, List.of(Keys.keyed(ErasureCell.hashOf(key))), action);
+  }
+
+  /** The last corrections that have voided rows of a period. */
+  public VersionVector corrections(Period period) {
+    return build.corrected.getOrDefault(period.start(), VersionVector.EMPTY);
+  }
+
+  /** Reads the rows of a period that corrections concern, in chunks. */
+  public void forEachRevised(Period period, Consumer<List<ViewRow>> action) {
+    if (build.hasCorrections) {
+      newest(period, List.of(Keys.REVISED), action);
+    }
+  }
+
+  private void newest(Period period, List<Key> terms, Consumer<List<ViewRow>> action) {
     var query = new Newest.Query(Match.of(terms), false, any -> true, period.start());
     read(
         snapshot -> {

@@ -41,7 +41,8 @@ final class PeriodWriter {
   }
 
   void count(ViewRow row, int change) {
-    if (view.period() != null) {
+    if (view.period() != null && row.status() != ViewRow.Status.CORRECTION) {
+      row.voidedBy().forEach(correction -> build.corrected(periodOf(row), correction));
       Fates fates = Fates.of(row.status().fate(), change);
       change(Span.of(periodOf(row), row.stamp(), row.stream(), row.site(), fates, Fates.NONE));
     }
@@ -54,7 +55,7 @@ final class PeriodWriter {
 
   /** Takes note of a row that has left the view with this fate, unless a statement has read it. */
   void gone(ViewRow row, Fate fate) {
-    if (view.period() == null) {
+    if (view.period() == null || row.status() == ViewRow.Status.CORRECTION) {
       return;
     }
     long period = periodOf(row);
@@ -74,11 +75,22 @@ final class PeriodWriter {
     // The erasure of a line's key hides the line without any trace.
     boolean hidesLine =
         erasure.entry() == null && Objects.equals(row.entryKey(), row.reading().key());
-    if (view.period() != null && row.status() == ViewRow.Status.COUNTED && !hidesLine) {
+    if (view.period() != null && mayBeInTotals(row) && !hidesLine) {
       long period = periodOf(row);
       Trace trace = Trace.ofErased(row, erasure.absence().time());
       added.add(Documents.of(trace, Keys.erasedTraces(period), period));
     }
+  }
+
+  /** Whether statements may have billed it, and have not credited it. */
+  private boolean mayBeInTotals(ViewRow row) {
+    if (row.status() != ViewRow.Status.VOIDED) {
+      return row.status() == ViewRow.Status.COUNTED;
+    }
+    VersionVector settled = build.settled.getOrDefault(periodOf(row), VersionVector.EMPTY);
+    return row.reading().rejection() == null
+        && row.ref().isCoveredBy(settled)
+        && !row.isVoidedAt(settled);
   }
 
   private void count(long period, Trace trace, int change) {

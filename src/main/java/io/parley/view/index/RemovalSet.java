@@ -15,6 +15,7 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.view.ViewDefinition;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;

@@ -1,19 +1,24 @@
 package io.parley.view.index;
 
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
 import io.parley.view.Fate;
 import io.parley.view.Reading;
 import io.parley.view.columns.Document;
 import io.parley.view.index.Copies.Copy;
 import io.parley.view.index.ViewRow.Status;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import io.parley.view.words.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the rows that one step adds, changes and removes, and then writes them together. */
@@ -22,6 +27,12 @@ final class RowWriter {
 
   private final Build build;
   private final Map<Key, Copies> identities = new HashMap<>();
+
+  /**
+   * The rows of the added events and of their corrections. It is empty in a view without
+   * corrections.
+   */
+  private final Map<Key, Map<Stamp, Copy>> events = new HashMap<>();
 
   /** All rows that may change. */
   private final List<Copy> touched = new ArrayList<>();
@@ -46,13 +57,45 @@ final class RowWriter {
   }
 
   void add(List<ViewRow> added) {
-    load(added);
-    for (ViewRow row : added) {
-      Copy copy = Copy.added(row);
-      touched.add(copy);
-      copiesOf(row).ifPresent(copies -> copies.add(copy));
+    build.hasCorrections |= added.stream().anyMatch(row -> row.correction() != null);
+    if (build.hasCorrections) {
+      added.forEach(row -> events.putIfAbsent(row.event(), new LinkedHashMap<>()));
+      loadOriginals(added);
     }
+    load(added);
+    added.forEach(row -> take(Copy.added(row)));
     identities.values().forEach(Copies::decide);
+    for (Map<Stamp, Copy> event : events.values()) {
+      if (event.size() > 1) {
+        Iterator<ViewRow> revised =
+            Revision.apply(event.values().stream().map(copy -> copy.row).toList()).iterator();
+        event.values().forEach(copy -> copy.row = revised.next());
+      }
+    }
+  }
+
+  /** Reads the corrected rows that have no identity by which they could be found. */
+  private void loadOriginals(List<ViewRow> added) {
+    List<Key> names =
+        added.stream()
+            .flatMap(row -> Stream.ofNullable(row.correction()))
+            .flatMap(correction -> Stream.ofNullable(correction.original()))
+            .map(entry -> Keys.row(entry.origin(), entry.version()))
+            .toList();
+    if (!names.isEmpty()) {
+      Documents.rows(build.index.read(snapshot -> snapshot.named(names))).stream()
+          .filter(row -> row.identity() == null && row.revision() == null)
+          .forEach(row -> take(Copy.stored(row, null)));
+    }
+  }
+
+  private void take(Copy copy) {
+    touched.add(copy);
+    copiesOf(copy.row).ifPresent(copies -> copies.add(copy));
+    Map<Stamp, Copy> event = events.isEmpty() ? null : events.get(copy.row.event());
+    if (event != null) {
+      event.put(copy.row.stamp(), copy);
+    }
   }
 
   /**
@@ -64,6 +107,9 @@ final class RowWriter {
     // A row without copies needs no lookup.
     load(removed.stream().map(PendingRemovals.Removal::row).filter(ViewRow::copied).toList());
     for (PendingRemovals.Removal removal : removed) {
+      if (removal.erasure() != null && removal.row().status() == Status.CORRECTION) {
+        continue;
+      }
       Optional<Copies> copies = copiesOf(removal.row()).filter(all -> removal.row().copied());
       Copy copy =
           copies.isPresent()
@@ -74,11 +120,19 @@ final class RowWriter {
       copy.removed = true;
       copies.ifPresent(all -> all.remove(copy));
       ErasureCell erasure = removal.erasure();
+      if (erasure == null && row.status() == Status.CORRECTION) {
+        continue;
+      }
       if (erasure == null) {
         boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
         periods.gone(row, repeated ? Fate.REPEATED : expired(row, unguarded));
       } else {
         periods.erased(row, erasure);
+        if (row.correction() != null) {
+          // Copies of its event may still arrive, and must stay voided.
+          copy.removed = false;
+          copy.row = row.withoutEvent();
+        }
       }
     }
   }
@@ -123,15 +177,14 @@ final class RowWriter {
         identities.computeIfAbsent(identity, first -> new Copies());
       }
     }
-    long[] hashes = identities.keySet().stream().mapToLong(Keys::bits).toArray();
+    long[] hashes =
+        Stream.concat(
+                identities.keySet().stream(),
+                events.keySet().stream().filter(event -> !identities.containsKey(event)))
+            .mapToLong(Keys::bits)
+            .toArray();
     for (byte[] content : build.index.withIdentities(hashes)) {
-      Copy copy = Copy.stored(Documents.row(content), Documents.pinned(content));
-      copiesOf(copy.row)
-          .ifPresent(
-              copies -> {
-                copies.add(copy);
-                touched.add(copy);
-              });
+      take(Copy.stored(Documents.row(content), Documents.pinned(content)));
     }
   }
 
@@ -165,7 +218,9 @@ final class RowWriter {
 
   private @Nullable String wordsOf(Copy copy) {
     if (copy.stored != null) {
-      return build.view.isSearchable() ? build.index.words(Keys.row(copy.row.stamp())) : null;
+      return build.view.isSearchable() && copy.row.status() != Status.CORRECTION
+          ? build.index.words(Keys.row(copy.row.stamp()))
+          : null;
     }
     List<String> texts = copy.row.reading().texts();
     return texts.isEmpty() ? null : Words.joined(texts);

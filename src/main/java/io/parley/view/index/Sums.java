@@ -3,6 +3,8 @@ package io.parley.view.index;
 import io.parley.view.Measure;
 import io.parley.view.aggregate.Aggregate;
 import io.parley.view.query.Subtotal;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,11 @@ public final class Sums {
     for (int i = 0; i < values.length; i++) {
       values[i] = measures.get(i).kind().aggregate();
     }
+  }
+
+  private Sums(Aggregate[] values, long count) {
+    this.values = values;
+    this.count = count;
   }
 
   public long count() {
@@ -47,6 +54,30 @@ public final class Sums {
     for (int i = 0; i < values.length; i++) {
       values[i].combine(other.values[i]);
     }
+  }
+
+  /**
+   * What cancels these entries in a count, a sum and an average. The other values cannot be taken
+   * back.
+   */
+  public Sums negated() {
+    Aggregate[] all = new Aggregate[values.length];
+    Arrays.setAll(all, i -> values[i].negated());
+    return new Sums(all, -count);
+  }
+
+  /**
+   * The values that a statement shows. Counts and sums are less the credits, and the others are
+   * those of the billed entries.
+   */
+  public static List<@Nullable String> net(List<Measure> measures, Sums billed, Sums credited) {
+    Sums net = credited.negated();
+    net.add(billed);
+    List<@Nullable String> texts = new ArrayList<>();
+    for (int i = 0; i < measures.size(); i++) {
+      texts.add(measures.get(i).kind() == Measure.Kind.AVG ? billed.text(i) : net.text(i));
+    }
+    return texts;
   }
 
   /** One of the view's values; null if no entry has it. */

@@ -162,9 +162,12 @@ final class Totals {
     List<Group> all = new ArrayList<>();
     groups.sums.forEach(
         (name, sums) -> {
-          Group group = new Group(name, new String[view.values().size()]);
-          needed.forEach(index -> group.values()[index] = sums.text(index));
-          all.add(group);
+          // Credits can cancel all entries of a group.
+          if (sums.count() != 0) {
+            Group group = new Group(name, new String[view.values().size()]);
+            needed.forEach(index -> group.values()[index] = sums.text(index));
+            all.add(group);
+          }
         });
     return all;
   }

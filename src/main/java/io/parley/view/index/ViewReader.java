@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,10 @@ public final class ViewReader {
     static final ClosedPeriods NONE =
         new ClosedPeriods(Collections.emptyNavigableMap(), (start, cells, rows) -> {});
 
-    /** Gives the sums of a period's statements, and the rows that are in none of them. */
+    /**
+     * Gives the sums of a period's statements, and the rows that are in none of them. A credit has
+     * negative sums.
+     */
     public interface Source {
       void read(long start, Consumer<Cell> cells, Consumer<ViewRow> rows);
     }
@@ -124,10 +128,16 @@ public final class ViewReader {
 
   /** Whether the strict rules might read an entry of this period differently. */
   public boolean hasLenientRows(Period period) {
-    return has(
-        Keys.LENIENT,
-        new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of()),
-        false);
+    return has(Keys.LENIENT, during(period), false);
+  }
+
+  /** Whether a correction concerns this period. */
+  public boolean hasRevisedRows(Period period) {
+    return build.corrected.containsKey(period.start()) || has(Keys.REVISED, during(period), false);
+  }
+
+  private static Selection during(Period period) {
+    return new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of());
   }
 
   /**
@@ -158,6 +168,17 @@ public final class ViewReader {
     return new PeriodRows(this)
         .withIdentities(
             entries.stream().flatMap(entry -> Stream.ofNullable(ViewRow.identityOf(entry))));
+  }
+
+  /**
+   * The rows that corrections concern among those of these {@link ViewRow#event}s, and their
+   * copies.
+   */
+  public Map<Key, List<ViewRow>> events(Set<Key> events) {
+    long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
+    return Documents.rows(index.read(snapshot -> snapshot.withIdentities(hashes))).stream()
+        .filter(row -> events.contains(row.event()))
+        .collect(Collectors.groupingBy(ViewRow::event));
   }
 
   /** The rows that it has of these entries, each given with the time of its event. */

@@ -1,6 +1,8 @@
 package io.parley.view.index;
 
+import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryHeader;
@@ -8,7 +10,10 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.IdWindow;
+import io.parley.retention.internal.Originals;
+import io.parley.view.Correction;
 import io.parley.view.EntryReader;
+import io.parley.view.EventTime;
 import io.parley.view.Fate;
 import io.parley.view.Reading;
 import io.parley.view.Sighting;
@@ -16,6 +21,7 @@ import io.parley.view.ViewDefinition;
 import io.parley.view.query.Label;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
+import io.parley.view.rows.Part;
 import io.parley.view.rows.Position;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -35,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param identity a hash of the entry's identity and stream
  * @param identified null without an identity or a body
  * @param copied whether the view has another entry with that identity
+ * @param revision null for most rows that no correction concerns
  */
 public record ViewRow(
     Stamp stamp,
@@ -47,7 +54,8 @@ public record ViewRow(
     @Nullable Identified identified,
     Status status,
     boolean copied,
-    Reading reading) {
+    Reading reading,
+    @Nullable Revision revision) {
 
   /** Only counted entries are in totals and searches. */
   public enum Status {
@@ -57,7 +65,14 @@ public record ViewRow(
     /** An earlier or a billed entry is its {@link Sighting rival}, with other content. */
     CONFLICT,
     /** See {@link Reading#rejection}. */
-    REJECTED;
+    REJECTED,
+    /** A correction has taken its place. */
+    VOIDED,
+    /**
+     * It is a correction that gives the view no event: a void, or a replacement that is skipped or
+     * gone.
+     */
+    CORRECTION;
 
     /** As long as no statement has read the row. */
     public Fate fate() {
@@ -66,6 +81,8 @@ public record ViewRow(
         case DUPLICATE -> Fate.REPEATED;
         case CONFLICT -> Fate.CONFLICT;
         case REJECTED -> Fate.REJECTED;
+        case VOIDED -> Fate.VOIDED;
+        case CORRECTION -> throw new IllegalStateException("only events have a fate");
       };
     }
 
@@ -137,17 +154,103 @@ public record ViewRow(
                     Sighting.of(view, entry, reading), windows.apply(entry), site != null),
             Status.COUNTED,
             false,
-            reading)
+            reading,
+            Revision.of(entry))
         .with(Status.COUNTED, false);
   }
 
-  /** See {@link #identity}. The entry needs no body. */
+  /** The row of a correction that gives the view no event. The entry needs no body. */
+  public static ViewRow ofCorrection(Entry entry) {
+    return new ViewRow(
+        entry.stamp(),
+        entry.sequence(),
+        entry.stream(),
+        EntryReader.site(entry),
+        entry.digest(),
+        null,
+        null,
+        null,
+        Status.CORRECTION,
+        false,
+        unread(entry.stamp()),
+        Revision.of(entry));
+  }
+
+  /** What stays of the row of a correction that is erased. */
+  ViewRow withoutEvent() {
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        null,
+        null,
+        null,
+        Status.CORRECTION,
+        false,
+        unread(stamp),
+        revision);
+  }
+
+  private static Reading unread(Stamp stamp) {
+    return new Reading(
+        Math.min(EventTime.MAX - 1, stamp.timestamp()), null, List.of(), List.of(), null);
+  }
+
+  /**
+   * See {@link #identity}. The entry needs no body. A correction has none, because it is no copy of
+   * another.
+   */
   public static @Nullable Key identityOf(Entry entry) {
     Hash identity = entry.header().identity();
-    // Users who share no stream may use one source's numbers independently.
-    return identity == null
+    return identity == null || Correction.in(entry).isPresent()
         ? null
-        : new Bytes.Writer(64).bytes(identity.bytes()).text(entry.stream()).toHash(Keys.LONG_HASH);
+        : Revision.eventOf(identity, entry.stream());
+  }
+
+  /** See {@link Revision#event}. */
+  public Key event() {
+    if (revision != null) {
+      return revision.event();
+    }
+    return identity != null
+        ? identity
+        : Revision.eventOf(
+            Originals.subject(new CopyNote(stamp.origin(), sequence, stamp.timestamp())), stream);
+  }
+
+  /** Null unless it is the row of a correction. */
+  public @Nullable Correction correction() {
+    return revision == null ? null : revision.correction();
+  }
+
+  /** See {@link Revision#voidedBy}. */
+  public List<Stamp> voidedBy() {
+    return revision == null ? List.of() : revision.voidedBy();
+  }
+
+  /** Whether a correction within this cursor takes its place. */
+  public boolean isVoidedAt(VersionVector cursor) {
+    return revision != null
+        && revision.voidedBy().stream().anyMatch(one -> one.version() <= cursor.get(one.origin()));
+  }
+
+  ViewRow revised(Revision next) {
+    return new ViewRow(
+            stamp,
+            sequence,
+            stream,
+            site,
+            digest,
+            entryKey,
+            identity,
+            identified,
+            status,
+            copied,
+            reading,
+            next)
+        .with(status, copied);
   }
 
   /** The row must have an identity and a body. */
@@ -160,12 +263,16 @@ public record ViewRow(
     Identified other =
         identified == null ? null : new Identified(sighting(), window, identified.ofSite());
     return new ViewRow(
-        stamp, sequence, stream, site, digest, entryKey, identity, other, status, copied, reading);
+        stamp, sequence, stream, site, digest, entryKey, identity, other, status, copied, reading,
+        revision);
   }
 
-  /** The first copy of an identity is counted, unless it is rejected. */
+  /** The first copy of an identity is counted, unless it is rejected or voided. */
   public ViewRow with(Status next, boolean hasCopies) {
     Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
+    if (actual != Status.DUPLICATE && actual != Status.CORRECTION && !voidedBy().isEmpty()) {
+      actual = Status.VOIDED;
+    }
     if (actual == status && hasCopies == copied) {
       return this;
     }
@@ -180,7 +287,8 @@ public record ViewRow(
         identified,
         actual,
         hasCopies,
-        reading);
+        reading,
+        revision);
   }
 
   public EntryRef ref() {
@@ -235,10 +343,15 @@ public record ViewRow(
     if (!sameKey) {
       out.text(reading.key());
     }
-    return out.lists(reading.fields())
+    out.lists(reading.fields())
         .lists(reading.values())
         .text(reading.rejection())
-        .natural(reading.lenient() ? 1 : 0);
+        .natural(reading.lenient() ? 1 : 0)
+        .natural(revision == null ? 0 : 1);
+    if (revision != null) {
+      revision.write(out);
+    }
+    return out;
   }
 
   static ViewRow read(Bytes.Reader in) {
@@ -267,6 +380,7 @@ public record ViewRow(
             in.lists(),
             in.text(),
             List.of(),
-            in.count() == 1));
+            in.count() == 1),
+        in.count() == 0 ? null : Revision.read(in));
   }
 }

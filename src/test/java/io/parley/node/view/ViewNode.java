@@ -34,6 +34,8 @@ import io.parley.replica.StoreException;
 import io.parley.segment.MemoryPages;
 import io.parley.segment.Pages;
 import io.parley.segment.Segments;
+import io.parley.view.Correction;
+import io.parley.view.CorrectionBody;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
@@ -268,6 +270,20 @@ public final class ViewNode implements Writes {
   /** Stores an entry even if it is a copy, as happens in a split. */
   public Entry append(String stream, String key, String id, String json) {
     return write(batch -> batch.append(entry(stream, key, id, json)), 0).join();
+  }
+
+  /** Appends a correction without any check. A null payload voids. */
+  public Entry correct(Correction event, Entry original, String key, String json) {
+    CorrectionBody.Place place = CorrectionBody.Place.of(original);
+    var replacement =
+        json == null
+            ? null
+            : new CorrectionBody.Replacement(
+                "application/json", json.replace('\'', '"').getBytes(UTF_8));
+    NewEntry entry =
+        event.entry(
+            original.stream(), key, new CorrectionBody("typo", "ann", place, place, replacement));
+    return write(batch -> batch.append(entry), 0).join();
   }
 
   public void erase(String key) {

@@ -1,0 +1,37 @@
+package io.parley.replica.internal;
+
+import io.parley.replica.Entry;
+
+/**
+ * Tells corrections from events. A correction is an entry in the stream of the event that it voids
+ * or replaces.
+ */
+public final class Corrections {
+  /** The first protocol version whose nodes know them. */
+  public static final int SINCE = 17;
+
+  /** No user may append an entry of this type. */
+  public static final String MEDIA_TYPE = "application/vnd.parley.correction+json";
+
+  /** Begins the media type of a correction. The rest names the event. */
+  public static final String PREFIX = MEDIA_TYPE + "; event=";
+
+  /** Begins the writer of a correction. No user's name has a colon. */
+  public static final String WRITER = "corrector:";
+
+  private Corrections() {}
+
+  /**
+   * An earlier release lets users append this media type, so the writer must fit too, if it is
+   * known.
+   */
+  public static boolean isCorrection(Entry entry) {
+    if (!entry.mediaType().startsWith(PREFIX)) {
+      return false;
+    }
+    String writer = entry.attributes().writer();
+    return !entry.hasBody()
+        || entry.attributes().from() != null
+        || (writer != null && writer.startsWith(WRITER));
+  }
+}
