@@ -1,6 +1,6 @@
 package io.parley.replica.internal;
 
-import io.parley.replica.Entry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells corrections from events. A correction is an entry in the stream of the event that it voids
@@ -22,16 +22,12 @@ public final class Corrections {
   private Corrections() {}
 
   /**
-   * An earlier release lets users append this media type, so the writer must fit too, if it is
-   * known.
+   * An earlier release lets users append this media type, so the writer must fit too.
+   *
+   * @param writer null if the body is gone. A copy from another cluster has its site's name
    */
-  public static boolean isCorrection(Entry entry) {
-    if (!entry.mediaType().startsWith(PREFIX)) {
-      return false;
-    }
-    String writer = entry.attributes().writer();
-    return !entry.hasBody()
-        || entry.attributes().from() != null
-        || (writer != null && writer.startsWith(WRITER));
+  public static boolean isCorrection(String mediaType, @Nullable String writer) {
+    return mediaType.startsWith(PREFIX)
+        && (writer == null || writer.startsWith(WRITER) || writer.startsWith("site:"));
   }
 }
