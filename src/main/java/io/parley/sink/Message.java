@@ -5,18 +5,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.merkle.Hash;
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.view.Correction;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * An entry with a body, on its way to a target.
+ * An entry on its way to a target. It has a body, unless it is a correction that only voids.
  *
  * @param conflict whether another entry has its identity with other content
+ * @param voidsOnly whether it is a correction whose replacement is gone or must not be written
  */
-public record Message(Entry entry, boolean conflict) {
+public record Message(Entry entry, boolean conflict, boolean voidsOnly) {
   private static final int ID_BYTES = 16;
+
+  public Message(Entry entry, boolean conflict) {
+    this(entry, conflict, false);
+  }
+
+  public boolean isCorrection() {
+    return Correction.in(entry).isPresent();
+  }
 
   /**
    * The same at every node, for every equal copy of an identity, and for an entry that a fork's
@@ -25,9 +35,7 @@ public record Message(Entry entry, boolean conflict) {
   public String id() {
     Hash identity = entry.header().identity();
     if (identity == null) {
-      // Both sides of a fork have the same sequences, at different times.
-      CopyNote original = original();
-      return hash(text(original.origin(), original.sequence(), original.timestamp()));
+      return id(original());
     }
     Hash fingerprint = entry.attributes().fingerprint();
     String type = fingerprint == null ? entry.mediaType() : "";
@@ -37,7 +45,13 @@ public record Message(Entry entry, boolean conflict) {
         fingerprint == null ? entry.payload() : fingerprint.bytes());
   }
 
-  /** As {@link #id}, but also shared by copies that differ, because a view counts only one. */
+  /** The {@link #id()} of an entry without an identity. */
+  public static String id(CopyNote original) {
+    // Both sides of a fork have the same sequences, at different times.
+    return hash(text(original.origin(), original.sequence(), original.timestamp()));
+  }
+
+  /** As {@link #id()}, but also shared by copies that differ, because a view counts only one. */
   public String idInView() {
     Hash identity = entry.header().identity();
     return identity == null ? id() : idInView(identity, entry.stream());

@@ -1,13 +1,16 @@
 package io.parley.sink;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Port: what a table asks its node about the log. Thread-safe. */
@@ -30,6 +33,12 @@ public interface NodeLog {
 
   /** An entry above the cut, perhaps without its body. */
   Optional<Entry> header(EntryRef ref);
+
+  /** An entry above the cut, with its body if it has one. */
+  Optional<Entry> entry(EntryRef ref);
+
+  /** The entries above the cut that have one of these identities. */
+  List<Entry> withIdentities(Set<Hash> identities);
 
   /** The id window that an entry was appended under. */
   IdWindow windowOf(Entry entry);

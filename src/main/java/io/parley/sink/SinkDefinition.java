@@ -36,6 +36,7 @@ public record SinkDefinition(
    * @param secret the name of the file with the signing secrets; null: requests are not signed
    * @param batch the most entries in a request
    * @param headers by a header's name, the name of the file with its value
+   * @param corrections whether it gets corrections too
    */
   public record Webhook(
       URI url,
@@ -43,7 +44,8 @@ public record SinkDefinition(
       Format format,
       int batch,
       SortedMap<String, String> headers,
-      Duration timeout)
+      Duration timeout,
+      boolean corrections)
       implements Destination {
 
     /** Without the path and query, which may hold a token. */
@@ -120,6 +122,10 @@ public record SinkDefinition(
     JsonObjectBuilder json = DefinitionJson.object().add("url", webhook.url().toString());
     if (webhook.secret() != null) {
       json.add("secret", webhook.secret());
+    }
+    // Only if it is set, because earlier releases refuse a member that they do not know.
+    if (webhook.corrections()) {
+      json.add("corrections", true);
     }
     return json.add("format", webhook.format().label())
         .add("batch", webhook.batch())

@@ -60,12 +60,15 @@ final class SinkParser {
   static Request request(String json, Function<String, ViewDefinition> views) {
     Map<String, @Nullable Object> all =
         DefinitionJson.parse(json, List.of("streams", "view", "webhook", "sql", "start", "paused"));
-    Object paused = all.get("paused");
-    if (paused != null && !(paused instanceof Boolean)) {
-      throw wrong("paused", paused, "true or false");
+    boolean paused = flag("paused", all.get("paused"));
+    return new Request(definition(all, views), start(all.get("start")), paused);
+  }
+
+  private static boolean flag(String field, @Nullable Object value) {
+    if (value != null && !(value instanceof Boolean)) {
+      throw wrong(field, value, "true or false");
     }
-    return new Request(
-        definition(all, views), start(all.get("start")), Boolean.TRUE.equals(paused));
+    return Boolean.TRUE.equals(value);
   }
 
   static SinkDefinition stored(String json) {
@@ -118,7 +121,7 @@ final class SinkParser {
         only(
             "webhook.",
             members("webhook", value, Integer.MAX_VALUE),
-            List.of("url", "secret", "format", "batch", "headers", "timeout"));
+            List.of("url", "secret", "format", "batch", "headers", "timeout", "corrections"));
     Format format = format(all.get("format"));
     Object secret = all.get("secret");
     return new Webhook(
@@ -127,7 +130,8 @@ final class SinkParser {
         format,
         batch(all.get("batch")),
         headers(all.get("headers")),
-        timeout(all.get("timeout")));
+        timeout(all.get("timeout")),
+        flag("webhook.corrections", all.get("corrections")));
   }
 
   /** The error does not quote the URL, which may hold a token. */

@@ -32,6 +32,17 @@ public interface Target {
     return false;
   }
 
+  /** What a target does with corrections. */
+  enum Corrections {
+    SKIPPED,
+    /** It gets them like other entries. */
+    SENT,
+    /** It removes what they void, so it also gets those that are {@link Message#voidsOnly}. */
+    FOLLOWED
+  }
+
+  Corrections corrections();
+
   /**
    * Makes {@link #open} fail as {@link TargetException.Kind#EMPTIED} if the target keeps entries,
    * and has lost some of those that were delivered up to this cursor, before a rewind.

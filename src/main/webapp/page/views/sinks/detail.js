@@ -102,11 +102,12 @@ function definitionPanel({definition: {streams, view, webhook, sql} = {}, start,
 }
 
 /** @param {Webhook} webhook */
-const webhookFacts = ({url, format, batch, secret, headers = {}, timeout}) => ({
+const webhookFacts = ({url, format, batch, secret, headers = {}, timeout, corrections}) => ({
   URL: url,
   Format: FORMATS[format] ?? format,
   'Batch size': number(batch),
   Timeout: timeout && `${number(seconds(timeout))} s`,
+  Corrections: corrections ? 'Sent too' : undefined,
   'Secret file': secret,
   Headers: Object.entries(headers).map(([header, file]) => `${header} from the file ${file}`).join(', ') || undefined,
 });

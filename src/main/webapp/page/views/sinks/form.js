@@ -73,7 +73,7 @@ export function edit(view, api, {name, streams, webhook}) {
 }
 
 /** @param {Webhook} webhook */
-function webhookFields({url, secret, format, batch, timeout, headers = {}}) {
+function webhookFields({url, secret, format, batch, timeout, corrections, headers = {}}) {
   const lines = Object.entries(headers).map(([header, file]) => `${header}: ${file}`);
   return [
     field('URL', text('url', {type: 'url', value: url}), 'It must begin with a prefix in the setting parley.sinks.urls'),
@@ -88,6 +88,7 @@ function webhookFields({url, secret, format, batch, timeout, headers = {}}) {
       el('textarea', {name: 'headers', rows: 2, placeholder: 'Authorization: siem-token', ...VERBATIM}, lines.join('\n')),
       'Optional, one on each line: a header’s name, a colon, and the name of the secret file that has its value',
     ),
+    checkbox('Also send corrections', {name: 'corrections', checked: Boolean(corrections)}),
   ];
 }
 
@@ -113,6 +114,7 @@ const webhookOf = form => ({
   batch: Number(form.get('batch')),
   timeout: textOf(form, 'timeout'),
   headers: headersOf(textOf(form, 'headers')),
+  corrections: form.has('corrections') || undefined,
 });
 
 /**

@@ -9,7 +9,7 @@ import {badge, keyed, notice, timestamp} from '../../ui.js';
 
 /**
  * Only administrators get the optional parts and the whole URL.
- * @typedef {{url: string, format: string, batch: number, secret?: string, headers?: Record<string, string>, timeout?: string}} Webhook
+ * @typedef {{url: string, format: string, batch: number, secret?: string, headers?: Record<string, string>, timeout?: string, corrections?: boolean}} Webhook
  */
 
 /** @typedef {{dataSource: string, schema?: string, table: string}} Sql */

@@ -63,6 +63,11 @@ final class DefinitionOptions {
       description = "How long the receiver may take (default: 15s).")
   @Nullable String timeout;
 
+  @Option(
+      names = "--corrections",
+      description = "Also post the corrections that void or replace entries.")
+  boolean corrections;
+
   @Option(names = "--table", paramLabel = "TABLE", description = "Write to this SQL table.")
   @Nullable String table;
 
@@ -118,7 +123,7 @@ final class DefinitionOptions {
   }
 
   private boolean forWebhook() {
-    return anyOf(url, secret, format, batch, timeout) || !headers.isEmpty();
+    return anyOf(url, secret, format, batch, timeout) || !headers.isEmpty() || corrections;
   }
 
   private boolean forTable() {
@@ -144,6 +149,9 @@ final class DefinitionOptions {
     json.addProperty("batch", batch);
     json.addProperty("timeout", timeout);
     json.asMap().values().removeIf(JsonElement::isJsonNull);
+    if (corrections) {
+      json.addProperty("corrections", true);
+    }
     if (!headers.isEmpty()) {
       json.add("headers", headerFiles());
     }

@@ -23,6 +23,7 @@ import io.parley.sink.Message;
 import io.parley.sink.Target;
 import io.parley.sink.TargetException;
 import io.parley.site.exchange.LateCopies;
+import io.parley.view.Correction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,7 +149,7 @@ final class Delivery {
         items.stream()
             .filter(item -> item.entry().absence() == null && !requested.contains(ref(item)))
             .filter(item -> !ref(item).equals(notes.aside()) && isSelected(item.entry()))
-            .map(item -> new Message(item.entry(), item.conflict()))
+            .map(Delivery::messageOf)
             .toList(),
         message -> LateCopies.isErased(message.entry(), parts.views().removals().erasures()));
     try {
@@ -226,8 +227,11 @@ final class Delivery {
         overrun |=
             absence.cause() == Absence.Cause.LOST
                 || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
-      } else if (!LateCopies.isErased(entry, past.erasures()) && isSelected(entry)) {
-        messages.add(new Message(entry, item.conflict()));
+      }
+      if (absence == null && !LateCopies.isErased(entry, past.erasures()) && isSelected(entry)) {
+        messages.add(messageOf(item));
+      } else {
+        voidOf(entry).ifPresent(messages::add);
       }
       if (!item.replay()) {
         ends.put(entry.origin(), entry.version());
@@ -262,7 +266,7 @@ final class Delivery {
         return send(items.subList(0, half)) && send(items.subList(half, items.size()));
       }
       park(ref(items.get(0)), e.getMessage());
-      advance(List.of(), next, past);
+      passParked(first, next, past);
     }
     blocker = null;
     if (!partition.toReplay().isEmpty()) {
@@ -273,7 +277,37 @@ final class Delivery {
   }
 
   private boolean isSelected(Entry entry) {
-    return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams());
+    return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())
+        && (target.corrections() != Target.Corrections.SKIPPED || Correction.in(entry).isEmpty());
+  }
+
+  /** The corrections of an event share an identity, but they are no conflicts. */
+  private static Message messageOf(Item item) {
+    return new Message(item.entry(), item.conflict() && Correction.in(item.entry()).isEmpty());
+  }
+
+  /** A correction voids its event even if its replacement cannot be delivered. */
+  private Optional<Message> voidOf(Entry entry) {
+    return Optional.of(new Message(entry, false, true))
+        .filter(one -> target.corrections() == Target.Corrections.FOLLOWED && one.isCorrection());
+  }
+
+  private void passParked(Entry entry, VersionVector next, Target.Past past)
+      throws TargetException {
+    Message voiding =
+        voidOf(entry).filter(one -> !EntryRef.of(entry).equals(notes.aside())).orElse(null);
+    if (voiding != null) {
+      try {
+        advance(List.of(voiding), next, past);
+        return;
+      } catch (TargetException e) {
+        // The table may also refuse to delete the event's row.
+        if (e.kind() != TargetException.Kind.REFUSED) {
+          throw e;
+        }
+      }
+    }
+    advance(List.of(), next, past);
   }
 
   private void advance(List<Message> messages, VersionVector next, Target.Past past)
@@ -286,7 +320,7 @@ final class Delivery {
     target.send(messages, next, past);
     cursor = next;
     progressed = true;
-    delivered += messages.size();
+    delivered += (int) messages.stream().filter(one -> !one.voidsOnly()).count();
   }
 
   private void park(EntryRef entry, String error) throws TargetException {

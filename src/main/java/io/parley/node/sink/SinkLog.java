@@ -1,11 +1,13 @@
 package io.parley.node.sink;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.replica.ArchiveStartCell;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
 import io.parley.sink.NodeLog;
@@ -14,6 +16,7 @@ import io.parley.view.index.ViewReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,30 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   @Override
   public Optional<Entry> header(EntryRef ref) {
     return first(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version());
+  }
+
+  @Override
+  public Optional<Entry> entry(EntryRef ref) {
+    return ref.isCoveredBy(state().cuts()) || !ref.isCoveredBy(state().version())
+        ? Optional.empty()
+        : parts
+            .groups()
+            .log()
+            .local()
+            .entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1)
+            .stream()
+            .findFirst();
+  }
+
+  @Override
+  public List<Entry> withIdentities(Set<Hash> identities) {
+    LogIndex index = parts.groups().log().local();
+    return identities.isEmpty()
+        ? List.of()
+        : index.locate(identities).values().stream()
+            .flatMap(List::stream)
+            .flatMap(at -> entry(new EntryRef(at.origin(), at.version())).stream())
+            .toList();
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,6 +53,11 @@ record Positions(Session session, String table) {
     }
   }
 
+  /** The kinds of further records. Their names are stored. */
+  enum Annex {
+    VOIDS
+  }
+
   record State(Owner owner, SortedMap<Long, Cursor> cursors) {}
 
   /** Older releases ignore the owner's {@code refused} and a cursor's {@code sink}. */
@@ -78,27 +85,65 @@ record Positions(Session session, String table) {
 
   /** Empty if no sink has claimed the table. */
   Optional<State> read() throws SQLException {
-    Owner owner = null;
+    List<Row> rows = rows();
+    SortedMap<Long, Cursor> cursors = cursorsIn(rows);
+    return rows.stream()
+        .filter(one -> one.epoch() == OWNER)
+        .findFirst()
+        .map(one -> new Owner(one.sink(), one.reached(), one.refused(), one.moves()))
+        .map(owner -> new State(owner, cursors));
+  }
+
+  SortedMap<Long, Cursor> cursors() throws SQLException {
+    return cursorsIn(rows());
+  }
+
+  private static SortedMap<Long, Cursor> cursorsIn(List<Row> rows) throws SQLException {
     SortedMap<Long, Cursor> cursors = new TreeMap<>();
-    for (Row one :
-        session.query(
-            sql("SELECT epoch, sink, reached, refused, moves FROM # WHERE target = ?"),
-            row ->
-                new Row(
-                    row.getLong(1),
-                    row.getString(2),
-                    decode(row.getString(3)),
-                    decode(row.getString(4)),
-                    row.getInt(5)),
-            table)) {
-      if (one.epoch() == OWNER) {
-        owner = new Owner(one.sink(), one.reached(), one.refused(), one.moves());
-      } else {
+    for (Row one : rows) {
+      if (one.epoch() != OWNER) {
         VersionVector times = one.sink().isEmpty() ? VersionVector.EMPTY : decode(one.sink());
         cursors.put(one.epoch(), new Cursor(one.reached(), one.refused(), times));
       }
     }
-    return Optional.ofNullable(owner).map(one -> new State(one, cursors));
+    return cursors;
+  }
+
+  private List<Row> rows() throws SQLException {
+    return session.query(
+        sql("SELECT epoch, sink, reached, refused, moves FROM # WHERE target = ?"),
+        row ->
+            new Row(
+                row.getLong(1),
+                row.getString(2),
+                decode(row.getString(3)),
+                decode(row.getString(4)),
+                row.getInt(5)),
+        table);
+  }
+
+  /** It is 0 if there is no cursor. */
+  long lastEpoch() throws SQLException {
+    String query = "SELECT COALESCE(MAX(epoch), 0) FROM # WHERE target = ?";
+    return session.query(sql(query), row -> row.getLong(1), table).get(0);
+  }
+
+  /** Further records of this table, under a name that no table can have. */
+  Positions annex(Annex kind) {
+    return new Positions(session, table + "\t" + kind.name());
+  }
+
+  /** Sets the cursors back, so that each origin's entries come again from a version on. */
+  void rewind(Map<Origin, Long> again) throws SQLException {
+    for (Map.Entry<Long, Cursor> one : cursors().entrySet()) {
+      Cursor cursor = one.getValue();
+      for (Map.Entry<Origin, Long> first : again.entrySet()) {
+        if (cursor.reached().get(first.getKey()) >= first.getValue()) {
+          cursor = cursor.lowered(first.getKey(), first.getValue() - 1, 0);
+        }
+      }
+      put(one.getKey(), cursor);
+    }
   }
 
   private static VersionVector decode(String text) throws SQLException {
@@ -123,6 +168,9 @@ record Positions(Session session, String table) {
   /** Forgets all about the table, and gives it to a sink. */
   void claim(String sink) throws SQLException {
     session.update(sql("DELETE FROM # WHERE target = ?"), table);
+    for (Annex kind : Annex.values()) {
+      session.update(sql("DELETE FROM # WHERE target = ?"), annex(kind).table());
+    }
     put(new Owner(sink, VersionVector.EMPTY, VersionVector.EMPTY, 0));
   }
 

@@ -131,6 +131,7 @@ final class Restores {
           new Positions.Owner(owner.sink(), VersionVector.EMPTY, owner.times(), owner.moves()));
     }
     boolean found = lostRows;
+    long certain = end;
     for (Map.Entry<Long, Cursor> one : positions.read().orElseThrow().cursors().entrySet()) {
       Cursor cursor = one.getValue();
       long valid = Math.min(end, cursor.reached().get(origin));
@@ -144,7 +145,10 @@ final class Restores {
         positions.put(one.getKey(), cursor.lowered(origin, valid, here.of(origin).timestamp()));
         found = true;
       }
+      certain = Math.min(certain, valid);
     }
+    // A correction beyond the cursor may be lost too, and has kept its event out already.
+    new Voids(positions).undo(origin, certain);
     return found;
   }
 

@@ -2,10 +2,8 @@ package io.parley.sink.sql;
 
 import static io.parley.sink.sql.Session.quoted;
 
-import io.parley.crdt.InvalidInputException;
 import io.parley.merkle.Hash;
 import io.parley.replica.EntryRef;
-import io.parley.replica.Identity;
 import io.parley.retention.internal.RowQuery;
 import io.parley.sink.Message;
 import io.parley.sink.SinkDefinition;
@@ -84,12 +82,11 @@ public final class RowSearch {
   }
 
   private List<Stored> withIdentity(Table table, RowQuery query) throws SQLException {
-    if (rows.areOfView()) {
-      String id = Message.idInView(query.identity(), query.stream());
-      String ofId = "%1$s BETWEEN ? AND ? AND %1$s LIKE ?".formatted(quoted(Rows.ID));
-      return table.select(ofId, id, id + "g", id + "%");
+    List<Stored> byId = table.withIdBeginning(Message.idInView(query.identity(), query.stream()));
+    if (rows.areOfView() || !byId.isEmpty()) {
+      return byId;
     }
-    // The primary key of a whole entry depends on its content, so other indexes must find it.
+    // The primary key of a whole entry depends on its content, unless it is a replacement.
     List<Stored> near = new ArrayList<>(withHash(table, Rows.CONTENT, query.content()));
     near.addAll(withHash(table, Rows.ORIGINAL, query.original()));
     near.removeIf(row -> !hasIdentity(row, query));
@@ -102,14 +99,10 @@ public final class RowSearch {
   }
 
   private static boolean hasIdentity(Stored row, RowQuery query) {
-    try {
-      return new Identity(row.text("id"), row.text("source"), row.number("source_sequence"))
-          .hash(query.stream())
-          .equals(query.identity());
-    } catch (InvalidInputException e) {
-      // Another program has changed the row, but its hash still says what it was.
-      return true;
-    }
+    // If another program has changed the row, its hash still says what it was.
+    return row.identity()
+        .map(one -> one.hash(query.stream()).equals(query.identity()))
+        .orElse(true);
   }
 
   private static boolean matches(Stored row, RowQuery query) {

@@ -10,6 +10,7 @@ import io.parley.replica.internal.IdWindow;
 import io.parley.retention.Erasures;
 import io.parley.retention.internal.Originals;
 import io.parley.sink.Message;
+import io.parley.view.Correction;
 import io.parley.view.DefinitionJson;
 import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of a sink's table, and their values for an entry. */
@@ -55,19 +57,33 @@ final class Rows {
   /** They identify an entry whose body is gone. A table of an earlier release lacks them. */
   static final Set<String> OPTIONAL = Set.of(CONTENT, ORIGINAL, WRITTEN);
 
+  private static final Pattern REPLACEMENT_ID = Pattern.compile("[0-9a-f]{32}c[0-9a-f]{8}");
+
   /**
    * What a row is made from.
    *
+   * @param event the entry itself, or the replacement that it has as a correction
+   * @param identity the event's
    * @param text the payload, if the row has it and it is text
    */
-  record Source(String id, Entry entry, Reading reading, @Nullable String text) {
+  record Source(
+      String id,
+      Entry entry,
+      Entry event,
+      @Nullable Identity identity,
+      Reading reading,
+      @Nullable String text) {
     /** A rejected entry gets no row, but can be the rival of one that has a row. */
     boolean isReadable() {
       return reading.rejection() == null;
     }
 
     Source withId(String other) {
-      return new Source(other, entry, reading, text);
+      return new Source(other, entry, event, identity, reading, text);
+    }
+
+    Source withIdentity(@Nullable Identity other) {
+      return new Source(id, entry, event, other, reading, text);
     }
   }
 
@@ -136,16 +152,16 @@ final class Rows {
         Column.Type.INTEGER,
         row -> identity(row).map(Identity::sequence).filter(number -> number > 0).orElse(null));
     add("writer", Column.Type.TEXT, row -> row.entry().attributes().writer());
-    add("media_type", Column.Type.TEXT, row -> row.entry().mediaType());
+    add("media_type", Column.Type.TEXT, row -> row.event().mediaType());
     add("payload", Column.Type.TEXT, Source::text);
     add(
         "payload_bytes",
         Column.Type.BYTES,
-        row -> row.text() == null ? row.entry().payload() : null);
+        row -> row.text() == null ? row.event().payload() : null);
   }
 
   private static Optional<Identity> identity(Source row) {
-    return Optional.ofNullable(row.entry().attributes().identity());
+    return Optional.ofNullable(row.identity());
   }
 
   private void addView(ViewDefinition view) {
@@ -181,18 +197,42 @@ final class Rows {
     return texts.isEmpty() ? null : texts.get(0);
   }
 
-  /** Empty for an entry that does not meet the view's conditions. */
+  /** Empty for a void, and for an entry that does not meet the view's conditions. */
   Optional<Source> of(Message message) {
     Entry entry = message.entry();
+    Entry event = message.voidsOnly() ? null : EntryReader.event(entry).orElse(null);
+    if (event == null) {
+      return Optional.empty();
+    }
+    String id =
+        Correction.in(entry)
+            .map(correction -> replacementId(message.idInView(), correction))
+            .orElseGet(() -> reader == null ? message.id() : message.idInView());
+    Identity identity = event.attributes().identity();
     if (reader != null) {
       return reader
           .read(entry)
-          .map(reading -> new Source(message.idInView(), entry, reading, null));
+          .map(reading -> new Source(id, entry, event, identity, reading, null));
     }
     Reading reading =
         new Reading(
-            EntryReader.appended(entry), entry.attributes().key(), List.of(), List.of(), null);
-    return Optional.of(new Source(message.id(), entry, reading, asText(entry.payload())));
+            EntryReader.appended(event), entry.attributes().key(), List.of(), List.of(), null);
+    return Optional.of(new Source(id, entry, event, identity, reading, asText(event.payload())));
+  }
+
+  /**
+   * The id that the replacements of one event share. It must never change.
+   *
+   * @param idInView the correction's own, by which erasures look for its row
+   */
+  static String replacementId(String idInView, Correction event) {
+    // Events that have reused an id differ in their content, or in their time if that is gone.
+    int telling = event.content() == 0 ? Long.hashCode(event.appended()) : event.content();
+    return idInView + "c" + HexFormat.of().toHexDigits(telling);
+  }
+
+  static boolean isReplacement(Stored row) {
+    return REPLACEMENT_ID.matcher(row.id()).matches();
   }
 
   boolean areOfView() {
@@ -255,7 +295,7 @@ final class Rows {
             Collections.nCopies(view.fields().size(), List.of("sample")),
             Collections.nCopies(view.values().size(), List.of("1")),
             null);
-    return new Source(message.id(), message.entry(), reading, null);
+    return new Source(message.id(), message.entry(), message.entry(), null, reading, null);
   }
 
   /** PostgreSQL's text cannot hold a NUL. */

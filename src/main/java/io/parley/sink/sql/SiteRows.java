@@ -46,9 +46,14 @@ record SiteRows(Table table, ErasureCell erasure, Provenance.Scope scope) {
     String atTime = quoted(Rows.TIME) + " = ?";
     // Only a table of whole entries has a column of bytes. Its primary key depends on the content.
     if (table.columns().stream().anyMatch(column -> column.type() == Column.Type.BYTES)) {
-      return find("id", atTime, scope.site(), written).stream()
-          .filter(row -> Identity.of(row.value()).hash(stream).equals(erasure.target()))
-          .toList();
+      List<Found> whole =
+          find("id", atTime, scope.site(), written).stream()
+              .filter(row -> Identity.of(row.value()).hash(stream).equals(erasure.target()))
+              .toList();
+      // The row of a replacement is found like a view's.
+      if (!whole.isEmpty()) {
+        return whole;
+      }
     }
     String id = Message.idInView(erasure.target(), stream);
     String ofId = "%1$s BETWEEN ? AND ? AND %1$s LIKE ? AND ".formatted(quoted(Rows.ID));

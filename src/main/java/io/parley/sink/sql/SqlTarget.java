@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Corrections;
 import io.parley.sink.Message;
 import io.parley.sink.NodeLog;
 import io.parley.sink.SinkDefinition;
@@ -38,6 +39,18 @@ public final class SqlTarget implements Target {
     DataSource get(String name) throws NamingException;
   }
 
+  /**
+   * What one transaction writes.
+   *
+   * @param copies the view's rows with the identities of the events
+   * @param revisions null if no correction concerns the table
+   */
+  private record Batch(
+      List<Rows.Source> events,
+      List<Message> corrections,
+      Map<Key, List<ViewRow>> copies,
+      @Nullable Revisions revisions) {}
+
   private final SinkDefinition.Sql sql;
   private final TableAccess access;
   private final Rows rows;
@@ -64,6 +77,9 @@ public final class SqlTarget implements Target {
 
   /** Whether the table has rows of a fork's given-up side. */
   private boolean moved;
+
+  /** Whether corrections concern the table. Until they do, no event is looked up for them. */
+  private boolean corrected;
 
   private @Nullable Loss loss;
 
@@ -94,6 +110,11 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public Corrections corrections() {
+    return Corrections.FOLLOWED;
+  }
+
+  @Override
   public void expectEntriesUpTo(VersionVector delivered) {
     deliveredEarlier = delivered;
   }
@@ -115,6 +136,7 @@ public final class SqlTarget implements Target {
               if (detached || !cursor.equals(expected)) {
                 countDetached(session, state);
               }
+              corrected = new Voids(access.positions(session)).exist();
               return cursor;
             });
     refused = expected.refused();
@@ -229,19 +251,40 @@ public final class SqlTarget implements Target {
     if (messages.isEmpty() && next.equals(expected)) {
       return;
     }
-    List<Rows.Source> all = messages.stream().flatMap(one -> rows.of(one).stream()).toList();
     // Before the lock is taken, because the view may have to catch up.
-    List<Entry> identified = all.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
-    Map<Key, List<ViewRow>> copies =
-        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
+    Batch batch = batchOf(messages);
     expected =
         access.connected(
             session -> {
-              while (!write(session, all, copies, next, past)) {
+              while (!write(session, batch, next, past)) {
                 session.connection.rollback();
               }
               return next;
             });
+  }
+
+  private Batch batchOf(List<Message> messages) {
+    List<Message> corrections = messages.stream().filter(Message::isCorrection).toList();
+    List<Rows.Source> events =
+        messages.stream()
+            .filter(one -> !one.isCorrection())
+            .flatMap(one -> rows.of(one).stream())
+            .toList();
+    List<Entry> identified =
+        events.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
+    Map<Key, List<ViewRow>> copies =
+        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
+    corrected |=
+        !corrections.isEmpty()
+            || copies.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(row -> !row.voidedBy().isEmpty());
+    Revisions revisions = null;
+    if (corrected && !messages.isEmpty()) {
+      revisions =
+          rows.areOfView() ? Revisions.inView(log, messages) : Revisions.inLog(log, messages);
+    }
+    return new Batch(events, corrections, copies, revisions);
   }
 
   private VersionVector timesOf(VersionVector cursor) {
@@ -252,12 +295,7 @@ public final class SqlTarget implements Target {
   }
 
   /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
-  private boolean write(
-      Session session,
-      List<Rows.Source> all,
-      Map<Key, List<ViewRow>> copies,
-      Cursor next,
-      Past past)
+  private boolean write(Session session, Batch batch, Cursor next, Past past)
       throws SQLException, TargetException {
     State state = access.locked(session);
     if (!expected.equals(state.cursors().get(epoch)) || restores.isOverdue(state)) {
@@ -266,10 +304,15 @@ public final class SqlTarget implements Target {
     access.positions(session).put(epoch, next);
     Upkeep.inserting(state.owner(), past, access.positions(session));
     Table table = access.table(session);
-    boolean careful = overlaps || !uniqueIds || all.stream().anyMatch(rows::hasRivals);
+    boolean careful = overlaps || !uniqueIds || batch.events().stream().anyMatch(rows::hasRivals);
+    Revisions revisions = batch.revisions();
+    Correcting correcting =
+        revisions == null ? null : new Correcting(table, rows, revisions, past.moved());
     try {
+      List<Rows.Source> all =
+          correcting == null ? batch.events() : correcting.admit(batch.events());
       if (careful) {
-        Placing placing = new Placing(table, rows, log, copies, next.reached());
+        Placing placing = new Placing(table, rows, log, batch.copies(), next.reached());
         overlaps = placing.write(all);
         // The row that has kept an entry out may be one that an erasure is about to delete.
         if (placing.hasOverruledView()
@@ -279,6 +322,10 @@ public final class SqlTarget implements Target {
         }
       } else {
         table.insert(all.stream().filter(Rows.Source::isReadable).toList());
+      }
+      if (correcting != null) {
+        correcting.apply(batch.corrections(), next.reached());
+        new Voids(access.positions(session)).add(Objects.requireNonNull(revisions));
       }
       // Deferred constraints are checked only now.
       session.connection.commit();

@@ -1,7 +1,9 @@
 package io.parley.sink.sql;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.replica.EntryRef;
+import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -56,6 +58,15 @@ record Stored(Map<String, @Nullable Object> values) {
 
   @Nullable String text(String column) {
     return values.get(column) instanceof String text ? text : null;
+  }
+
+  /** The identity in the row of a whole entry. Empty if it has none that is valid. */
+  Optional<Identity> identity() {
+    try {
+      return Optional.of(new Identity(text("id"), text("source"), number("source_sequence")));
+    } catch (InvalidInputException e) {
+      return Optional.empty();
+    }
   }
 
   /** Whether it was written for this entry. */

@@ -67,17 +67,8 @@ final class Successors {
   /** Sets the cursors back to before the successors. */
   void rewind(Positions positions) throws SQLException {
     search();
-    if (again.isEmpty()) {
-      return;
-    }
-    for (var one : positions.read().orElseThrow().cursors().entrySet()) {
-      Positions.Cursor cursor = one.getValue();
-      for (var first : again.entrySet()) {
-        if (cursor.reached().get(first.getKey()) >= first.getValue()) {
-          cursor = cursor.lowered(first.getKey(), first.getValue() - 1, 0);
-        }
-      }
-      positions.put(one.getKey(), cursor);
+    if (!again.isEmpty()) {
+      positions.rewind(again);
     }
   }
 }

@@ -12,10 +12,12 @@ import java.sql.PreparedStatement;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -145,10 +147,36 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
         idInView + "%");
   }
 
+  /** The rows whose ids {@link #idsBeginning} gives. */
+  List<Stored> withIdBeginning(String idInView) throws SQLException {
+    String where = "%1$s BETWEEN ? AND ? AND %1$s LIKE ?".formatted(quoted(Rows.ID));
+    return select(where, idInView, idInView + "g", idInView + "%");
+  }
+
   /** The rows of these entries. */
-  List<Stored> find(Origin origin, List<Long> versions) throws SQLException {
-    return selectIn(
-        quoted(Rows.ORIGIN) + " = ? AND ", List.of(origin.toString()), Rows.VERSION, versions);
+  Map<EntryRef, List<Stored>> rowsOf(List<EntryRef> entries) throws SQLException {
+    Map<Origin, List<Long>> versions =
+        entries.stream()
+            .distinct()
+            .collect(
+                Collectors.groupingBy(
+                    EntryRef::origin, Collectors.mapping(EntryRef::version, Collectors.toList())));
+    Map<EntryRef, List<Stored>> rows = new HashMap<>();
+    for (Map.Entry<Origin, List<Long>> one : versions.entrySet()) {
+      List<String> origin = List.of(one.getKey().toString());
+      for (Stored row :
+          selectIn(quoted(Rows.ORIGIN) + " = ? AND ", origin, Rows.VERSION, one.getValue())) {
+        rows.computeIfAbsent(
+                new EntryRef(one.getKey(), row.number(Rows.VERSION)), first -> new ArrayList<>())
+            .add(row);
+      }
+    }
+    return rows;
+  }
+
+  /** It may read the whole table. */
+  List<Stored> atTimes(List<OffsetDateTime> times) throws SQLException {
+    return selectIn("", List.of(), Rows.TIME, times);
   }
 
   /** The next rows in the order of their ids. */

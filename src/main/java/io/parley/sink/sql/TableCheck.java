@@ -1,7 +1,7 @@
 package io.parley.sink.sql;
 
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
 import io.parley.sink.Message;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +113,8 @@ public final class TableCheck {
     do {
       String after = next;
       ResultPage<ViewRow> page = log.read(reader -> reader.search(Selection.ALL, after, PAGE));
-      Map<EntryRef, List<Stored>> found = table == null ? Map.of() : rowsOf(table, page.items());
+      Map<EntryRef, List<Stored>> found =
+          table == null ? Map.of() : table.rowsOf(page.items().stream().map(ViewRow::ref).toList());
       List<ViewRow> lacking = new ArrayList<>();
       for (ViewRow entry : page.items()) {
         List<Stored> own = found.getOrDefault(entry.ref(), List.of());
@@ -134,26 +134,6 @@ public final class TableCheck {
       }
       next = page.next();
     } while (next != null);
-  }
-
-  private static Map<EntryRef, List<Stored>> rowsOf(Table table, List<ViewRow> entries)
-      throws SQLException {
-    Map<Origin, List<Long>> versions =
-        entries.stream()
-            .map(ViewRow::ref)
-            .collect(
-                Collectors.groupingBy(
-                    EntryRef::origin, Collectors.mapping(EntryRef::version, Collectors.toList())));
-    Map<EntryRef, List<Stored>> found = new HashMap<>();
-    for (Map.Entry<Origin, List<Long>> one : versions.entrySet()) {
-      for (Stored row : table.find(one.getKey(), one.getValue())) {
-        found
-            .computeIfAbsent(
-                new EntryRef(one.getKey(), row.number(Rows.VERSION)), first -> new ArrayList<>())
-            .add(row);
-      }
-    }
-    return found;
   }
 
   private List<ViewRow> inView(List<Map.Entry<Stamp, Long>> entries) {
@@ -178,7 +158,8 @@ public final class TableCheck {
       parked++;
     } else if (!entry.ref().isCoveredBy(progress.cursor())) {
       pending++;
-    } else if (table == null || !hasExpiredRival(entry, table)) {
+    } else if (table == null
+        || !(hasExpiredRival(entry, table) || hasExpiredReplacement(entry, table))) {
       missing.add(new Example(entry.ref(), entry.sequence(), entry.stream(), null, List.of()));
     }
   }
@@ -198,6 +179,18 @@ public final class TableCheck {
         .anyMatch(
             row ->
                 rows.isSameEvent(row, entry.reading()) || Placing.isRival(row, entry.identified()));
+  }
+
+  /** A view also counts a repeat once its correction has expired, but the table keeps that. */
+  private boolean hasExpiredReplacement(ViewRow entry, Table table) throws SQLException {
+    RemovalSet removals = log.removals();
+    List<String> ids =
+        log.entry(entry.ref())
+            .filter(Entry::hasBody)
+            .map(Revisions::replacementIds)
+            .orElse(List.of());
+    return entry.correction() == null
+        && table.find(ids).stream().anyMatch(row -> hasExpired(row, removals));
   }
 
   private static boolean hasExpired(Stored row, RemovalSet removals) {

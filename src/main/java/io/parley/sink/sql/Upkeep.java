@@ -13,6 +13,7 @@ import io.parley.sink.sql.Positions.Cursor;
 import io.parley.sink.sql.Positions.Owner;
 import io.parley.sink.sql.Positions.State;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ final class Upkeep {
   static void step(
       State state, Target.Past past, Table table, Positions positions, NodeLog log, boolean ofView)
       throws SQLException {
+    List<MovedRange> givenUp = new ArrayList<>();
     for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
       VersionVector reached = one.getValue().reached();
       VersionVector refused = one.getValue().refused();
@@ -51,12 +53,16 @@ final class Upkeep {
         // The entries that the log has in their place then arrive, and copies take over the rows.
         if (moved.affects(reached)) {
           table.detach(range.origin(), range.after(), range.upTo(), Table.MOVED);
+          givenUp.add(range);
           reached = MovedRanges.lowered(reached, range.origin(), range.after());
           refused = MovedRanges.lowered(refused, range.origin(), range.after());
         }
         reached = moved.accept(reached);
       }
       positions.put(one.getKey(), new Cursor(reached, refused, one.getValue().times()));
+    }
+    for (MovedRange range : givenUp) {
+      new Voids(positions).undo(range.origin(), range.after());
     }
     Owner owner = state.owner();
     int moves = past.moved().all().size();

@@ -2,6 +2,7 @@ package io.parley.sink.webhook;
 
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
+import io.parley.replica.internal.Corrections;
 import io.parley.sink.EntryFormat;
 import io.parley.sink.Message;
 import io.parley.sink.SinkDefinition;
@@ -34,6 +35,7 @@ public final class WebhookTarget implements Target {
   private static final long MAX_PROBE_MICROS = TimeUnit.SECONDS.toMicros(2);
 
   private final int batch;
+  private final Corrections corrections;
   private final Endpoint endpoint;
   private final LongSupplier time;
 
@@ -61,6 +63,7 @@ public final class WebhookTarget implements Target {
       Poster poster,
       LongSupplier time) {
     this.batch = webhook.batch();
+    this.corrections = webhook.corrections() ? Corrections.SENT : Corrections.SKIPPED;
     this.endpoint = new Endpoint(webhook, folder, format, poster, time);
     this.time = time;
   }
@@ -68,6 +71,11 @@ public final class WebhookTarget implements Target {
   @Override
   public int batch() {
     return batch;
+  }
+
+  @Override
+  public Corrections corrections() {
+    return corrections;
   }
 
   @Override

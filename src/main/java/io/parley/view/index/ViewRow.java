@@ -209,6 +209,13 @@ public record ViewRow(
         : Revision.eventOf(identity, entry.stream());
   }
 
+  /** The {@link #event} of an entry's row. The entry needs no body. */
+  public static Key eventOf(Entry entry) {
+    Hash subject =
+        Correction.in(entry).map(Correction::subject).orElseGet(() -> Originals.subject(entry));
+    return Revision.eventOf(subject, entry.stream());
+  }
+
   /** See {@link Revision#event}. */
   public Key event() {
     if (revision != null) {
