@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the owners of exports from tills, cloud bills and audit logs ask first. */
 @NullMarked
-class QuestionsTest extends CommandFixture {
+class ExportQuestionsTest extends CommandFixture {
   private static final String RETAIL =
       """
       "time":"/InvoiceDate", "key":"/CustomerID", "computed":{"amount":"Quantity * UnitPrice"},
@@ -166,5 +166,12 @@ class QuestionsTest extends CommandFixture {
     parley("statement v 2026-W10").expect(6, "gets no statement");
     parley("close v 2026-W11 --force").expect(0, "statement 1 of 2026-W11");
     parley("statement v 2026-W11").expect(0, "502.0", "80.00");
+  }
+
+  @Test
+  void aQuarterIsClosed() {
+    load("retail.csv", RETAIL + ",\"period\":\"quarter\"");
+    parley("close v 2026-Q1 --force").expect(0, "4 entries");
+    parley("statement v 2026-Q1 --key 501.0").expect(0, "34.00", "5.66666667");
   }
 }
