@@ -1,7 +1,9 @@
 /** The dialog that verifies a statement file or a receipt from the user's disk, without any request. */
 
 import {el, show} from './dom.js';
+import {order, rounded} from './formula/exact.js';
 import {Unsupported} from './proof.js';
+import {asDecimal, plain} from './statement/decimal.js';
 import {checkStatement} from './statement/file.js';
 import {count, number} from './text.js';
 import {labelOf} from './tlog/note.js';
@@ -12,6 +14,7 @@ import {button, facts, field, hint, toolbar} from './ui.js';
 import {entryFacts, section, verdict, witnessList} from './verify.js';
 import {messageOf} from './view.js';
 
+/** @import {SignedValue} from './statement/definition.js' */
 /** @import {Checked, Progress} from './statement/file.js' */
 /** @import {Proved} from './tlog/receipt.js' */
 /** @import {View} from './view.js' */
@@ -127,9 +130,20 @@ function statementReport(checked) {
         Opened: opened,
       }),
     ),
-    section('Values', facts(Object.fromEntries(Object.entries(line.values).map(([name, value]) => [name, value ?? '–'])))),
+    section('Values', facts(Object.fromEntries(Object.entries(line.values).map(([name, value]) => [name, figure(value, opening.definition.values?.[name])])))),
     signatures(proved),
   ];
+}
+
+/** @type {(signed: string | null, how?: SignedValue) => string} a figure that was rounded for display is followed by the signed one */
+function figure(signed, {unit, decimals} = {}) {
+  if (signed === null) {
+    return '–';
+  }
+  const exact = asDecimal(signed);
+  const shown = exact && typeof decimals === 'number' ? rounded(exact, decimals) : undefined;
+  const isRounded = exact && shown && order(shown, exact) !== 0;
+  return [shown ? plain(shown) : signed, unit, isRounded && `(rounded from ${signed})`].filter(Boolean).join(' ');
 }
 
 /** @type {(checked: Checked) => {text?: string, gaps: string[]}} what is known of the entries, and what is not */

@@ -5,11 +5,12 @@ import {shown, stripped} from './json.js';
 
 /** @typedef {{units: bigint, scale: number}} Decimal `scale` counts the decimal places */
 
-const DIGITS = 38;
+export const DIGITS = 38;
 const FORM = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,3}))?$/;
+const WANT = `a number with at most ${DIGITS} digits before the decimal point, and after it`;
 
-/** @type {(what: string, value: unknown) => Decimal} */
-export function parseDecimal(what, value) {
+/** @type {(value: unknown) => Decimal | undefined} undefined unless it is a number within the limits */
+export function asDecimal(value) {
   const text = stripped(value);
   const parts = text.length <= 3 * DIGITS && FORM.exec(text);
   if (parts) {
@@ -21,8 +22,20 @@ export function parseDecimal(what, value) {
       return {units: unitsAt({units: sign === '-' ? -magnitude : magnitude, scale}, places), scale: places};
     }
   }
-  throw new Mismatch(what, shown(value), `a number with at most ${DIGITS} digits before the decimal point, and after it`);
+  return undefined;
 }
+
+/** @type {(what: string, value: unknown) => Decimal} */
+export function parseDecimal(what, value) {
+  const number = asDecimal(value);
+  if (!number) {
+    throw new Mismatch(what, shown(value), WANT);
+  }
+  return number;
+}
+
+/** @type {(what: string, number: Decimal) => Decimal} */
+export const withinLimits = (what, number) => parseDecimal(what, plain(number));
 
 /** @type {(number: Decimal, places: number) => bigint} drops any further places */
 export const unitsAt = ({units, scale}, places) => (places >= scale ? units * 10n ** BigInt(places - scale) : units / 10n ** BigInt(scale - places));

@@ -2,18 +2,18 @@
 
 import {Mismatch, Unsupported, hex} from '../proof.js';
 import {verifyReceipt} from '../tlog/receipt.js';
+import {RULES, measuresOf} from './definition.js';
 import {isSame, parseJson, shown} from './json.js';
-import {RULES, STATEMENT_WRITER, isKnown, measuresOf, readerOf} from './reading.js';
-import {Sums} from './sums.js';
+import {STATEMENT_WRITER, readerOf} from './reading.js';
 import {parseEventTime} from './time.js';
 
 /** @import {Head} from '../tlog/note.js' */
 /** @import {Policy, Signers} from '../tlog/policy.js' */
 /** @import {Proved, ProvedEntry} from '../tlog/receipt.js' */
-/** @import {Definition} from '../views/views/draft.js' */
+/** @import {Signed} from './definition.js' */
 /** @typedef {Pick<Policy, 'verify'>} Verifier */
 /** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
-/** @typedef {{view: string, period: string, number: number, start: string, end: string, definition: Definition & {'rules of a later release'?: unknown}}} Opening */
+/** @typedef {{view: string, period: string, number: number, start: string, end: string, reading?: number, definition: Signed & {'rules of a later release'?: unknown}}} Opening */
 /** @typedef {{key: string | null, entries: number, values: Record<string, string | null>}} Line */
 /** @typedef {(done: number, all: number) => Promise<void>} Progress is awaited after each entry, and may fail to end the check */
 
@@ -32,8 +32,11 @@ const FORMAT = 'parley-statement@v1';
 const TITLE = ['view', 'period', 'number'];
 const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', 'values', 'receipts', 'entryReceipts'];
 
-/** Under these rules, an id that is reused for another event counts again. */
-const REUSE_RULES = 2;
+/** The rules that a definition may name. Under both, an id that is reused for another event counts again. */
+const LATER_RULES = [2, 3];
+
+/** The rules of reading that an opening may name. */
+const SECOND_READING = 2;
 
 /** @type {(text: string, policy: Policy, progress: Progress) => Promise<Checked>} */
 export async function checkStatement(text, policy, progress) {
@@ -59,8 +62,9 @@ export async function checkStatement(text, policy, progress) {
 
   /** @type {Checked} */
   const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp};
-  const {[RULES]: rules = 1} = checked.opening.definition;
-  if (rules !== 1 && rules !== REUSE_RULES) {
+  const {definition, reading = SECOND_READING} = checked.opening;
+  const {[RULES]: rules = 1} = definition;
+  if (![1, ...LATER_RULES].some(known => known === rules) || reading !== SECOND_READING) {
     throw new Unsupported('The statement follows the rules of a later release than this page.');
   }
   return file.has('entryReceipts') ? {...checked, recount: await recount(file.get('entryReceipts'), checked, verifier, progress)} : checked;
@@ -166,13 +170,11 @@ async function recount(receipts, {opening, line}, verifier, progress) {
   if (receipts.length > line.entries) {
     throw new Mismatch('entryReceipts', `${receipts.length} entries`, `at most the ${line.entries} of the signed line`);
   }
-  if (!isKnown(opening.definition)) {
-    throw new Unsupported('The statement’s definition is from a later release than this page, which cannot add its entries up.');
-  }
+  const read = readerOf(opening.definition, opening.reading ?? 1);
   const measures = measuresOf(opening.definition);
-  const read = readerOf(opening.definition);
+  const countsReuse = LATER_RULES.some(rules => rules === opening.definition[RULES]);
   const [start, end] = [opening.start, opening.end].map(bound => parseEventTime('period', bound) ?? 0n);
-  const sums = new Sums(measures);
+  const totals = measures.map(({aggregate}) => new aggregate());
   const seen = new Map();
   let undated = 0;
   for (const [i, receipt] of receipts.entries()) {
@@ -185,8 +187,8 @@ async function recount(receipts, {opening, line}, verifier, progress) {
       } else if (reading.time < start || reading.time >= end) {
         throw new Mismatch('time', new Date(Number(reading.time / 1000n)).toJSON(), `one in the period ${opening.period}`);
       }
-      requireNew(entry, opening.definition[RULES] === REUSE_RULES ? reading.event : '', i, seen);
-      sums.add(entry, reading);
+      requireNew(entry, countsReuse ? reading.event : '', i, seen);
+      totals.forEach((total, index) => total.add(reading.values[index], {time: reading.time ?? 0n, micros: entry.micros, origin: entry.origin}));
     });
     await progress(i + 1, receipts.length);
   }
@@ -197,8 +199,8 @@ async function recount(receipts, {opening, line}, verifier, progress) {
   const uncheckedLatest = undated > 0 ? named('latest') : [];
   const absent = line.entries - receipts.length;
   measures.forEach(({name}, i) => {
-    if (absent === 0 && ![...uncheckedUnique, ...uncheckedLatest].includes(name) && sums.text(i) !== line.values[name]) {
-      throw new Error(`The entries give ${shown(sums.text(i))} for values.${name}, but the signed statement has ${shown(line.values[name])}.`);
+    if (absent === 0 && ![...uncheckedUnique, ...uncheckedLatest].includes(name) && totals[i].result() !== line.values[name]) {
+      throw new Error(`The entries give ${shown(totals[i].result())} for values.${name}, but the signed statement has ${shown(line.values[name])}.`);
     }
   });
   return {absent, undated, uncheckedLatest, uncheckedUnique};

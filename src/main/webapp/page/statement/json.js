@@ -61,17 +61,12 @@ export function parseJson(what, source) {
   return value(next(), 0);
 }
 
-/** @type {(tree: unknown, pointer: string) => unknown} null if the value is absent */
-export function valueAt(tree, pointer) {
-  let value = tree;
-  for (const token of pointer.split('/').slice(1)) {
-    if (value instanceof Map) {
-      value = value.get(token.replaceAll('~1', '/').replaceAll('~0', '~'));
-    } else {
-      value = Array.isArray(value) && /^(0|[1-9]\d*)$/.test(token) ? value[Number(token)] : null;
-    }
+/** @type {(value: unknown, token: string) => unknown} takes one step of a path; null if the value is absent */
+export function memberOf(value, token) {
+  if (value instanceof Map) {
+    return value.get(token) ?? null;
   }
-  return value ?? null;
+  return Array.isArray(value) && /^(0|[1-9]\d*)$/.test(token) ? (value[Number(token)] ?? null) : null;
 }
 
 /** @param {unknown} value */

@@ -1,71 +1,58 @@
 /** Applies a view's definition to an entry, as the server's EntryReader does. */
 
 import {Mismatch} from '../proof.js';
-import {parseDecimal, plain} from './decimal.js';
-import {isScalar, parseJson, shown, valueAt} from './json.js';
+import {measuresOf, requireKnown} from './definition.js';
+import {isScalar, shown} from './json.js';
+import {Rules, SecondRules} from './rules.js';
+import {sourceOf} from './source.js';
 import {parseEventTime, zoneOf} from './time.js';
 
 /** @import {ProvedEntry} from '../tlog/receipt.js' */
-/** @import {Definition} from '../views/views/draft.js' */
-/** @typedef {{name: string, kind: string, path?: string, optional: boolean}} Measure */
+/** @import {Measure, Signed} from './definition.js' */
+/** @import {Source} from './source.js' */
 /** @typedef {{time?: bigint, key: string | null, values: string[][], event: string}} Reading without a time if the page cannot read its spelling */
 
 export const STATEMENT_WRITER = 'parley:statements';
 
-/** The member of a signed definition that names its rules, as in the server's Heading. */
-export const RULES = 'rules of a later release';
-
-/** As in the server's ViewLimits. */
-const LIMITS = {textChars: 512, rowChars: 8192, elements: 256, combinations: 4096};
-const NUMERIC = ['sum', 'min', 'max'];
-const KINDS = ['count', ...NUMERIC, 'unique', 'latest'];
-
-/** @type {(definition: Definition) => Measure[]} */
-export const measuresOf = ({values = {}}) =>
-  Object.entries(values).map(([name, {optional, ...how}]) => {
-    const [[kind, path]] = Object.entries(how);
-    return {name, kind, path: typeof path === 'string' ? path : undefined, optional: optional === true};
-  });
-
 /**
- * Whether this page knows all that a definition says. One from a later release may say more.
- * @param {Definition} definition
+ * @param {Signed} definition
+ * @param {number} version of the rules of reading: 1 or 2
+ * @returns {(entry: ProvedEntry) => Reading} the reader fails for an entry that the view does not count
  */
-export const isKnown = definition =>
-  Object.keys(definition).every(name => ['streams', 'where', 'time', 'zone', 'period', 'key', 'fields', 'values', RULES].includes(name)) &&
-  measuresOf(definition).every(({kind}) => KINDS.includes(kind));
-
-/** @type {(definition: Definition) => (entry: ProvedEntry) => Reading} the reader fails for an entry that the view does not count */
-export function readerOf(definition) {
-  const {streams = [], where = {}, time, key, fields = {}} = definition;
+export function readerOf(definition, version) {
+  requireKnown(definition, version);
+  const {streams = [], where = {}, time, periodStart, key, fields = {}} = definition;
+  const rules = version === 1 ? new Rules() : new SecondRules();
+  const open = sourceOf(definition, version);
   const measures = measuresOf(definition);
   const zone = zoneOf(definition.zone ?? 'UTC');
   const patterns = streams.map(text => new RegExp(`^${text.replace(/\.|\*\*?/g, part => (part === '.' ? '\\.' : part === '*' ? '[^.]+' : '.+'))}$`));
-  const readsPayload = [time, key, ...Object.keys(where), ...Object.values(fields), ...measures.map(one => one.path)].some(path => path !== undefined);
   return entry => {
     if (entry.writer === STATEMENT_WRITER || !patterns.some(pattern => pattern.test(entry.stream))) {
       throw new Mismatch('stream', shown(entry.stream), `one that the view counts (${streams.join(' ')})`);
     }
-    const tree = readsPayload ? parseJson('payload', entry.payload ?? '') : null;
+    const {at, filter} = open(entry.payload ?? '');
     for (const [path, anyOf] of Object.entries(where)) {
-      const value = valueAt(tree, path);
-      if (![value].flat().some(one => isScalar(one) && anyOf.includes(String(one)))) {
+      const value = at(path);
+      if (![value].flat().some(one => isScalar(one) && anyOf.some(wanted => rules.matches(String(one), wanted)))) {
         throw new Mismatch(`where at ${path}`, shown(value), anyOf.map(shown).join(' or '));
       }
     }
-    const groups = Object.entries(fields).map(([name, path]) => texts(`fields.${name} at ${path}`, valueAt(tree, path)));
-    const values = measures.map(measure => measured(measure, tree));
-    if (groups.reduce((all, one) => all * Math.max(1, one.length), 1) > LIMITS.combinations || [groups, values].flat(2).join('').length > LIMITS.rowChars) {
-      throw new Error('its fields and values exceed the limits of a view');
+    const met = filter();
+    if (met !== true) {
+      throw new Mismatch('filter', shown(met), 'true');
     }
+    const groups = Object.entries(fields).map(([name, path]) => rules.texts(`fields.${name} at ${path}`, at(path)));
+    const values = measures.map(measure => measured(measure, at, rules));
+    rules.requireSmall(groups, values);
     const reading = {
-      time: time === undefined ? appended(entry) : parseEventTime(`time at ${time}`, valueAt(tree, time), zone),
-      key: (key === undefined ? entry.key : single(`key at ${key}`, valueAt(tree, key))[0]) ?? null,
+      time: time === undefined ? appended(entry) : parseEventTime(`time at ${time}`, at(time), zone, periodStart?.time),
+      key: (key === undefined ? entry.key : rules.single(`key at ${key}`, at(key))[0]) ?? null,
       values,
     };
     // As in the server's Sighting, an event is told by its time, or by all that a view without one reads.
-    const all = [...groups, ...values.map((one, i) => (NUMERIC.includes(measures[i].kind) ? one.map(withoutZeros) : one))];
-    const event = time === undefined ? [reading.key, all.map(one => [...one].sort())] : String(reading.time ?? valueAt(tree, time));
+    const all = [...groups, ...values.map((one, i) => (measures[i].aggregate.numeric ? one.map(withoutZeros) : one))];
+    const event = time === undefined ? [reading.key, all.map(one => [...one].sort())] : String(reading.time ?? at(time));
     return {...reading, event: JSON.stringify(event)};
   };
 }
@@ -85,45 +72,16 @@ function appended({copyOf = '', siteMicros, micros}) {
   return original ? parseEventTime('time of the original', original) : micros;
 }
 
-/** @param {unknown} value */
-const isAbsent = value => value === null || value === '';
-
-/** @type {(measure: Measure, tree: unknown) => string[]} */
-function measured({name, kind, path, optional}, tree) {
+/** @type {(measure: Measure, at: Source['at'], rules: Rules) => string[]} */
+function measured({name, aggregate, path, optional}, at, rules) {
   if (path === undefined) {
     return [];
   }
   const what = `values.${name} at ${path}`;
-  const value = valueAt(tree, path);
-  if (isAbsent(value)) {
-    if (optional) {
-      return [];
-    }
+  const value = at(path);
+  const texts = rules.isAbsent(value) ? undefined : aggregate.read(what, value, rules);
+  if (!texts && !optional) {
     throw new Mismatch(what, 'nothing', 'a value');
   }
-  if (kind === 'unique') {
-    return texts(what, value);
-  }
-  return kind === 'latest' ? single(what, value) : [plain(parseDecimal(what, value))];
-}
-
-/** @type {(what: string, value: unknown) => string[]} */
-function single(what, value) {
-  if (isAbsent(value)) {
-    return [];
-  }
-  const text = String(value);
-  if (!isScalar(value) || [...text].length > LIMITS.textChars || /\p{Surrogate}/u.test(text)) {
-    throw new Mismatch(what, shown(value), `a number, a boolean or well-formed text of at most ${LIMITS.textChars} characters`);
-  }
-  return [text];
-}
-
-/** @type {(what: string, value: unknown) => string[]} */
-function texts(what, value) {
-  const all = new Set([value].flat().flatMap(item => single(what, item)));
-  if (all.size > LIMITS.elements) {
-    throw new Mismatch(what, `${all.size} elements`, `at most ${LIMITS.elements}`);
-  }
-  return [...all];
+  return texts ?? [];
 }

@@ -43,14 +43,15 @@ function offsetOf(text) {
  * @param {string} what begins the error
  * @param {unknown} value
  * @param {Zone} [zone] of a time without an offset
+ * @param {string} [dayStart] the time of a date that has none
  * @returns {bigint | undefined} undefined if only the server may be able to read it
  */
-export function parseEventTime(what, value, zone) {
+export function parseEventTime(what, value, zone, dayStart = '00:00') {
   const text = String(value).length > MAX_CHARS ? '' : stripped(value);
   const wrong = (/** @type {string} */ want) => new Mismatch(what, shown(value), want);
   const parts = YEAR_FIRST[0].exec(text) ?? YEAR_FIRST[1].exec(text);
   if (parts) {
-    return yearFirst(parts, zone, wrong);
+    return yearFirst(parts, zone, dayStart, wrong);
   }
   if (UNIX.test(text)) {
     const {units, scale} = parseDecimal(what, text);
@@ -65,14 +66,21 @@ export function parseEventTime(what, value, zone) {
   throw wrong('a time such as 2027-01-31T09:30:00Z, or Unix time from 1980 on');
 }
 
-/** @type {(parts: string[], zone: Zone | undefined, wrong: (want: string) => Error) => bigint | undefined} */
-function yearFirst([, year, month, day, hour, minute = '0', second = '0', fraction = '', offset], zone, wrong) {
-  const two = (/** @type {string} */ digits) => digits.padStart(2, '0');
-  // A leap second stays in its minute.
-  const wall = `${year}-${two(month)}-${two(day)}T${two(hour ?? '0')}:${two(minute)}:${second === '60' ? '59' : two(second)}.000Z`;
-  const local = Date.parse(wall);
+/** @type {(...fields: string[]) => number | undefined} the milliseconds of this time in UTC; undefined if it does not exist */
+export function wallTime(year, ...others) {
+  const [month, day, hour, minute, second] = others.map(digits => digits.padStart(2, '0'));
+  const wall = `${year}-${month}-${day}T${hour}:${minute}:${second}.000Z`;
+  const millis = Date.parse(wall);
   // Date.parse turns 30 February into a day of March.
-  if (new Date(local).toJSON() !== wall) {
+  return new Date(millis).toJSON() === wall ? millis : undefined;
+}
+
+/** @type {(parts: string[], zone: Zone | undefined, dayStart: string, wrong: (want: string) => Error) => bigint | undefined} */
+function yearFirst([, year, month, day, hour, minute, second = '0', fraction = '', offset], zone, dayStart, wrong) {
+  const clock = hour === undefined ? dayStart.split(':') : [hour, minute];
+  // A leap second stays in its minute.
+  const local = wallTime(year, month, day, ...clock, second === '60' ? '59' : second);
+  if (local === undefined) {
     throw wrong('a date and time that exist');
   }
   const micros = (/** @type {number} */ ahead) => BigInt(local - ahead) * 1000n + BigInt(fraction.padEnd(6, '0').slice(0, 6));
@@ -87,6 +95,6 @@ function yearFirst([, year, month, day, hour, minute = '0', second = '0', fracti
   if (hour !== undefined && possible.length !== 1) {
     throw wrong('an offset, because the clocks skip or repeat this time');
   }
-  // A day whose midnight is skipped begins when the clocks change.
+  // A day's start that the clocks repeat is the earlier one, and one that they skip is later by the length of the gap.
   return micros(possible[0] ?? near[0]);
 }

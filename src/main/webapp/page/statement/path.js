@@ -1,0 +1,30 @@
+/** Finds values in a payload by the second rules of reading, which also look into strings of JSON and through arrays. */
+
+import {memberOf, parseJson, stripped} from './json.js';
+
+/**
+ * Exports write these for a cell without a value.
+ * @param {unknown} value
+ */
+export const isBlank = value => value === null || value === '' || value === 'NULL';
+
+/** @type {(value: unknown) => unknown} the object or array that a string holds, and otherwise the value itself */
+export function decoded(value) {
+  try {
+    return typeof value === 'string' && /^[[{]/.test(stripped(value)) ? parseJson('text', value) : value;
+  } catch {
+    return value;
+  }
+}
+
+/** @type {(tree: unknown, tokens: string[]) => unknown} null if the value is absent */
+export function follow(tree, [token, ...rest]) {
+  if (token === undefined) {
+    return tree;
+  }
+  const value = decoded(tree);
+  if (token === '*' && Array.isArray(value)) {
+    return value.flatMap(element => follow(element, rest) ?? []);
+  }
+  return follow(memberOf(value, token), rest);
+}
