@@ -13,8 +13,11 @@ export function codePointOrder(one, other) {
   return at < 0 ? left.length - right.length : left[at] - (right[at] ?? -1);
 }
 
+/** The ranges with the cased letters of Unicode 13. Later versions add pairs, on which browsers and servers would disagree. */
+const STABLE_CASE = /^[A-\u1c88\u1c90-\u2c2e\u2c30-\u2c5e\u2c60-\ua7bf\ua7c2-\ua7ca\ua7f5\ua7f6\uab53\uab70-\uabbf\uff21-\uff5a\u{10400}-\u{104fb}\u{10c80}-\u{10cf2}\u{118a0}-\u{118df}\u{16e40}-\u{16e7f}\u{1e900}-\u{1e943}]{2}$/u;
+
 /** @type {(map: (character: string) => string) => (text: string) => string} keeps a character that would become several */
-const eachCharacter = map => text => Array.from(text, character => ([...map(character)].length === 1 ? map(character) : character)).join('');
+const eachCharacter = map => text => Array.from(text, character => (STABLE_CASE.test(character + map(character)) ? map(character) : character)).join('');
 
 export const lower = eachCharacter(character => character.toLowerCase());
 export const upper = eachCharacter(character => character.toUpperCase());

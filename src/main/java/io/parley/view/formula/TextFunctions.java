@@ -5,10 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** The functions of texts. They count code points from 1, as PostgreSQL does. */
 final class TextFunctions {
   private static final int MAX_CHARS = 65_536;
+
+  /**
+   * Two characters in the ranges that have the cased letters of Unicode 13. Later versions add
+   * pairs, on which nodes with different JDKs, and browsers, would disagree.
+   */
+  private static final Pattern STABLE_CASE =
+      Pattern.compile(
+          "[A-\\u1c88\\u1c90-\\u2c2e\\u2c30-\\u2c5e\\u2c60-\\ua7bf\\ua7c2-\\ua7ca\\ua7f5\\ua7f6\\uab53"
+              + "\\uab70-\\uabbf\\uff21-\\uff5a\\x{10400}-\\x{104fb}\\x{10c80}-\\x{10cf2}"
+              + "\\x{118a0}-\\x{118df}\\x{16e40}-\\x{16e7f}\\x{1e900}-\\x{1e943}]{2}");
 
   private TextFunctions() {}
 
@@ -31,7 +42,7 @@ final class TextFunctions {
         .forEach(
             one -> {
               String other = mapping.apply(one);
-              all.append(length(other) == 1 ? other : one);
+              all.append(STABLE_CASE.matcher(one + other).matches() ? other : one);
             });
     return all.toString();
   }
