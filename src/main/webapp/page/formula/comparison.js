@@ -3,7 +3,7 @@
 import {asDecimal, parseDecimal} from '../statement/decimal.js';
 import {order} from './exact.js';
 import {codePointOrder} from './texts.js';
-import {booleanOf, commonType, demand, fromJson, isNumeric, textOf} from './types.js';
+import {booleanOf, commonType, demand, isNumeric, mayBeNumber, textOf} from './types.js';
 
 /** @import {Term, Type} from './types.js' */
 /** @typedef {boolean | null} Truth */
@@ -31,11 +31,18 @@ export function anyElement(value, test) {
   if (!Array.isArray(value)) {
     return test(value);
   }
-  return value.length === 0 ? null : decided(true, value, element => test(Array.isArray(element) ? textOf(element) : fromJson(element)));
+  return value.length === 0 ? null : decided(true, value, element => test(Array.isArray(element) ? textOf(element) : element));
+}
+
+/** @type {(one: unknown, other: unknown) => void} */
+export function requireOneArray(one, other) {
+  if (Array.isArray(one) && Array.isArray(other)) {
+    throw new Error('two arrays cannot be compared');
+  }
 }
 
 /** @param {unknown} value */
-export const isNull = value => [value].flat().every(element => (Array.isArray(value) ? fromJson(element) : element) === null);
+export const isNull = value => [value].flat().every(element => element === null);
 
 /** @type {(type: Type) => (one: any, other: any) => number} for values of that type that are not null */
 export function orderOf(type) {
@@ -62,6 +69,7 @@ export function comparer(operator, left, right) {
     if (type === 'text' || type === 'any') {
       return textOf;
     }
+    demand(mayBeNumber(term));
     if (isNumeric(term)) {
       return value => value;
     }
@@ -80,9 +88,7 @@ export function comparer(operator, left, right) {
   }
 
   return (one, other) => {
-    if (Array.isArray(one) && Array.isArray(other)) {
-      throw new Error('two arrays cannot be compared');
-    }
+    requireOneArray(one, other);
     return anyElement(one, first => anyElement(other, second => compare(first, second)));
   };
 }

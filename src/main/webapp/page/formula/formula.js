@@ -76,10 +76,10 @@ function known(part) {
   return part;
 }
 
-/** @type {(node: Node) => Decimal | undefined} it may be negated */
+/** @type {(node: Node) => Decimal | undefined} it may have a sign */
 function numberLiteral({op, args, text}) {
-  const inner = op === 'sign -' ? numberLiteral(args[0]) : undefined;
-  return op === 'number' ? asDecimal(text) : inner && negated(inner);
+  const inner = op.startsWith('sign') ? numberLiteral(args[0]) : undefined;
+  return op === 'number' ? asDecimal(text) : inner && (op === 'sign -' ? negated(inner) : inner);
 }
 
 /** @type {(args: Node[]) => Term} */

@@ -1,6 +1,6 @@
 /** What each operator and function of a formula does with its operands. */
 
-import {anyElement, comparer, decided, isNull, orderOf} from './comparison.js';
+import {anyElement, comparer, decided, isNull, orderOf, requireOneArray} from './comparison.js';
 import {absolute, integer, minus, negated, plus, remainder, rounded, times} from './exact.js';
 import {joined, left, likeMatcher, lower, replace, right, splitPart, substring, trim, upper} from './texts.js';
 import {applied, asBoolean, asNumber, asText, asWhole, commonType, converted, demand, numberType, textOf} from './types.js';
@@ -47,6 +47,7 @@ function between(subject, low, high) {
   const [above, below] = [comparer('>=', subject, low), comparer('<=', subject, high)];
   return test(scope => {
     const [value, from, to] = [subject, low, high].map(term => term.run(scope));
+    [from, to].forEach(bound => requireOneArray(value, bound));
     return anyElement(value, element => decided(false, [above(element, from), below(element, to)], truth => truth));
   });
 }

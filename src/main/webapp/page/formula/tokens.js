@@ -9,7 +9,7 @@ import {Unsupported} from '../proof.js';
  * @property {string} key what the parser matches: a symbol, or a word in lower case; otherwise empty
  */
 
-const TOKEN = /[ \t\r\n]*(?:(?<word>[\p{L}_][\p{L}\p{Nd}_]*)|"(?<quoted>(?:[^"]|"")*)"|'(?<text>(?:[^']|'')*)'|(?<number>\d+(?:\.\d+)?|\.\d+)|(?<symbol><[=>]|[>!]=|\|\||-(?!-)|[+*/%=<>()[\],.])|(?<end>$))/uy;
+const TOKEN = /[ \t\r\n]*(?:(?<word>[\p{L}_][\p{L}\p{Nd}_]*)|"(?<quoted>(?:[^"]|"")*)"|'(?<text>(?:[^']|'')*)'|(?<number>\d+(?:\.\d+)?|\.\d+)(?![\p{L}\d_])|(?<symbol><[=>]|[>!]=|\|\||-(?!-)|[+*/%=<>()[\],.])|(?<end>$))/uy;
 
 /** A node has accepted the formula, so what this page cannot make sense of is from a later release. */
 export const unknownFormula = () => new Unsupported('The statement has a formula from a later release than this page, which cannot add its entries up.');

@@ -27,8 +27,11 @@ export function demand(accepted) {
   }
 }
 
-/** @type {(json: unknown) => unknown} a value of the payload as a formula sees it */
-export const fromJson = json => (isBlank(json) ? null : json instanceof Numeral ? json.text : json);
+/** @type {(json: unknown) => unknown} */
+const element = json => (isBlank(json) ? null : json instanceof Numeral ? json.text : json);
+
+/** @type {(json: unknown) => unknown} a value of the payload as a formula sees it, with null for what is absent */
+export const fromJson = json => (Array.isArray(json) ? json.map(element) : element(json));
 
 /** @param {Term} term */
 export const isNumeric = ({type}) => type === 'number' || type === 'fraction';
@@ -70,9 +73,12 @@ export function booleanOf(value) {
   return text.toLowerCase() === 'true';
 }
 
+/** @param {Term} term */
+export const mayBeNumber = ({type, literal}) => type !== 'boolean' && (literal === undefined || asDecimal(literal) !== undefined);
+
 /** @type {(term: Term) => Term} keeps a fraction */
 export function asNumber(term) {
-  demand(term.type !== 'boolean' && (term.literal === undefined || asDecimal(term.literal)));
+  demand(mayBeNumber(term));
   return isNumeric(term) ? term : applied('number', [term], value => parseDecimal('operand', value));
 }
 

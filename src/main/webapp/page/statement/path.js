@@ -24,7 +24,10 @@ export function follow(tree, [token, ...rest]) {
   }
   const value = decoded(tree);
   if (token === '*' && Array.isArray(value)) {
-    return value.flatMap(element => follow(element, rest) ?? []);
+    return value
+      .map(element => follow(element, rest))
+      .filter(found => !isBlank(found))
+      .flat();
   }
   return follow(memberOf(value, token), rest);
 }

@@ -43,7 +43,7 @@ export class Rules {
       return [];
     }
     const text = isScalar(value) ? this.shortened(String(value)) : undefined;
-    if (text === undefined || [...text].length > LIMITS.textChars || /\p{Surrogate}/u.test(text)) {
+    if (text === undefined || [...text].length > LIMITS.textChars || /\p{Surrogate}/u.test(String(value))) {
       throw new Mismatch(what, shown(value), `a number, a boolean or well-formed text of at most ${LIMITS.textChars} characters`);
     }
     return [text];
