@@ -35,7 +35,8 @@ public final class SampleLog {
       new VerifierKey("parley/n1", VerifierKey.Type.SIGNATURE, WRITER.publicKey());
   private static final VerifierKey WITNESS_KEY =
       new VerifierKey("parley/witness/n2", VerifierKey.Type.COSIGNATURE, WITNESS.publicKey());
-  static final String POLICY = "log " + NODE_KEY + "\nwitness n2 " + WITNESS_KEY + "\nquorum n2\n";
+  public static final String POLICY =
+      "log " + NODE_KEY + "\nwitness n2 " + WITNESS_KEY + "\nquorum n2\n";
 
   public final Path folder;
   final Origin origin;

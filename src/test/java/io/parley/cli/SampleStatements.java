@@ -11,6 +11,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.node.statement.SampleClosing;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -35,6 +36,8 @@ import io.parley.view.index.Sums;
 import io.parley.view.index.ViewRow;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +82,41 @@ public final class SampleStatements {
 
   public SampleStatements(Path archive) {
     log = new SampleLog(archive, 1);
+  }
+
+  /**
+   * Takes the log of a node that has closed a period.
+   *
+   * @param forgery changes the JSON of the statement's entries before they are signed
+   */
+  public SampleStatements(Path archive, SampleClosing closing, UnaryOperator<String> forgery) {
+    List<Entry> written = closing.log();
+    log = new SampleLog(archive, written.get(0).origin().incarnation());
+    for (Entry original : written) {
+      String type =
+          original.stream().equals(STREAM) ? json(original).get("type").getAsString() : "";
+      Entry entry = type.isEmpty() ? original : changed(original, forgery);
+      entries.add(entry);
+      log.add(entry.canonical());
+      switch (type) {
+        case Records.OPENING -> openings.add(entry);
+        case Records.LINE -> lines.put("acme", entry);
+        case Records.SEAL -> seal = entry;
+        default -> {}
+      }
+    }
+  }
+
+  private static Entry changed(Entry entry, UnaryOperator<String> change) {
+    byte[] json = change.apply(new String(entry.payload(), UTF_8)).getBytes(UTF_8);
+    return new NewEntry(STREAM, entry.mediaType(), json, entry.attributes())
+        .at(entry.stamp(), entry.sequence(), entry.salt());
+  }
+
+  /** Writes the customer's file of a {@link SampleClosing}, with its entries. */
+  public Path save(Path file) throws IOException {
+    Entry[] billed = entries.stream().filter(SampleClosing::isBilled).toArray(Entry[]::new);
+    return Files.writeString(file, file("acme", billed).toString());
   }
 
   Entry append(String stream, String json, EntryAttributes attributes) {

@@ -5,6 +5,7 @@ import static io.parley.cli.statement.StatementFile.require;
 import io.parley.cli.support.Units;
 import io.parley.statement.Heading;
 import io.parley.tlog.Policy;
+import io.parley.view.Measure;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -154,11 +155,10 @@ public final class FileCheck {
     add("until", line.opening().getString("end"));
     add("entries", Units.number(line.line().entries()));
     for (int i = 0; i < heading.definition().values().size(); i++) {
-      add(
-          "value",
-          heading.definition().values().get(i).name()
-              + " = "
-              + Objects.toString(line.line().values().get(i), "none"));
+      Measure measure = heading.definition().values().get(i);
+      String figure = line.line().values().get(i);
+      String unit = measure.unit() == null ? "" : " " + measure.unit();
+      add("value", measure.name() + " = " + (figure == null ? "none" : figure + unit));
     }
     add("added up", added);
     add("definition", heading.definition().json().toString());

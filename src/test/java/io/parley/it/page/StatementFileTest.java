@@ -1,6 +1,7 @@
 package io.parley.it.page;
 
 import static io.parley.it.page.SampleStatement.call;
+import static io.parley.it.page.VerifyFileDialog.RESULT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A customer without a login gives the page good and bad statement files. */
 @NullMarked
 class StatementFileTest {
-  private static final String RESULT = ".receipt";
   private static final String VERIFIED = "Verified with your trusted keys";
   private static final String NOON = "\"2027-01-15T12:00:00Z\"";
 
@@ -43,13 +43,12 @@ class StatementFileTest {
   @RegisterExtension final WebPage page = new WebPage();
 
   private final StubNode node = new StubNode();
+  private final VerifyFileDialog dialog = new VerifyFileDialog(page);
   private final SampleStatement sample = new SampleStatement();
   private final Path folder;
 
   StatementFileTest(@TempDir Path folder) throws IOException {
     this.folder = folder;
-    // Only the WAR has the chart library.
-    node.responses.put("uPlot.esm.js", "export default {}");
     // Berlin's January begins an hour before that of UTC.
     sample.bill(call("\"2026-12-31T23:00:00Z\"", "9007199254740993.25"));
     sample.bill(call("\"2027-01-31 23:59:59.9999999\"", "1.0E+1"));
@@ -60,11 +59,7 @@ class StatementFileTest {
 
   @BeforeEach
   void openTheDialog() {
-    page.browser().get("http://127.0.0.1:" + node.port() + "/index.html");
-    page.press("Verify a file");
-    page.press("Trusted keys");
-    page.find("[name=trust]").sendKeys(SampleReceipts.NODE_KEY.toString());
-    page.press("Save");
+    dialog.open(node, SampleReceipts.NODE_KEY.toString());
   }
 
   @AfterEach
@@ -147,7 +142,7 @@ class StatementFileTest {
     check(sample.file(1, sample.billed), VERIFIED, "its 5 entries again gives the same totals");
     String sameTime = call("\"2027-01-01T00:00:00+01:00\"", "1");
     checkWith(sample.append("usage.eu", "ada", "id-0", sameTime), "the same identity");
-    sample.rules = 3;
+    sample.rules = 4;
     check(sample.file(1, sample.billed), "Not checked", "a later release");
   }
 
@@ -194,9 +189,6 @@ class StatementFileTest {
 
   private void check(Object file, String... texts) throws IOException {
     Path path = Files.writeString(Files.createTempFile(folder, "", ".json"), file.toString());
-    page.find("[type=file]").sendKeys(path.toString());
-    for (String text : texts) {
-      page.see(RESULT, text);
-    }
+    dialog.check(path, texts);
   }
 }
