@@ -5607,6 +5607,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/view'
       - {name: dryRun, in: query, description: 'Stores nothing, and responds with what the definition makes of the latest entries', schema: {type: boolean}}
+      - {name: from, in: query, description: 'Changes the view only from this period on, which must be later than all closed ones', schema: {type: string, example: 2027-04}}
       - {name: limit, in: query, description: 'The entries of a dry run; 20 by default', schema: {type: integer, minimum: 1, maximum: 1000}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
@@ -9298,6 +9299,12 @@ components:
         text: {type: array, items: {type: string}, description: The paths of what can be searched by words}
         values: {type: object, additionalProperties: {$ref: '#/components/schemas/ViewValue'}}
         rules: {type: integer, minimum: 1, maximum: 2, description: 'Only in a request; see `rules` of a View. Default: 2, unless the definition repeats one with 1'}
+    EarlierDefinition:
+      type: object
+      required: [until, definition]
+      properties:
+        until: {type: string, description: The first period of the next definition}
+        definition: {$ref: '#/components/schemas/ViewDefinition'}
     ViewValue:
       type: object
       description: Either `count`, or one path
@@ -9331,6 +9338,7 @@ components:
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
         rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
+        earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
     ViewOrDryRun:
       type: object
@@ -9349,6 +9357,7 @@ components:
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
         rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
+        earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
         items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
         warnings: {type: array, items: {type: string}, description: The paths and conditions that match none of the latest entries}

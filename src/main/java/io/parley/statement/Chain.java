@@ -3,6 +3,7 @@ package io.parley.statement;
 import io.parley.crdt.VersionVector;
 import io.parley.view.ClosedBounds;
 import io.parley.view.Period;
+import io.parley.view.Versions;
 import io.parley.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -107,16 +108,49 @@ public final class Chain {
         .orElse(VersionVector.EMPTY);
   }
 
-  /** The bounds of the closed periods, as far as today's rules for the view's zone give others. */
+  /**
+   * The bounds of the closed periods, as far as today's rules for the view's zone give others, and
+   * their definitions.
+   */
   public ClosedBounds bounds(ViewDefinition view) {
     ViewDefinition known = view.with(ClosedBounds.NONE);
     for (Statement one : all) {
       Heading heading = one.heading();
       if (heading.number() == 1) {
         known = known.withClosed(one.period().name(), heading.definition().bounds(one.period()));
+        known = Versions.keeping(known, one.period(), heading.definition());
       }
     }
     return known.closed();
+  }
+
+  /** Whether each statement was made with one of a view's definitions. */
+  public boolean fits(ViewDefinition view) {
+    // Neighbours mostly have equal definitions, and those are quick to compare.
+    ViewDefinition checked = null;
+    for (Statement one : all) {
+      ViewDefinition its = one.heading().definition();
+      if (!its.equals(checked) && Versions.indexOf(view, its) < 0) {
+        return false;
+      }
+      checked = its;
+    }
+    return true;
+  }
+
+  /** The view that its statements were made with, and the changes that they show. */
+  public Optional<ViewDefinition> definition() {
+    ViewDefinition view = null;
+    for (List<Statement> closed : byPeriod.values()) {
+      Heading heading = closed.get(0).heading();
+      ViewDefinition its = heading.definition().with(ClosedBounds.NONE);
+      if (view == null) {
+        view = its;
+      } else if (Versions.indexOf(view, its) < 0) {
+        view = Versions.changed(view, its, heading.period().name());
+      }
+    }
+    return Optional.ofNullable(view);
   }
 
   /** The chain as it was when one of its statements was made. */

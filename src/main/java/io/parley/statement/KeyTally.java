@@ -84,7 +84,8 @@ final class KeyTally {
   }
 
   private void addToGroup(boolean credit, ViewRow row) {
-    group(credit, row.stream(), row.site(), row.reading().fields()).add(row);
+    group(credit, row.stream(), row.site(), row.reading().fields().subList(0, view.fields().size()))
+        .add(row);
     if (detail == Detail.FIELDS && groups.size() > MAX_GROUPS) {
       dropFields();
     }

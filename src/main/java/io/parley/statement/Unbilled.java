@@ -174,7 +174,7 @@ public final class Unbilled {
    * @param observer gets every row that counts, whatever its key
    */
   public Pass tally(@Nullable String after, int maxKeys, Observer observer) {
-    ViewDefinition view = history.view();
+    ViewDefinition view = history.view().at(period);
     List<Statement> earlier = history.chain().of(period);
     Tally tally = new Tally(view, after, maxKeys);
     Found found =

@@ -11,9 +11,12 @@ import java.util.TreeMap;
  * keeps its bounds, and its neighbours join them.
  *
  * @param byName such as {@code 2027-01}
+ * @param versions the periods that were closed while the definition was changed for them, each with
+ *     the {@link Versions#indexOf position} of the definition that it keeps
  */
-public record ClosedBounds(SortedMap<String, Bounds> byName) {
-  public static final ClosedBounds NONE = new ClosedBounds(Collections.emptySortedMap());
+public record ClosedBounds(SortedMap<String, Bounds> byName, SortedMap<String, Integer> versions) {
+  public static final ClosedBounds NONE =
+      new ClosedBounds(Collections.emptySortedMap(), Collections.emptySortedMap());
 
   /** As a statement has them, with the offsets that the zone had then. */
   public record Bounds(String start, String end) {
@@ -26,6 +29,7 @@ public record ClosedBounds(SortedMap<String, Bounds> byName) {
     }
   }
 
+  /** Whether all periods have the bounds of today's rules. */
   public boolean isEmpty() {
     return byName.isEmpty();
   }
@@ -33,7 +37,17 @@ public record ClosedBounds(SortedMap<String, Bounds> byName) {
   ClosedBounds with(String name, Bounds bounds) {
     SortedMap<String, Bounds> more = new TreeMap<>(byName);
     more.putIfAbsent(name, bounds);
-    return new ClosedBounds(Collections.unmodifiableSortedMap(more));
+    return new ClosedBounds(Collections.unmodifiableSortedMap(more), versions);
+  }
+
+  ClosedBounds keeping(String name, int version) {
+    SortedMap<String, Integer> more = new TreeMap<>(versions);
+    more.put(name, version);
+    return new ClosedBounds(byName, Collections.unmodifiableSortedMap(more));
+  }
+
+  ClosedBounds withoutVersions() {
+    return new ClosedBounds(byName, NONE.versions);
   }
 
   /** The period that has this time. */

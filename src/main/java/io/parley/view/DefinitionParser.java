@@ -18,9 +18,12 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +62,8 @@ final class DefinitionParser {
   private final Map<String, @Nullable Object> all;
   private final Formulas formulas;
 
-  private DefinitionParser(String json) {
-    all = DefinitionJson.parse(json, KNOWN);
+  private DefinitionParser(Map<String, @Nullable Object> members) {
+    all = DefinitionJson.only("", members, KNOWN);
     Map<String, @Nullable Object> computed =
         members("computed", all.get("computed"), ViewLimits.COMPUTED);
     computed.keySet().forEach(name -> requireForm("computed", name));
@@ -71,7 +74,32 @@ final class DefinitionParser {
    * @param rules apply unless the definition names or needs others
    */
   static ViewDefinition parse(String json, int rules) {
-    DefinitionParser parser = new DefinitionParser(json);
+    Map<String, @Nullable Object> members = DefinitionJson.parse(json);
+    Object stored = members.remove(Versions.MEMBER);
+    ViewDefinition view = parse(members, rules);
+    if (stored == null) {
+      return view;
+    }
+    Map<String, @Nullable Object> versions = members(Versions.MEMBER, stored, 2);
+    List<Versions.Earlier> earlier = new ArrayList<>();
+    for (Object one : versions.get("earlier") instanceof List<?> items ? items : List.of()) {
+      Map<String, @Nullable Object> its = members(Versions.MEMBER, one, 2);
+      earlier.add(
+          new Versions.Earlier(
+              String.valueOf(its.get("until")),
+              parse(
+                  members(Versions.MEMBER, its.get("definition"), Integer.MAX_VALUE),
+                  ViewDefinition.STRICT_RULES)));
+    }
+    SortedMap<String, Integer> kept = new TreeMap<>();
+    members(Versions.MEMBER, versions.get("kept"), Integer.MAX_VALUE)
+        .forEach((period, index) -> kept.put(period, Integer.valueOf(String.valueOf(index))));
+    return view.withEarlier(List.copyOf(earlier))
+        .with(new ClosedBounds(Collections.emptySortedMap(), kept));
+  }
+
+  private static ViewDefinition parse(Map<String, @Nullable Object> members, int rules) {
+    DefinitionParser parser = new DefinitionParser(members);
     ViewDefinition view = parser.definition();
     return view.withRules(rules(parser.all.get("rules"), view, rules));
   }
@@ -96,6 +124,7 @@ final class DefinitionParser {
         formulas,
         searchable(all.get("text")),
         ViewDefinition.STRICT_RULES,
+        List.of(),
         ClosedBounds.NONE);
   }
 

@@ -4,7 +4,9 @@ import static io.parley.view.DefinitionJson.object;
 import static io.parley.view.DefinitionJson.strings;
 
 import io.parley.replica.StreamPattern;
+import io.parley.view.payload.JsonTree;
 import io.parley.view.payload.Pointer;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,27 @@ final class DefinitionWriter {
     JsonObjectBuilder values = object();
     view.values().forEach(value -> values.add(value.name(), json(value)));
     return json.add("values", values);
+  }
+
+  static JsonObjectBuilder stored(ViewDefinition view) {
+    JsonObjectBuilder json = json(view);
+    if (view.rules() != ViewDefinition.STRICT_RULES) {
+      json.add("rules", view.rules());
+    }
+    if (!view.earlier().isEmpty()) {
+      JsonArrayBuilder earlier = JsonTree.PROVIDER.createArrayBuilder();
+      view.earlier()
+          .forEach(
+              one ->
+                  earlier.add(
+                      object()
+                          .add("until", one.until())
+                          .add("definition", stored(one.definition()))));
+      JsonObjectBuilder kept = object();
+      view.closed().versions().forEach((period, index) -> kept.add(period, index.intValue()));
+      json.add(Versions.MEMBER, object().add("earlier", earlier).add("kept", kept));
+    }
+    return json;
   }
 
   private static void addPeriods(JsonObjectBuilder json, ViewDefinition view) {

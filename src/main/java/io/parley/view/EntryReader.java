@@ -40,6 +40,10 @@ public final class EntryReader {
 
   private final ViewDefinition view;
   private final Selection selection;
+
+  /** The readers of the view's {@link Versions}. It is empty if the view has only one. */
+  private final List<EntryReader> versions = new ArrayList<>();
+
   private final boolean needsJson;
   private final boolean readsStatements;
 
@@ -52,6 +56,9 @@ public final class EntryReader {
                 .filter(path -> path.root() == Pointer.PAYLOAD)
                 .toList());
     this.needsJson = view.needsJson();
+    for (int i = 0; !view.earlier().isEmpty() && i <= view.earlier().size(); i++) {
+      versions.add(new EntryReader(Versions.get(view, i).with(view.closed().withoutVersions())));
+    }
     this.readsStatements =
         view.streams().stream().anyMatch(pattern -> StatementStreams.includes(pattern.text()));
   }
@@ -64,7 +71,33 @@ public final class EntryReader {
    *     that only a wildcard has selected
    */
   public Optional<Reading> read(Entry entry) {
-    return event(entry).flatMap(this::readEvent);
+    return event(entry).flatMap(versions.isEmpty() ? this::readEvent : this::readByVersion);
+  }
+
+  private Optional<Reading> readByVersion(Entry entry) {
+    int latest = versions.size() - 1;
+    Optional<Reading> reading = versions.get(latest).readEvent(entry);
+    long time = reading.map(Reading::time).orElseGet(() -> timeOf(entry));
+    int version = Versions.indexAt(view, view.periodAt(time).name());
+    return version == latest
+        ? reading
+        : versions
+            .get(version)
+            .readEvent(entry)
+            .map(
+                one ->
+                    one.rejection() == null
+                        ? one.padded(view.fields().size(), view.values().size())
+                        : one);
+  }
+
+  private long timeOf(Entry entry) {
+    Pointer path = view.time();
+    try {
+      return path == null ? appended(entry) : view.readTime(valuesOf(entry).at(path));
+    } catch (UnreadableException e) {
+      return appended(entry);
+    }
   }
 
   /** The entry itself, or what it replaces its event by. */

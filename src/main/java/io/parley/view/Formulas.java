@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,18 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
               : new Pointer(written.text(), index, tokens.subList(1, tokens.size())),
           Type.ANY);
     };
+  }
+
+  /** What decides the value at a path, in a form that can be compared. */
+  Map<String, String> sourceOf(@Nullable Pointer path) {
+    Map<String, String> texts = new TreeMap<>();
+    if (path != null) {
+      texts.put("", path.text());
+      needs(List.of(path)).stream()
+          .mapToObj(computed::get)
+          .forEach(one -> texts.put(one.name(), one.formula().text()));
+    }
+    return texts;
   }
 
   /** The computed values that some paths read, directly or not. */

@@ -1,5 +1,7 @@
 package io.parley.view;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,5 +31,24 @@ public record Reading(
       List<List<String>> values,
       @Nullable String rejection) {
     this(time, key, fields, values, rejection, List.of(), false);
+  }
+
+  /** The same, without texts for the fields and values that a later definition has added. */
+  Reading padded(int fieldCount, int valueCount) {
+    return new Reading(
+        time,
+        key,
+        padded(fields, fieldCount),
+        padded(values, valueCount),
+        rejection,
+        texts,
+        lenient);
+  }
+
+  /** Adds empty lists up to this size. */
+  public static List<List<String>> padded(List<List<String>> lists, int size) {
+    List<List<String>> all = new ArrayList<>(lists);
+    all.addAll(Collections.nCopies(size - lists.size(), List.of()));
+    return all;
   }
 }

@@ -58,11 +58,14 @@ public record Sighting(long event, int content, int writer, long appended) {
       return bits(out.text(Long.toString(reading.time())).toByteArray());
     }
     List<String> all = new ArrayList<>();
-    for (List<String> texts : reading.fields()) {
+    // A later definition's fields and values must not change the hash that a statement has.
+    ViewDefinition its = view.earlier().isEmpty() ? view : view.at(view.periodAt(reading.time()));
+    for (List<String> texts :
+        reading.fields().subList(0, Math.min(its.fields().size(), reading.fields().size()))) {
       all.add(Integer.toString(texts.size()));
       all.addAll(texts);
     }
-    for (int i = 0; i < reading.values().size(); i++) {
+    for (int i = 0; i < Math.min(its.values().size(), reading.values().size()); i++) {
       boolean numbers = view.values().get(i).kind().readsNumbers();
       all.add(Integer.toString(reading.values().get(i).size()));
       for (String text : reading.values().get(i)) {

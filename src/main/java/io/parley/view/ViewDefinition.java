@@ -6,9 +6,9 @@ import io.parley.replica.StreamPattern;
 import io.parley.view.payload.Pointer;
 import io.parley.view.payload.UnreadableException;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the name of the first period that is closed; null: any
  * @param texts what can be searched by words
  * @param rules by which it reads payloads. A view keeps them, because its statements depend on them
+ * @param earlier the definitions that it had before, the oldest first; see {@link Versions}
  * @param closed comes from the view's statements, and is not in its JSON
  */
 public record ViewDefinition(
@@ -43,6 +44,7 @@ public record ViewDefinition(
     Formulas formulas,
     List<Pointer> texts,
     int rules,
+    List<Versions.Earlier> earlier,
     ClosedBounds closed) {
 
   /** The rules of the first release with views. */
@@ -98,7 +100,9 @@ public record ViewDefinition(
 
   /** Whether its entries can have texts to search. */
   public boolean isSearchable() {
-    return !texts.isEmpty() || !needsJson();
+    return !texts.isEmpty()
+        || !needsJson()
+        || earlier.stream().anyMatch(one -> one.definition().isSearchable());
   }
 
   /** Selects the view's streams. */
@@ -169,13 +173,54 @@ public record ViewDefinition(
   public ViewDefinition with(ClosedBounds bounds) {
     return new ViewDefinition(
         streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
-        rules, bounds);
+        rules, earlier, bounds);
+  }
+
+  ViewDefinition withEarlier(List<Versions.Earlier> versions) {
+    return new ViewDefinition(
+        streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
+        rules, versions, closed);
+  }
+
+  /** The same fields and values in another order. */
+  ViewDefinition ordered(List<Field> otherFields, List<Measure> otherValues) {
+    return new ViewDefinition(
+        streams,
+        where,
+        time,
+        calendar,
+        key,
+        otherFields,
+        otherValues,
+        period,
+        grace,
+        since,
+        formulas,
+        texts,
+        rules,
+        earlier,
+        closed);
+  }
+
+  /**
+   * The definition that applies to a period, without the others. Its fields and values are the
+   * first of this one's.
+   */
+  public ViewDefinition at(Period of) {
+    return earlier.isEmpty()
+        ? this
+        : Versions.get(this, Versions.indexAt(this, of.name())).with(closed.withoutVersions());
+  }
+
+  /** Whether it is another one, or was made from that by changes from later periods on. */
+  public boolean continues(ViewDefinition other) {
+    return Versions.indexOf(this, other) >= other.earlier.size();
   }
 
   ViewDefinition withRules(int other) {
     return new ViewDefinition(
         streams, where, time, calendar, key, fields, values, period, grace, since, formulas, texts,
-        other, closed);
+        other, earlier, closed);
   }
 
   /** Reads the time of an event, or a bound of a query. */
@@ -206,12 +251,16 @@ public record ViewDefinition(
 
   /** All that decides what a statement holds. */
   public ViewDefinition withoutGrace() {
-    return new ViewDefinition(
-        streams, where, time, calendar, key, fields, values, period, null, since, formulas, texts,
-        rules, closed);
+    return withGrace(null);
   }
 
-  /** Whether both give the same statements. */
+  public ViewDefinition withGrace(@Nullable Duration other) {
+    return new ViewDefinition(
+        streams, where, time, calendar, key, fields, values, period, other, since, formulas, texts,
+        rules, earlier, closed);
+  }
+
+  /** Whether both give the same statements, apart from their earlier definitions. */
   public boolean hasMeaningOf(ViewDefinition other) {
     return rules == other.rules && withoutGrace().json().equals(other.withoutGrace().json());
   }
@@ -233,7 +282,10 @@ public record ViewDefinition(
         formulas,
         List.of(),
         rules,
-        ClosedBounds.NONE);
+        earlier.stream()
+            .map(one -> new Versions.Earlier(one.until(), one.definition().forTables()))
+            .toList(),
+        new ClosedBounds(Collections.emptySortedMap(), closed.versions()));
   }
 
   /** Whether it rejects an entry that is not JSON. */
@@ -269,7 +321,11 @@ public record ViewDefinition(
 
   /** The text from which {@link #parse(String)} gives it again. */
   public String stored() {
-    JsonObjectBuilder json = DefinitionWriter.json(this);
-    return (rules == STRICT_RULES ? json : json.add("rules", rules)).build().toString();
+    return DefinitionWriter.stored(this).build().toString();
+  }
+
+  /** Whether a node of the first release with views cannot read its {@link #stored} text. */
+  public boolean needsLaterNodes() {
+    return rules != STRICT_RULES || !earlier.isEmpty();
   }
 }

@@ -52,7 +52,7 @@ public final class StatementCsv {
   public CsvRequest.Table unbilled(String name) {
     return csv -> {
       Period period = query.named(name);
-      Breakdown breakdown = query.breakdown(query.books().definition());
+      Breakdown breakdown = query.breakdown(query.books().definition().at(period));
       int limit = query.limit(ViewLimits.GROUPS);
       write(
           new Rows(csv, breakdown, period, null, List.of()),

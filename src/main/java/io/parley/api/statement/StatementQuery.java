@@ -166,7 +166,7 @@ public final class StatementQuery {
   /** A page of the lines that the period's next statement would have. */
   public Supplier<byte[]> unbilled(String name) {
     Period period = named(name);
-    Breakdown breakdown = breakdown(view.definition());
+    Breakdown breakdown = breakdown(books().definition().at(period));
     Page page = unbilledLines(period, breakdown, parameter("after"), limit(DEFAULT_KEYS));
     return () -> json(breakdown, period, page, Json.object());
   }

@@ -75,18 +75,20 @@ public class ViewResource {
       @PathParam("view") String view,
       @QueryParam("dryRun") @Nullable String dryRun,
       @QueryParam("limit") @Nullable String limit,
+      @QueryParam("from") @Nullable String from,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     byte[] json = RequestBody.json(body, headers);
     if (QueryFlag.of("dryRun", dryRun)) {
-      return budget.page(request, () -> DryRun.of(type(request), view, json, limit, this::latest));
+      return budget.page(
+          request, () -> DryRun.of(type(request, from), view, json, limit, this::latest));
     }
     if (limit != null) {
       throw RequestException.invalid("limit: got one, want it only with dryRun=true");
     }
-    Definitions definitions = definitions(request);
+    Definitions definitions = new Definitions(type(request, from));
     writes.respond(
         definitions.put(view, json),
         uri,
@@ -201,10 +203,10 @@ public class ViewResource {
   }
 
   private Definitions definitions(HttpServletRequest request) {
-    return new Definitions(type(request));
+    return new Definitions(type(request, null));
   }
 
-  private ViewType type(HttpServletRequest request) {
-    return new ViewType(views.get(), statements.get(), ViewReads.rights(request));
+  private ViewType type(HttpServletRequest request, @Nullable String from) {
+    return new ViewType(views.get(), statements.get(), ViewReads.rights(request), from);
   }
 }

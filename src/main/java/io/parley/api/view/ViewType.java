@@ -16,6 +16,8 @@ import io.parley.node.writer.Write;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Definition;
+import io.parley.view.ClosedBounds;
+import io.parley.view.Versions;
 import io.parley.view.ViewDefinition;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -25,17 +27,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
 public final class ViewType implements DefinitionType {
   private final Views views;
   private final Statements statements;
   private final EntryFilter rights;
+  private final @Nullable String from;
 
   /**
    * @param rights selects the streams that the caller may read
    */
   public ViewType(Views views, Statements statements, EntryFilter rights) {
+    this(views, statements, rights, null);
+  }
+
+  /**
+   * @param from the period from which a definition that is put applies; null for all periods
+   */
+  public ViewType(Views views, Statements statements, EntryFilter rights, @Nullable String from) {
+    this.from = from;
     this.views = views;
     this.statements = statements;
     this.rights = rights;
@@ -82,32 +94,68 @@ public final class ViewType implements DefinitionType {
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    ViewDefinition definition = read(name, json);
-    boolean isNew =
-        present(name).isEmpty() && caughtUp(() -> statements.billedDefinition(name)).isEmpty();
-    boolean wasStrict =
-        present(name).filter(one -> one.rules() == ViewDefinition.STRICT_RULES).isPresent();
+    return putting(name, json, from);
+  }
+
+  /** As {@link #putting(String, String)}, from this period on. */
+  public Write<DefinitionService.Stored> putting(
+      String name, String json, @Nullable String period) {
     return caughtUp(
         () -> {
+          Optional<ViewDefinition> billed = statements.billedDefinition(name);
+          ViewDefinition definition = read(name, json, period);
           statements.requireDefinable(name, definition);
+          boolean mayBeStrict =
+              billed.isEmpty()
+                  && period == null
+                  && present(name).filter(ViewDefinition::needsLaterNodes).isEmpty();
           return views.defining(
-              name, definition, isNew || wasStrict ? ViewDefinition.parse(json) : definition);
+              name, definition, mayBeStrict ? ViewDefinition.parse(json) : definition);
         });
   }
 
-  /**
-   * Reads the definition of a request. It gets the latest rules, unless it only repeats one that
-   * has the strict rules. So a script that puts its definitions again changes no figure, and stops
-   * no sink.
-   */
+  /** What a request would store. */
   ViewDefinition read(String name, String json) {
+    return caughtUp(() -> read(name, json, from));
+  }
+
+  /**
+   * A definition gets the latest rules, unless it only repeats the view's. So a script that puts
+   * its definitions again changes no figure, and stops no sink.
+   */
+  private ViewDefinition read(String name, String json, @Nullable String period) {
     ViewDefinition earliest = ViewDefinition.parse(json);
+    if (!earliest.earlier().isEmpty()) {
+      throw RequestException.invalid("versions: got it in a definition, want the parameter from");
+    }
+    ViewDefinition latest = ViewDefinition.parse(json, ViewDefinition.LENIENT_RULES);
+    Optional<ViewDefinition> billed = statements.billedDefinition(name);
+    // A concurrent change may have replaced the definition that the statements have.
+    Optional<ViewDefinition> before =
+        present(name)
+            .filter(one -> billed.stream().allMatch(one::continues))
+            .map(one -> one.with(ClosedBounds.NONE))
+            .or(() -> billed);
     boolean repeats =
-        caughtUp(() -> statements.billedDefinition(name))
-            .or(() -> present(name))
-            .filter(earliest::hasMeaningOf)
-            .isPresent();
-    return repeats ? earliest : ViewDefinition.parse(json, ViewDefinition.LENIENT_RULES);
+        before.filter(one -> one.hasMeaningOf(earliest) || one.hasMeaningOf(latest)).isPresent();
+    if (period == null) {
+      if (!repeats) {
+        return latest;
+      }
+      ViewDefinition present = before.orElseThrow();
+      // Statements and earlier definitions depend on the order of the fields and values.
+      if (billed.isPresent() || !present.earlier().isEmpty()) {
+        return present.withGrace(latest.grace());
+      }
+      return present.hasMeaningOf(earliest) ? earliest : latest;
+    }
+    ViewDefinition present = before.orElseThrow(() -> DefinitionService.unknown(Views.KIND, name));
+    ViewDefinition changed =
+        Versions.changed(present, repeats ? present.withGrace(latest.grace()) : latest, period);
+    if (changed.earlier().size() > present.earlier().size()) {
+      statements.requireOpenFrom(name, period);
+    }
+    return changed;
   }
 
   private Optional<ViewDefinition> present(String name) {
@@ -183,6 +231,23 @@ public final class ViewType implements DefinitionType {
       }
     }
 
+    private void addEarlier(JsonObjectBuilder json) {
+      if (!view.definition().earlier().isEmpty()) {
+        json.add(
+            "earlier",
+            Json.array(
+                view.definition().earlier(),
+                one ->
+                    Json.object()
+                        .add("until", one.until())
+                        .add(
+                            "definition",
+                            Json.PROVIDER
+                                .createObjectBuilder(one.definition().json())
+                                .add("streams", Json.strings(readablePatterns(view))))));
+      }
+    }
+
     @Override
     public JsonObjectBuilder status() {
       ViewStatus status = view.status(rights::matchesStream);
@@ -199,6 +264,7 @@ public final class ViewType implements DefinitionType {
       size(view).ifPresent(bytes -> json.add("bytes", bytes));
       if (view.isServed()) {
         json.add("rules", view.definition().rules());
+        addEarlier(json);
       }
       String problem = status.problem();
       return problem == null

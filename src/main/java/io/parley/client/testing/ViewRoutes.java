@@ -31,16 +31,18 @@ final class ViewRoutes {
 
   private static Reply put(MemoryNode node, Call call) {
     String name = call.segment(1);
+    ViewType type =
+        new ViewType(node.views(), node.statements(), EntryFilter.ALL, call.parameter("from"));
     if (QueryFlag.of("dryRun", call.parameter("dryRun"))) {
       return Reply.json(
           DryRun.of(
-              new ViewType(node.views(), node.statements(), EntryFilter.ALL),
+              type,
               name,
               call.body(),
               call.parameter("limit"),
               (filter, max) -> LogRoutes.newest(node, filter, max)));
     }
-    JsonObjectBuilder result = commit(node, call, definitions(node).put(name, call.body()));
+    JsonObjectBuilder result = commit(node, call, new Definitions(type).put(name, call.body()));
     return one(node, call).withStatus(Definitions.putStatus(result));
   }
 

@@ -223,12 +223,6 @@ final class Catalog {
         .toList();
   }
 
-  /** Whether its statements were made with this definition. */
-  static boolean fits(Chain chain, ViewDefinition definition) {
-    return chain.last().stream()
-        .allMatch(last -> last.heading().definition().hasMeaningOf(definition));
-  }
-
   /** Those of all statements in a view's stream, also of the superseded and the unfinished ones. */
   List<ViewDefinition> definitions(String view) {
     Chain chain = chain(view);
@@ -258,9 +252,9 @@ final class Catalog {
 
   /** Why no statement can follow a chain; null if one can. */
   static @Nullable String obstacle(Chain chain, ViewDefinition definition) {
-    if (!fits(chain, definition)) {
+    if (!chain.fits(definition)) {
       return "its statements were made with another definition, of which only the grace can change."
-          + " Keep that definition, or use another name for the new one: "
+          + " Keep that definition, or change it only for later periods, with from=PERIOD: "
           + chain.last().orElseThrow().heading().definition().stored();
     }
     return chain.all().stream()

@@ -11,6 +11,7 @@ import io.parley.statement.Statement;
 import io.parley.view.Fate;
 import io.parley.view.Measure;
 import io.parley.view.Period;
+import io.parley.view.Reading;
 import io.parley.view.Window;
 import io.parley.view.index.Cell;
 import io.parley.view.index.PeriodRows;
@@ -171,7 +172,7 @@ public final class ClosedTotals {
   private void credit(Cell group, Consumer<Cell> cells) {
     // A minimum, a maximum or a latest value may be that of the voided entry.
     partial |=
-        selection.matches(group.stream(), group.site(), group.key(), group.fields())
+        matches(group)
             && query.neededValues().stream()
                 .anyMatch(index -> !ledger.definition().values().get(index).kind().canBeCredited());
     cells.accept(
@@ -247,9 +248,7 @@ public final class ClosedTotals {
       if (needsFields && line.detail() != Line.Detail.FIELDS) {
         partial = true;
       } else {
-        includesErased |=
-            erased.mayHaveSome(line, group)
-                && selection.matches(group.stream(), group.site(), group.key(), group.fields());
+        includesErased |= erased.mayHaveSome(line, group) && matches(group);
         cells.accept(group);
       }
     }
@@ -263,5 +262,13 @@ public final class ClosedTotals {
       }
     }
     partial |= erased.mayHideTooMuch();
+  }
+
+  private boolean matches(Cell group) {
+    return selection.matches(
+        group.stream(),
+        group.site(),
+        group.key(),
+        Reading.padded(group.fields(), ledger.definition().fields().size()));
   }
 }

@@ -15,6 +15,7 @@ import io.parley.statement.Statement;
 import io.parley.statement.Summary;
 import io.parley.statement.Unbilled;
 import io.parley.view.Fate;
+import io.parley.view.Measure;
 import io.parley.view.Period;
 import io.parley.view.index.Sums;
 import io.parley.view.index.ViewReader;
@@ -62,7 +63,11 @@ final class Closing {
   private Heading heading() {
     int number = earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1;
     return new Heading(
-        order.view(), ledger.definition().withoutGrace(), order.period(), number, rules);
+        order.view(),
+        ledger.definition().at(order.period()).withoutGrace(),
+        order.period(),
+        number,
+        rules);
   }
 
   /**
@@ -103,8 +108,9 @@ final class Closing {
       return Optional.empty();
     }
     writeIdentities();
-    Sums total = new Sums(ledger.definition().values());
-    Sums credits = new Sums(ledger.definition().values());
+    List<Measure> values = heading().definition().values();
+    Sums total = new Sums(values);
+    Sums credits = new Sums(values);
     long keys = writeLines(pass, total, credits);
     while (pass.tally().next() != null) {
       pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, (row, needed) -> {});
@@ -130,7 +136,7 @@ final class Closing {
                 PeriodStatus.rejected(earlier, account),
                 found.repeats(),
                 Math.min(earliest, output().opened()),
-                Sums.net(ledger.definition().values(), total, credits),
+                Sums.net(values, total, credits),
                 credits.count()),
             account.billed(),
             order.force(),

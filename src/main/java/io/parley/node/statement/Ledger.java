@@ -121,7 +121,7 @@ final class Ledger {
 
   /** Call it with each chain before the view is read, because that may have to be built again. */
   Chain keepBounds(Chain chain) {
-    view.keep(Catalog.fits(chain, definition()) ? chain.bounds(definition()) : ClosedBounds.NONE);
+    view.keep(chain.fits(definition()) ? chain.bounds(definition()) : ClosedBounds.NONE);
     return chain;
   }
 

@@ -26,6 +26,7 @@ import io.parley.view.ViewDefinition;
 import io.parley.view.index.ViewReader;
 import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,7 +160,24 @@ public final class Statements implements StatementHolds {
    * {@link #books} does.
    */
   public Optional<ViewDefinition> billedDefinition(String name) {
-    return statementsOf(name).last().map(last -> last.heading().definition());
+    return statementsOf(name).definition();
+  }
+
+  /**
+   * Refuses a change from a period on if that or a later one is closed. It may block and fail as
+   * {@link #books} does.
+   */
+  public void requireOpenFrom(String name, String from) {
+    statementsOf(name).all().stream()
+        .map(one -> one.period().name())
+        .filter(period -> period.compareTo(from) >= 0)
+        .max(Comparator.naturalOrder())
+        .ifPresent(
+            period -> {
+              throw new MergeConflictException(
+                  "view \"%s\": period %s is closed, and keeps its definition. Name a later period in from"
+                      .formatted(name, period));
+            });
   }
 
   /** Also of a view that was deleted. */

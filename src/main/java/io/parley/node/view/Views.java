@@ -152,11 +152,11 @@ public final class Views {
     return new Write<>(
         batch -> {
           try {
-            if (definition.rules() != ViewDefinition.STRICT_RULES) {
+            if (definition.needsLaterNodes()) {
               batch.require(ViewDefinition.LENIENT_SINCE);
             }
           } catch (UnknownKindException e) {
-            if (fallback.rules() != ViewDefinition.STRICT_RULES) {
+            if (fallback.needsLaterNodes()) {
               throw e;
             }
             return storing(name, fallback).operation().stage(batch);

@@ -15,13 +15,18 @@ public record Cell(
 
   /** A hash of all but its sums. */
   Key id() {
+    // A row has empty fields where a statement of an earlier definition has none.
+    int count = fields.size();
+    while (count > 0 && fields.get(count - 1).isEmpty()) {
+      count--;
+    }
     return Keys.hash(key)
         .plus(
             new Bytes.Writer()
                 .text(stream)
                 .text(site)
                 .text(key)
-                .lists(fields)
+                .lists(fields.subList(0, count))
                 .toHash(Keys.LONG_HASH));
   }
 }

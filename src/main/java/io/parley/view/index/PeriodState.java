@@ -44,6 +44,8 @@ public record PeriodState(
   byte[] encode() {
     Bytes.Writer out = new Bytes.Writer().natural(bounds.byName().size());
     bounds.byName().forEach((name, one) -> out.text(name).text(one.start()).text(one.end()));
+    out.natural(bounds.versions().size());
+    bounds.versions().forEach((name, version) -> out.text(name).natural(version));
     return out.natural(unreadErased)
         .natural(unreadExpired)
         .text(statement)
@@ -58,7 +60,16 @@ public record PeriodState(
     for (int left = in.count(); left > 0; left--) {
       bounds.put(in.name(), new ClosedBounds.Bounds(in.name(), in.name()));
     }
+    SortedMap<String, Integer> versions = new TreeMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      versions.put(in.name(), in.count());
+    }
     return new PeriodState(
-        new ClosedBounds(bounds), in.natural(), in.natural(), in.text(), in.natural(), in.vector());
+        new ClosedBounds(bounds, versions),
+        in.natural(),
+        in.natural(),
+        in.text(),
+        in.natural(),
+        in.vector());
   }
 }

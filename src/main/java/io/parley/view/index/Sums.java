@@ -49,9 +49,10 @@ public final class Sums {
     }
   }
 
+  /** The other may be of an earlier definition, and have fewer values. */
   public void add(Sums other) {
     count += other.count;
-    for (int i = 0; i < values.length; i++) {
+    for (int i = 0; i < other.values.length; i++) {
       values[i].combine(other.values[i]);
     }
   }

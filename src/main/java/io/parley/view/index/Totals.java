@@ -2,6 +2,7 @@ package io.parley.view.index;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.view.Measure;
+import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.Window;
@@ -274,7 +275,12 @@ final class Totals {
                   cell -> {
                     count(1);
                     Label label =
-                        new Label(start, cell.stream(), cell.site(), cell.key(), cell.fields());
+                        new Label(
+                            start,
+                            cell.stream(),
+                            cell.site(),
+                            cell.key(),
+                            Reading.padded(cell.fields(), view.fields().size()));
                     if (reader.selects(selection, label, List.of())) {
                       groups.add(label, sums -> sums.add(cell.sums()));
                     }

@@ -244,7 +244,7 @@ class PageFormulasTest {
       assertEquals(want.get(i), got.get(i), trial + ": " + view.json() + " on " + payloads.get(i));
     }
     Sums sums = new Sums(view.values());
-    tally.addTo(sums);
+    tally.addTo(sums, new Sums(view.values()));
     for (int i = 0; i < view.values().size(); i++) {
       // The server counts unique values for each key only.
       if (view.values().get(i).kind() != Measure.Kind.UNIQUE) {
