@@ -16,12 +16,18 @@ import java.util.StringJoiner;
  *
  * @param conflict whether another entry has its identity with other content
  * @param voidsOnly whether it is a correction whose replacement is gone or must not be written
+ * @param corrects the {@link #id()} of a correction's event; null if that is not needed or unknown
  */
-public record Message(Entry entry, boolean conflict, boolean voidsOnly) {
+public record Message(Entry entry, boolean conflict, boolean voidsOnly, @Nullable String corrects) {
   private static final int ID_BYTES = 16;
 
   public Message(Entry entry, boolean conflict) {
-    this(entry, conflict, false);
+    this(entry, conflict, false, null);
+  }
+
+  /** An id as a webhook's receiver gets it. */
+  public static String webhookId(String id) {
+    return "msg_" + id;
   }
 
   public boolean isCorrection() {
@@ -34,7 +40,8 @@ public record Message(Entry entry, boolean conflict, boolean voidsOnly) {
    */
   public String id() {
     Hash identity = entry.header().identity();
-    if (identity == null) {
+    // A correction may equal an earlier one, and must still undo those in between.
+    if (identity == null || isCorrection()) {
       return id(original());
     }
     Hash fingerprint = entry.attributes().fingerprint();
@@ -45,10 +52,23 @@ public record Message(Entry entry, boolean conflict, boolean voidsOnly) {
         fingerprint == null ? entry.payload() : fingerprint.bytes());
   }
 
-  /** The {@link #id()} of an entry without an identity. */
-  public static String id(CopyNote original) {
+  private static String id(CopyNote original) {
     // Both sides of a fork have the same sequences, at different times.
     return hash(text(original.origin(), original.sequence(), original.timestamp()));
+  }
+
+  /** The {@link #id()} of a correction's event, if that has no identity. It needs the body. */
+  public static Optional<String> idOfPlainEvent(Entry correction) {
+    Correction event = Correction.in(correction).orElseThrow();
+    try {
+      return CorrectionBody.in(correction)
+          .map(CorrectionBody::corrects)
+          .map(at -> new CopyNote(Origin.parse(at.origin()), at.sequence(), event.appended()))
+          .filter(first -> Originals.subject(first).equals(event.subject()))
+          .map(first -> id(first));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   /** As {@link #id()}, but also shared by copies that differ, because a view counts only one. */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param streams for a view, those of {@code reads}
  * @param view null: whole entries
- * @param reads the view's definition when the sink was defined, which its table's rows follow
+ * @param reads the view's definition, which its table's rows follow. The stored one is from when
+ *     the sink was defined
  */
 public record SinkDefinition(
     List<StreamPattern> streams,
@@ -98,6 +99,20 @@ public record SinkDefinition(
   /** Reads the result of {@link #stored}, or throws an {@link InvalidInputException}. */
   public static SinkDefinition read(String stored) {
     return SinkParser.stored(stored);
+  }
+
+  /** The same sink with a view's definition, if that was made from its own from a period on. */
+  public SinkDefinition following(ViewDefinition present) {
+    if (reads == null || present.earlier().isEmpty()) {
+      return this;
+    }
+    ViewDefinition next = present.forTables();
+    return next.continues(reads) ? new SinkDefinition(streams, view, next, destination) : this;
+  }
+
+  /** The definition that a view had before any change from a period on. It names its tables. */
+  public static ViewDefinition first(ViewDefinition view) {
+    return view.earlier().isEmpty() ? view : view.earlier().get(0).definition();
   }
 
   public String stored() {

@@ -21,7 +21,7 @@ public class WebhookBodies implements EntryFormat {
   public byte[] write(Message message, String webhookId, SinkDefinition.Format format) {
     return switch (format) {
       case JSON -> entry(message, webhookId, Json.object());
-      case CLOUDEVENTS -> CloudEventFeed.event(message.entry(), message.conflict(), webhookId);
+      case CLOUDEVENTS -> cloudEvent(message, webhookId);
       case SPLUNK -> splunkEvent(time(message), entry(message, webhookId, Json.object()));
       case ELASTIC ->
           entry(message, webhookId, Json.object().add("@timestamp", Times.rfc3339(time(message))));
@@ -29,7 +29,24 @@ public class WebhookBodies implements EntryFormat {
   }
 
   private static byte[] entry(Message message, String webhookId, JsonObjectBuilder first) {
-    return EntryJson.of(message.entry(), message.conflict(), first.add("webhookId", webhookId));
+    first.add("webhookId", webhookId);
+    corrected(message).ifPresent(id -> first.add("correctsWebhookId", id));
+    return EntryJson.of(message.entry(), message.conflict(), first);
+  }
+
+  private static byte[] cloudEvent(Message message, String webhookId) {
+    byte[] event = CloudEventFeed.event(message.entry(), message.conflict(), webhookId);
+    if (!message.isCorrection()) {
+      return event;
+    }
+    // The node has made this event, so it is an object that has members, but not these.
+    String members = ",\"parleycorrection\":true" + corrected(message).map(id -> ",\"parleycorrects\":\"" + id + "\"").orElse("");
+    String text = new String(event, StandardCharsets.UTF_8);
+    return (text.substring(0, text.lastIndexOf('}')) + members + "}").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static Optional<String> corrected(Message message) {
+    return Optional.ofNullable(message.corrects()).map(Message::webhookId);
   }
 
   /** When the entry was first appended, which may be long before it came from a site. */

@@ -149,7 +149,7 @@ final class Delivery {
         items.stream()
             .filter(item -> item.entry().absence() == null && !requested.contains(ref(item)))
             .filter(item -> !ref(item).equals(notes.aside()) && isSelected(item.entry()))
-            .map(Delivery::messageOf)
+            .map(this::messageOf)
             .toList(),
         message -> LateCopies.isErased(message.entry(), parts.views().removals().erasures()));
     try {
@@ -281,14 +281,18 @@ final class Delivery {
         && (target.corrections() != Target.Corrections.SKIPPED || Correction.in(entry).isEmpty());
   }
 
-  /** The corrections of an event share an identity, but they are no conflicts. */
-  private static Message messageOf(Item item) {
-    return new Message(item.entry(), item.conflict() && Correction.in(item.entry()).isEmpty());
+  private Message messageOf(Item item) {
+    Entry entry = item.entry();
+    if (Correction.in(entry).isEmpty()) {
+      return new Message(entry, item.conflict());
+    }
+    boolean sent = target.corrections() == Target.Corrections.SENT;
+    return new Message(entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
   }
 
   /** A correction voids its event even if its replacement cannot be delivered. */
   private Optional<Message> voidOf(Entry entry) {
-    return Optional.of(new Message(entry, false, true))
+    return Optional.of(new Message(entry, false, true, null))
         .filter(one -> target.corrections() == Target.Corrections.FOLLOWED && one.isCorrection());
   }
 

@@ -45,7 +45,7 @@ record MissedSearches(Sinks.Parts parts) {
             sql.dataSource(),
             Objects.toString(sql.schema(), ""),
             sql.table(),
-            view == null ? "" : view.json().toString());
+            view == null ? "" : SinkDefinition.first(view).json().toString());
     return Hash.sha256(String.join("\n", names).getBytes(UTF_8)).hex();
   }
 

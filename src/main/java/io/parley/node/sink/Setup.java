@@ -24,7 +24,7 @@ record Setup(
   static Setup of(Definition stored, Targets targets, Sinks.Parts parts) {
     SinkDefinition definition;
     try {
-      definition = SinkDefinition.read(stored.json());
+      definition = following(SinkDefinition.read(stored.json()), parts.views());
     } catch (InvalidInputException e) {
       String why = "This node cannot read the definition, and may need an upgrade: ";
       return new Setup(stored, null, null, why + e.getMessage());
@@ -34,6 +34,28 @@ record Setup(
     } catch (InvalidInputException e) {
       return new Setup(stored, definition, null, e.getMessage());
     }
+  }
+
+  private static SinkDefinition following(SinkDefinition sink, Views views) {
+    return views.all().stream()
+        .filter(one -> one.name().equals(sink.view()) && one.isServed())
+        .findFirst()
+        .map(one -> sink.following(one.definition()))
+        .orElse(sink);
+  }
+
+  /** Whether its view was changed from a period on, or back, since it was made. */
+  boolean isOutdated(Views views) {
+    if (definition == null || definition.view() == null || hasView(definition, views)) {
+      return false;
+    }
+    return !following(SinkDefinition.read(stored.json()), views).equals(definition);
+  }
+
+  private static boolean hasView(SinkDefinition sink, Views views) {
+    return views.all().stream()
+        .filter(one -> one.name().equals(sink.view()) && one.isServed())
+        .anyMatch(one -> one.definition().forTables().equals(sink.reads()));
   }
 
   /** A definition that this node cannot read may have a table too. */
@@ -50,10 +72,7 @@ record Setup(
       return "Concurrent changes have removed or replaced its consumer group. Put the definition again";
     }
     String view = definition.view();
-    if (view != null
-        && views.all().stream()
-            .filter(one -> one.name().equals(view) && one.isServed())
-            .noneMatch(one -> one.definition().forTables().equals(definition.reads()))) {
+    if (view != null && !hasView(definition, views)) {
       return "View \"%s\" was changed or deleted. Restore it, or delete the sink, drop its table and define it again"
           .formatted(view);
     }

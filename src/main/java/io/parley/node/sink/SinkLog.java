@@ -18,6 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import io.parley.sink.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,15 +67,7 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
 
   @Override
   public Optional<Entry> entry(EntryRef ref) {
-    return ref.isCoveredBy(state().cuts()) || !ref.isCoveredBy(state().version())
-        ? Optional.empty()
-        : parts
-            .groups()
-            .log()
-            .local()
-            .entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1)
-            .stream()
-            .findFirst();
+    return ref.isCoveredBy(state().cuts()) ? Optional.empty() : entryIn(parts.groups().log().local(), ref);
   }
 
   @Override
@@ -85,6 +79,25 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
             .flatMap(List::stream)
             .flatMap(at -> entry(new EntryRef(at.origin(), at.version())).stream())
             .toList();
+  }
+
+  /** The {@link Message#id} of a correction's event. Empty if that depends on a body that is gone. */
+  Optional<String> idOfEvent(Entry correction) {
+    Correction event = Correction.in(correction).orElseThrow();
+    Predicate<Entry> isEvent =
+        one -> one.hasBody() && one.stream().equals(correction.stream()) && Originals.subject(one).equals(event.subject()) && event.covers(one);
+    return Message.idOfPlainEvent(correction)
+        .or(() -> Optional.ofNullable(event.original())
+            .flatMap(ref -> entryIn(parts.groups().log().index(), ref))
+            .filter(isEvent)
+            .or(() -> withIdentities(Set.of(event.subject())).stream().filter(isEvent).findFirst())
+            .map(one -> new Message(one, false).id()));
+  }
+
+  private Optional<Entry> entryIn(LogIndex index, EntryRef ref) {
+    return ref.isCoveredBy(state().version())
+        ? index.entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream().findFirst()
+        : Optional.empty();
   }
 
   @Override

@@ -134,7 +134,9 @@ public final class Sinks {
     Map<String, Sink> next = new LinkedHashMap<>();
     for (Definition one : definitions.all(KIND)) {
       Sink sink = sinks.get(one.name());
-      if (sink == null || !sink.setup().stored().equals(one)) {
+      if (sink == null
+          || !sink.setup().stored().equals(one)
+          || sink.setup().isOutdated(parts.views())) {
         Setup setup = Setup.of(one, targets, parts);
         // A table that is another one now has had no erasure yet.
         if (sink == null || setup.mayHaveTable()) {

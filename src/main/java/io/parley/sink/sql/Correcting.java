@@ -168,10 +168,10 @@ final class Correcting {
       if (original != null && originals.containsKey(original) && !isMoved(original)) {
         covered.add(originals.get(original));
       }
-      covered.addAll(table.find(idWithoutIdentity(entry).stream().toList()));
+      covered.addAll(table.find(Message.idOfPlainEvent(entry).stream().toList()));
       if (rows.areOfView()) {
         table.withIdBeginning(Message.idInView(eventOf(entry).subject(), entry.stream())).stream()
-            .filter(row -> !isKnown(row) && covers(entry, row))
+            .filter(row -> row.ref().filter(revisions::has).isEmpty() && covers(entry, row))
             .forEach(covered::add);
       } else if (covered.isEmpty()
           && revisions.voidedBy(entry).stream().allMatch(one -> one.entry() == null)) {
@@ -187,32 +187,12 @@ final class Correcting {
     return all;
   }
 
-  private boolean isKnown(Stored row) {
-    return row.stamp()
-        .filter(stamp -> revisions.has(new EntryRef(stamp.origin(), stamp.version())))
-        .isPresent();
-  }
-
   /** After a fork, the place may be that of another entry. */
   private boolean isMoved(EntryRef place) {
     return moved.all().stream()
         .map(MovedRanges.Recorded::range)
         .anyMatch(
             range -> range.origin().equals(place.origin()) && range.includes(place.version()));
-  }
-
-  /** The id of the event's row, if that depends on where the event was first written. */
-  private static Optional<String> idWithoutIdentity(Entry correction) {
-    Correction event = eventOf(correction);
-    try {
-      return CorrectionBody.in(correction)
-          .map(CorrectionBody::corrects)
-          .map(at -> new CopyNote(Origin.parse(at.origin()), at.sequence(), event.appended()))
-          .filter(first -> Originals.subject(first).equals(event.subject()))
-          .map(first -> Message.id(first));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 
   /** Whether a view's row with the event's identity is of that event. A row lacks the content. */

@@ -55,7 +55,8 @@ record Positions(Session session, String table) {
 
   /** The kinds of further records. Their names are stored. */
   enum Annex {
-    VOIDS
+    VOIDS,
+    VIEW
   }
 
   record State(Owner owner, SortedMap<Long, Cursor> cursors) {}
@@ -131,6 +132,15 @@ record Positions(Session session, String table) {
   /** Further records of this table, under a name that no table can have. */
   Positions annex(Annex kind) {
     return new Positions(session, table + "\t" + kind.name());
+  }
+
+  /** The stored definition that the rows follow. Empty if that is the view's first. */
+  Optional<String> view() throws SQLException {
+    return annex(Annex.VIEW).rows().stream().map(Row::sink).findFirst();
+  }
+
+  void putView(String stored) throws SQLException {
+    annex(Annex.VIEW).put(new Row(OWNER, stored, VersionVector.EMPTY, VersionVector.EMPTY, 0));
   }
 
   /** Sets the cursors back, so that each origin's entries come again from a version on. */

@@ -10,6 +10,7 @@ import io.parley.replica.internal.IdWindow;
 import io.parley.retention.Erasures;
 import io.parley.retention.internal.Originals;
 import io.parley.sink.Message;
+import io.parley.sink.SinkDefinition;
 import io.parley.view.Correction;
 import io.parley.view.DefinitionJson;
 import io.parley.view.EntryReader;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ final class Rows {
   /** They identify an entry whose body is gone. A table of an earlier release lacks them. */
   static final Set<String> OPTIONAL = Set.of(CONTENT, ORIGINAL, WRITTEN);
 
+  private static final Pattern FURTHER_ID = Pattern.compile("([0-9a-f]{32})[0-9a-f]{16}");
   private static final Pattern REPLACEMENT_ID = Pattern.compile("[0-9a-f]{32}c[0-9a-f]{8}");
 
   /**
@@ -92,7 +95,7 @@ final class Rows {
   /** The columns whose values depend only on what the view reads. */
   private final Map<String, Function<Reading, @Nullable Object>> read = new LinkedHashMap<>();
 
-  private final @Nullable ViewDefinition view;
+  final @Nullable ViewDefinition view;
   private final @Nullable EntryReader reader;
 
   /**
@@ -239,6 +242,11 @@ final class Rows {
     return view != null;
   }
 
+  /** Whether their view was changed from a period on. */
+  boolean haveVersions() {
+    return view != null && !view.earlier().isEmpty();
+  }
+
   /** Whether other entries can decide if the view counts this one. */
   boolean hasRivals(Source source) {
     return view != null && source.entry().header().identity() != null;
@@ -255,6 +263,12 @@ final class Rows {
   String furtherId(String idInView, Reading reading) {
     return idInView
         + HexFormat.of().toHexDigits(Sighting.eventOf(Objects.requireNonNull(view), reading));
+  }
+
+  /** Whether a row has a further id that was made from another reading of its entry. */
+  boolean hasOtherFurtherId(Stored row, Reading reading) {
+    Matcher further = FURTHER_ID.matcher(row.id());
+    return further.matches() && !row.id().equals(furtherId(further.group(1), reading));
   }
 
   /** As {@link Sighting#eventOf} tells events apart, but by a row's columns. */
@@ -307,6 +321,8 @@ final class Rows {
 
   /** Differs between sinks whose rows must not share a table. */
   String fingerprint() {
-    return view == null ? "entries" : Hash.sha256(view.stored().getBytes(UTF_8)).hex();
+    return view == null
+        ? "entries"
+        : Hash.sha256(SinkDefinition.first(view).stored().getBytes(UTF_8)).hex();
   }
 }

@@ -116,6 +116,15 @@ final class Schema {
     }
   }
 
+  /** The statement that adds a column. */
+  static String adding(Session session, String table, Column column) {
+    return "ALTER TABLE %s ADD COLUMN IF NOT EXISTS %s %s"
+        .formatted(
+            session.qualified(table),
+            Session.quoted(column.name()),
+            column.type().declaration(session.h2));
+  }
+
   /** Says what is wrong with each column that does not fit. */
   static List<String> misfits(
       Session session, String table, List<Column> columns, Map<String, Found> found)

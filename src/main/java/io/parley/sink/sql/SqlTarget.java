@@ -132,6 +132,7 @@ public final class SqlTarget implements Target {
               if (!state.cursors().containsKey(epoch)) {
                 state = beginEpoch(session, past);
               }
+              state = followView(session, state);
               Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
               if (detached || !cursor.equals(expected)) {
                 countDetached(session, state);
@@ -184,6 +185,34 @@ public final class SqlTarget implements Target {
     }
     countDetached(session, state);
     return state;
+  }
+
+  /** Goes back to the entries that a change of the view concerns. Returns the new state. */
+  private State followView(Session session, State state) throws SQLException, TargetException {
+    ViewDefinition before = access.outdated(session).orElse(null);
+    if (before == null) {
+      return state;
+    }
+    ViewDefinition view = Objects.requireNonNull(rows.view);
+    Rewriting rewriting = new Rewriting(before, view, rows, log);
+    // Before the lock is taken, because the view has to fill again.
+    if (rewriting.firstEntries().entrySet().stream()
+        .anyMatch(first -> first.getValue() <= deliveredEarlier.get(first.getKey()))) {
+      throw new TargetException(
+          TargetException.Kind.EMPTIED, access.about("has rows to rewrite from before a rewind"));
+    }
+    VersionVector here = log.state().version();
+    if (!access.locked(session).cursors().values().stream()
+            .allMatch(one -> here.covers(one.reached()))
+        || !access.outdated(session).equals(Optional.of(before))) {
+      throw access.overtaken();
+    }
+    Positions positions = access.positions(session);
+    rewriting.run(access.table(session), positions);
+    positions.putView(view.stored());
+    State next = positions.read().orElseThrow();
+    session.connection.commit();
+    return next;
   }
 
   private void countDetached(Session session, State state) throws SQLException {
@@ -298,7 +327,9 @@ public final class SqlTarget implements Target {
   private boolean write(Session session, Batch batch, Cursor next, Past past)
       throws SQLException, TargetException {
     State state = access.locked(session);
-    if (!expected.equals(state.cursors().get(epoch)) || restores.isOverdue(state)) {
+    if (!expected.equals(state.cursors().get(epoch))
+        || restores.isOverdue(state)
+        || access.outdated(session).isPresent()) {
       throw access.overtaken();
     }
     access.positions(session).put(epoch, next);

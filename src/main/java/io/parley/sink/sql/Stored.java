@@ -5,6 +5,8 @@ import io.parley.crdt.Origin;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
+import io.parley.view.EventTime;
+import io.parley.view.index.RemovalSet;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -88,6 +90,25 @@ record Stored(Map<String, @Nullable Object> values) {
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  Optional<EntryRef> ref() {
+    return stamp().map(stamp -> new EntryRef(stamp.origin(), stamp.version()));
+  }
+
+  /** Its entry and the time of its event, by which a view finds its own row. */
+  Optional<Map.Entry<Stamp, Long>> position() {
+    return values.get(Rows.TIME) instanceof OffsetDateTime time
+            && time.toInstant().isAfter(EventTime.instant(EventTime.MIN - 1))
+            && time.toInstant().isBefore(EventTime.instant(EventTime.MAX))
+        ? stamp().map(stamp -> Map.entry(stamp, EventTime.micros(time.toInstant())))
+        : Optional.empty();
+  }
+
+  boolean hasExpired(RemovalSet removals) {
+    return ref()
+        .filter(ref -> removals.expiries().covers(ref, String.valueOf(text(Rows.STREAM))))
+        .isPresent();
   }
 
   /** Whether the log is known not to have its entry; see {@link Table#LOST}. */

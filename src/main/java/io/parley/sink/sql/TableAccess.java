@@ -3,6 +3,7 @@ package io.parley.sink.sql;
 import io.parley.sink.SinkDefinition;
 import io.parley.sink.TargetException;
 import io.parley.sink.sql.Positions.State;
+import io.parley.view.ViewDefinition;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,9 @@ final class TableAccess {
       session.connection.commit();
       found = inspect(session);
     }
+    if (rows.haveVersions() && addColumns(session, found)) {
+      found = inspect(session);
+    }
     requireFit(session, found);
     positions.createIfMissing();
     String owner = positions.lock().map(state -> state.owner().sink()).orElse(null);
@@ -85,6 +89,50 @@ final class TableAccess {
     columns = found;
     prepared = true;
     return state;
+  }
+
+  /** The definition that the table's rows follow, if that is not the view's present one. */
+  Optional<ViewDefinition> outdated(Session session) throws SQLException {
+    ViewDefinition view = rows.view;
+    if (view == null || view.period() == null) {
+      return Optional.empty();
+    }
+    String followed =
+        positions(session).view().orElseGet(() -> SinkDefinition.first(view).stored());
+    return followed.equals(view.stored())
+        ? Optional.empty()
+        : Optional.of(ViewDefinition.parse(followed));
+  }
+
+  /** Adds the columns that a change of the view has brought. Returns whether there were any. */
+  private boolean addColumns(Session session, Map<String, Schema.Found> found)
+      throws SQLException, TargetException {
+    if (positions(session)
+        .readIfCreated()
+        .filter(state -> state.owner().sink().equals(sink))
+        .isEmpty()) {
+      return false;
+    }
+    List<String> earlier =
+        outdated(session).map(Rows::new).orElse(rows).columns.stream().map(Column::name).toList();
+    List<String> statements =
+        rows.columns.stream()
+            .filter(one -> !earlier.contains(one.name()) && !found.containsKey(one.name()))
+            .map(one -> Schema.adding(session, sql.table(), one))
+            .toList();
+    try {
+      for (String statement : statements) {
+        session.update(statement);
+      }
+      session.connection.commit();
+    } catch (SQLException e) {
+      throw TargetException.outage(
+          about(
+              "needs columns for its changed view. Run %s; because the sink could not: %s"
+                  .formatted(String.join("; ", statements), SqlErrors.describe(e))),
+          e);
+    }
+    return !statements.isEmpty();
   }
 
   /** Reads the table's columns, and takes note of the optional ones that it lacks. */

@@ -11,14 +11,12 @@ import io.parley.sink.TargetException;
 import io.parley.sink.sql.Positions.State;
 import io.parley.sink.sql.TableReport.Example;
 import io.parley.sink.sql.TableReport.Findings;
-import io.parley.view.EventTime;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
 import java.sql.SQLException;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +65,10 @@ public final class TableCheck {
   private final Tally missing = new Tally();
   private final Tally extra = new Tally();
   private final Tally different = new Tally();
+
+  /** How far the rows follow a view that was changed from a period on; null for other views. */
+  private @Nullable VersionVector rewritten;
+
   private long matching;
   private long expired;
   private long parked;
@@ -92,6 +93,9 @@ public final class TableCheck {
     return access.connected(
         session -> {
           Table table = access.existing(session).orElse(null);
+          if (table != null && rows.haveVersions()) {
+            rewritten = rewritten(session);
+          }
           findEntries(table);
           if (table != null) {
             findRows(table, access.positions(session));
@@ -106,6 +110,17 @@ public final class TableCheck {
               pending,
               beforeStart);
         });
+  }
+
+  private VersionVector rewritten(Session session) throws SQLException {
+    State state = access.positions(session).readIfCreated().orElse(null);
+    return state == null || state.cursors().isEmpty() || access.outdated(session).isPresent()
+        ? VersionVector.EMPTY
+        : Objects.requireNonNull(state.cursors().get(state.cursors().lastKey())).reached();
+  }
+
+  private boolean awaitsRewriting(EntryRef entry) {
+    return rewritten != null && !entry.isCoveredBy(rewritten);
   }
 
   private void findEntries(@Nullable Table table) throws SQLException {
@@ -144,6 +159,8 @@ public final class TableCheck {
     List<String> columns = rows.differences(own.get(0), entry);
     if (columns.isEmpty()) {
       matching++;
+    } else if (awaitsRewriting(entry.ref())) {
+      pending++;
     } else {
       different.add(
           new Example(entry.ref(), entry.sequence(), entry.stream(), own.get(0).id(), columns));
@@ -156,7 +173,7 @@ public final class TableCheck {
       beforeStart++;
     } else if (progress.parked().contains(entry.ref())) {
       parked++;
-    } else if (!entry.ref().isCoveredBy(progress.cursor())) {
+    } else if (!entry.ref().isCoveredBy(progress.cursor()) || awaitsRewriting(entry.ref())) {
       pending++;
     } else if (table == null
         || !(hasExpiredRival(entry, table) || hasExpiredReplacement(entry, table))) {
@@ -175,7 +192,7 @@ public final class TableCheck {
     }
     RemovalSet removals = log.removals();
     return table.find(List.of(id, rows.furtherId(id, entry.reading()))).stream()
-        .filter(row -> hasExpired(row, removals))
+        .filter(row -> row.hasExpired(removals))
         .anyMatch(
             row ->
                 rows.isSameEvent(row, entry.reading()) || Placing.isRival(row, entry.identified()));
@@ -190,13 +207,7 @@ public final class TableCheck {
             .map(Revisions::replacementIds)
             .orElse(List.of());
     return entry.correction() == null
-        && table.find(ids).stream().anyMatch(row -> hasExpired(row, removals));
-  }
-
-  private static boolean hasExpired(Stored row, RemovalSet removals) {
-    return refOf(row)
-        .filter(ref -> removals.expiries().covers(ref, String.valueOf(row.text(Rows.STREAM))))
-        .isPresent();
+        && table.find(ids).stream().anyMatch(row -> row.hasExpired(removals));
   }
 
   private void findRows(Table table, Positions positions) throws SQLException {
@@ -209,7 +220,7 @@ public final class TableCheck {
       }
       VersionVector here = log.state().version();
       Map<EntryRef, ViewRow> entries = new HashMap<>();
-      inView(page.stream().flatMap(TableCheck::positionOf).toList())
+      inView(page.stream().flatMap(row -> row.position().stream()).toList())
           .forEach(one -> entries.put(one.ref(), one));
       RemovalSet removals = log.removals();
       boolean erasing =
@@ -217,14 +228,15 @@ public final class TableCheck {
               .filter(one -> !removals.erasures().all().stream().allMatch(one.owner()::hasHad))
               .isPresent();
       for (Stored row : page) {
-        EntryRef ref = refOf(row).orElse(null);
+        EntryRef ref = row.ref().orElse(null);
         ViewRow entry = entries.get(ref);
         if (entry != null && entry.status() == ViewRow.Status.COUNTED) {
           continue;
         }
-        if (entry == null && hasExpired(row, removals)) {
+        if (entry == null && row.hasExpired(removals)) {
           expired++;
-        } else if (entry == null ? isPending(row, here, erasing) : progress.lagging()) {
+        } else if ((entry == null ? isPending(row, here, erasing) : isPending(entry))
+            || (ref != null && awaitsRewriting(ref))) {
           pending++;
         } else {
           extra.add(example(row));
@@ -234,28 +246,22 @@ public final class TableCheck {
     }
   }
 
+  /** For the row of an entry that does not count. A sink's lag leaves corrections out. */
+  private boolean isPending(ViewRow entry) {
+    return progress.lagging()
+        || (!entry.voidedBy().isEmpty() && !entry.isVoidedAt(progress.cursor()));
+  }
+
   /** For a row whose entry the view lacks. */
   private boolean isPending(Stored row, VersionVector here, boolean erasing) {
-    return refOf(row)
+    return row.ref()
         .map(ref -> ref.isCoveredBy(here) ? erasing : !log.hasLost(ref.origin(), ref.version()))
         .orElse(row.number(Rows.VERSION) == Table.MOVED);
   }
 
-  private static Stream<Map.Entry<Stamp, Long>> positionOf(Stored row) {
-    return row.values().get(Rows.TIME) instanceof OffsetDateTime time
-            && time.toInstant().isAfter(EventTime.instant(EventTime.MIN - 1))
-            && time.toInstant().isBefore(EventTime.instant(EventTime.MAX))
-        ? row.stamp().stream().map(stamp -> Map.entry(stamp, EventTime.micros(time.toInstant())))
-        : Stream.empty();
-  }
-
-  private static Optional<EntryRef> refOf(Stored row) {
-    return row.stamp().map(stamp -> new EntryRef(stamp.origin(), stamp.version()));
-  }
-
   private static Example example(Stored row) {
     return new Example(
-        refOf(row).orElse(null),
+        row.ref().orElse(null),
         row.number(Rows.SEQUENCE),
         Objects.toString(row.text(Rows.STREAM), ""),
         row.id(),

@@ -67,7 +67,7 @@ final class Endpoint {
   Reply post(List<Message> messages) throws TargetException {
     List<Protocol.Item> items = new ArrayList<>();
     for (Message message : messages) {
-      String id = "msg_" + message.id();
+      String id = Message.webhookId(message.id());
       items.add(new Protocol.Item(id, format.write(message, id, webhook.format())));
     }
     byte[] body = protocol.body(items);

@@ -1,5 +1,6 @@
 package io.parley.node.sink;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,18 +8,26 @@ import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.local.LocalNetwork;
 import io.parley.node.view.ViewNode;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.StoreException;
+import io.parley.replica.internal.IdWindow;
+import io.parley.sink.sql.TableReport;
 import io.parley.sink.webhook.Poster;
+import io.parley.view.Correction;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
@@ -31,13 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** I26: a table holds each entry once, and a webhook gets each at least once, in order by key. */
 class SinkSimulationTest {
-  private static final List<String> SINKS = List.of("hook", "dwh");
+  private static final List<String> SINKS = List.of("hook", "dwh", "sums");
 
   private final Set<String> reached = new TreeSet<>();
   @TempDir private Path secrets;
 
   @Test
-  void i26HoldsWithSplitsCrashesOutagesCopiesErasuresAndRewinds(TestInfo test) {
+  void i26HoldsWithSplitsCrashesOutagesCopiesErasuresCorrectionsAndRewinds(TestInfo test) {
     Seeds seeds = Seeds.of(test, Trials.of(200));
     seeds.run(
         seed -> {
@@ -46,7 +55,8 @@ class SinkSimulationTest {
           }
         });
     if (seeds.areFixed()) {
-      assertEquals(Set.of("erased", "parked", "repeated", "two senders"), reached);
+      assertEquals(
+          Set.of("corrected again", "erased", "parked", "repeated", "two senders"), reached);
     }
   }
 
@@ -61,6 +71,14 @@ class SinkSimulationTest {
     private final SortedSet<Integer> sent = new TreeSet<>();
 
     private final Set<String> erased = new HashSet<>();
+
+    /**
+     * By a payload that was sent, the last correction of its event, and the payload that it gives.
+     */
+    private final Map<Integer, Map.Entry<Entry, String>> corrections = new HashMap<>();
+
+    private final List<Entry> events = new ArrayList<>();
+    private final boolean corrects;
     private final boolean rewinds;
     private boolean faulty = true;
     private int depth;
@@ -69,6 +87,7 @@ class SinkSimulationTest {
       this.random = new Random(seed * 7919L);
       this.network = new LocalNetwork(1_800_000_000_000_000L, seed);
       this.database = database;
+      this.corrects = seed % 2 == 0 && seed % 3 != 1;
       this.rewinds = seed % 3 == 0;
       for (String id : List.of("a", "b", "c")) {
         nodes.add(new SinkNode(id, network, secrets, receiver, database.source));
@@ -82,6 +101,8 @@ class SinkSimulationTest {
           "{'streams':'use','webhook':{'url':'%s','secret':'hook','batch':%d}}"
               .formatted(SinkNode.URL, 1 + seed % 4));
       first.put("dwh", "{'streams':'use','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
+      first.node.define("v", "{'streams':'use','values':{'n':{'sum':''}}}");
+      first.put("sums", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'sums'}}");
       assertTrue(first.sinks.test("dwh").join().ok());
       database.sql("ALTER TABLE `t` ADD CONSTRAINT picky CHECK (`payload` NOT LIKE '%13')");
       if (seed % 3 == 1) {
@@ -164,7 +185,9 @@ class SinkSimulationTest {
       } else if (choice < 8) {
         erase(one);
       } else if (choice < 9 && rewinds) {
-        one.rewind(SINKS.get(random.nextInt(2)));
+        one.rewind(SINKS.get(random.nextInt(SINKS.size())));
+      } else if (choice < 15 && corrects) {
+        correct(one);
       } else if (choice < 30) {
         network.round();
       } else if (choice < 70) {
@@ -226,8 +249,36 @@ class SinkSimulationTest {
       }
       sent.add(number);
       if (!erased.contains(key(number))) {
-        one.node.append("use", key(number), number % 2 == 0 ? "id" + number : null, "" + number);
+        events.add(
+            one.node.append(
+                "use", key(number), number % 2 == 0 ? "id" + number : null, "" + number));
       }
+    }
+
+    /** Voids or replaces one of the last events, if this node has it. */
+    private void correct(SinkNode one) {
+      if (events.isEmpty()) {
+        return;
+      }
+      Entry event = events.get(Math.max(0, events.size() - 1 - random.nextInt(8)));
+      int number = Integer.parseInt(new String(event.payload(), UTF_8));
+      if (erased.contains(key(number))
+          || !EntryRef.of(event).isCoveredBy(one.node.state().version())) {
+        return;
+      }
+      String payload =
+          random.nextInt(3) == 0 ? null : "" + (1000 * (1 + random.nextInt(2)) + number);
+      Entry entry =
+          one.node.correct(Correction.of(event, IdWindow.UNLIMITED), event, key(number), payload);
+      Comparator<Entry> logOrder =
+          Comparator.comparingLong(Entry::timestamp).thenComparing(Entry::origin);
+      corrections.merge(
+          number,
+          new AbstractMap.SimpleEntry<>(entry, payload),
+          (before, next) -> {
+            reached.add("corrected again");
+            return logOrder.compare(before.getKey(), entry) < 0 ? next : before;
+          });
     }
 
     private List<Integer> expected() {
@@ -235,12 +286,23 @@ class SinkSimulationTest {
     }
 
     private void checkTable() {
-      assertEquals(
-          expected(),
-          database.sql("SELECT `payload` FROM `t`").stream()
+      List<Integer> corrected =
+          expected().stream()
+              .map(
+                  number ->
+                      corrections.containsKey(number)
+                          ? corrections.get(number).getValue()
+                          : "" + number)
+              .filter(Objects::nonNull)
               .map(Integer::valueOf)
               .sorted()
-              .toList());
+              .toList();
+      for (String query : List.of("SELECT `payload` FROM `t`", "SELECT `n` FROM `sums`")) {
+        assertEquals(
+            corrected, database.sql(query).stream().map(Integer::valueOf).sorted().toList(), query);
+      }
+      TableReport report = nodes.get(0).sinks.check("sums").join();
+      assertTrue(report.agrees(), report.toString());
     }
 
     private void checkReceiver() {

@@ -34,6 +34,9 @@ final class Warehouse implements AutoCloseable {
   /** The name that the database reports; null for its own. */
   String product;
 
+  /** Begins the statements that a sink may not run; null if it may run all. */
+  String refused;
+
   Warehouse(Address address) {
     this.pool = Database.pool(address);
     this.source =
@@ -61,6 +64,11 @@ final class Warehouse implements AutoCloseable {
       real.commit();
       fault.at("committed");
       return null;
+    }
+    if (refused != null
+        && method.getName().equals("prepareStatement")
+        && arguments[0].toString().startsWith(refused)) {
+      throw new SQLException("permission denied", "42501");
     }
     if (product != null && method.getName().equals("getMetaData")) {
       return proxy(

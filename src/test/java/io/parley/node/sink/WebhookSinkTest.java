@@ -17,6 +17,7 @@ import io.parley.replica.RetentionLimits;
 import io.parley.sink.webhook.Poster;
 import io.parley.view.EventTime;
 import java.io.IOException;
+import io.parley.replica.Entry;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,6 +101,26 @@ class WebhookSinkTest {
     assertEquals("Bearer abc", sent.get(0).headers().get("Authorization"));
     assertEquals(
         sent.get(0).headers().get("webhook-id"), sent.get(0).items().get(0).getString("webhookId"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"json, webhookId, correctsWebhookId, correction", "cloudevents, parleywebhookid, parleycorrects, parleycorrection"})
+  void correctionsComeOnRequestAndNameTheirEvents(String format, String id, String corrects, String mark) {
+    a.put(SINK, definition(",'format':'%s'".formatted(format)));
+    for (Entry event : List.of(a.node.append("use", "k", "1", "1"), a.node.append("use", "k", null, "2"))) {
+      a.node.correct(Correction.of(event, IdWindow.UNLIMITED), event, "k", "3");
+    }
+    run(3);
+    List<String> events = receiver.accepted.stream().map(item -> item.getString(id)).toList();
+    assertEquals(2, events.size());
+
+    a.put(SINK, definition(",'format':'%s','corrections':true".formatted(format)));
+    a.rewind(SINK);
+    run(3);
+    assertEquals(6, receiver.accepted.size());
+    assertEquals(
+        events,
+        receiver.accepted.stream().filter(item -> item.containsKey(mark)).map(item -> item.getString(corrects)).toList());
   }
 
   @Test
