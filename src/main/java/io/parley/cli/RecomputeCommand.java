@@ -100,9 +100,9 @@ final class RecomputeCommand implements Callable<Integer> {
       throw new CommandException(
           Exit.USAGE, "VIEW: got \"%s\", want the name of a view".formatted(view), e);
     }
-    if (!period.matches("[0-9]{4}(-[0-9]{2}){1,2}")) {
+    if (!period.matches("[0-9]{4}-(Q[1-4]|W[0-9]{2}|[0-9]{2}(-[0-9]{2})?)")) {
       throw CommandException.usage(
-          "PERIOD: got \"%s\", want a month or a day, such as 2027-01 or 2027-01-05"
+          "PERIOD: got \"%s\", want a period such as 2027-01-05, 2027-W01, 2027-01 or 2027-Q1"
               .formatted(period));
     }
     if (number != null && number < 1) {

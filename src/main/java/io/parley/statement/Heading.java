@@ -33,7 +33,8 @@ public record Heading(
 
   /**
    * A member of the definition. Verifiers that know only the first rules refuse it and print its
-   * name, which is why the name is a phrase.
+   * name, which is why the name is a phrase. It comes first, because they name only one unknown
+   * member.
    */
   private static final String RULES = "rules of a later release";
 
@@ -68,7 +69,9 @@ public record Heading(
     }
     return json.add("start", bounds.start())
         .add("end", bounds.end())
-        .add("definition", rules == FIRST_RULES ? signed : signed.add(RULES, rules));
+        .add(
+            "definition",
+            rules == FIRST_RULES ? signed : Records.object().add(RULES, rules).addAll(signed));
   }
 
   /** Reads an opening or a summary, within {@link Records#read}. */

@@ -27,7 +27,6 @@ import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -242,25 +241,19 @@ public final class ViewQuery {
 
   private ResultPage<Found> withEntries(ResultPage<ViewRow> rows) {
     List<Found> found = new ArrayList<>();
+    RowEntries entries = new RowEntries(log, rights, rows.items());
     long left = EventLog.PAGE_BYTES;
     for (ViewRow row : rows.items()) {
       if (left <= 0) {
         return new ResultPage<>(found, ViewReader.after(found.get(found.size() - 1).row()));
       }
-      Entry entry = entry(row).orElse(null);
+      Entry entry = entries.of(row).orElse(null);
       if (entry != null) {
         found.add(new Found(row, entry));
         left -= entry.header().size() + chars(row.reading());
       }
     }
     return new ResultPage<>(found, rows.next());
-  }
-
-  /** Empty if the body has gone, or a fork's resolution has removed it, since the row was read. */
-  private Optional<Entry> entry(ViewRow row) {
-    return log.entry(row.ref(), rights)
-        .map(log::resolve)
-        .filter(entry -> entry.hasBody() && entry.digest().equals(row.digest()));
   }
 
   private static long chars(Reading reading) {
