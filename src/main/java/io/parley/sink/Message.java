@@ -2,14 +2,19 @@ package io.parley.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.retention.internal.Originals;
 import io.parley.view.Correction;
+import io.parley.view.CorrectionBody;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry on its way to a target. It has a body, unless it is a correction that only voids.

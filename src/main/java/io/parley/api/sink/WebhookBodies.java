@@ -13,6 +13,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** A webhook gets an entry as the feed has it, with its id. */
 @ApplicationScoped
@@ -40,9 +41,12 @@ public class WebhookBodies implements EntryFormat {
       return event;
     }
     // The node has made this event, so it is an object that has members, but not these.
-    String members = ",\"parleycorrection\":true" + corrected(message).map(id -> ",\"parleycorrects\":\"" + id + "\"").orElse("");
+    String members =
+        ",\"parleycorrection\":true"
+            + corrected(message).map(id -> ",\"parleycorrects\":\"" + id + "\"").orElse("");
     String text = new String(event, StandardCharsets.UTF_8);
-    return (text.substring(0, text.lastIndexOf('}')) + members + "}").getBytes(StandardCharsets.UTF_8);
+    return (text.substring(0, text.lastIndexOf('}')) + members + "}")
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   private static Optional<String> corrected(Message message) {

@@ -287,7 +287,8 @@ final class Delivery {
       return new Message(entry, item.conflict());
     }
     boolean sent = target.corrections() == Target.Corrections.SENT;
-    return new Message(entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
+    return new Message(
+        entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
   }
 
   /** A correction voids its event even if its replacement cannot be delivered. */

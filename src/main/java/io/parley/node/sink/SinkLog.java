@@ -10,7 +10,10 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
+import io.parley.retention.internal.Originals;
+import io.parley.sink.Message;
 import io.parley.sink.NodeLog;
+import io.parley.view.Correction;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
 import java.util.List;
@@ -19,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import io.parley.sink.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,9 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
 
   @Override
   public Optional<Entry> entry(EntryRef ref) {
-    return ref.isCoveredBy(state().cuts()) ? Optional.empty() : entryIn(parts.groups().log().local(), ref);
+    return ref.isCoveredBy(state().cuts())
+        ? Optional.empty()
+        : entryIn(parts.groups().log().local(), ref);
   }
 
   @Override
@@ -81,22 +85,37 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
             .toList();
   }
 
-  /** The {@link Message#id} of a correction's event. Empty if that depends on a body that is gone. */
+  /**
+   * The {@link Message#id} of a correction's event. Empty if that depends on a body that is gone.
+   */
   Optional<String> idOfEvent(Entry correction) {
     Correction event = Correction.in(correction).orElseThrow();
     Predicate<Entry> isEvent =
-        one -> one.hasBody() && one.stream().equals(correction.stream()) && Originals.subject(one).equals(event.subject()) && event.covers(one);
+        one ->
+            one.hasBody()
+                && one.stream().equals(correction.stream())
+                && Originals.subject(one).equals(event.subject())
+                && event.covers(one);
     return Message.idOfPlainEvent(correction)
-        .or(() -> Optional.ofNullable(event.original())
-            .flatMap(ref -> entryIn(parts.groups().log().index(), ref))
-            .filter(isEvent)
-            .or(() -> withIdentities(Set.of(event.subject())).stream().filter(isEvent).findFirst())
-            .map(one -> new Message(one, false).id()));
+        .or(
+            () ->
+                Optional.ofNullable(event.original())
+                    .flatMap(ref -> entryIn(parts.groups().log().index(), ref))
+                    .filter(isEvent)
+                    .or(
+                        () ->
+                            withIdentities(Set.of(event.subject())).stream()
+                                .filter(isEvent)
+                                .findFirst())
+                    .map(one -> new Message(one, false).id()));
   }
 
   private Optional<Entry> entryIn(LogIndex index, EntryRef ref) {
     return ref.isCoveredBy(state().version())
-        ? index.entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream().findFirst()
+        ? index
+            .entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1)
+            .stream()
+            .findFirst()
         : Optional.empty();
   }
 

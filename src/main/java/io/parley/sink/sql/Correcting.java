@@ -1,17 +1,13 @@
 package io.parley.sink.sql;
 
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.MovedRanges;
-import io.parley.retention.internal.Originals;
 import io.parley.sink.Message;
 import io.parley.view.Correction;
-import io.parley.view.CorrectionBody;
 import io.parley.view.EventTime;
 import io.parley.view.Sighting;
 import java.sql.SQLException;

@@ -13,11 +13,13 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.node.error.MergeConflictException;
+import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.IdWindow;
 import io.parley.sink.webhook.Poster;
+import io.parley.view.Correction;
 import io.parley.view.EventTime;
 import java.io.IOException;
-import io.parley.replica.Entry;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -104,10 +106,15 @@ class WebhookSinkTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"json, webhookId, correctsWebhookId, correction", "cloudevents, parleywebhookid, parleycorrects, parleycorrection"})
-  void correctionsComeOnRequestAndNameTheirEvents(String format, String id, String corrects, String mark) {
+  @CsvSource({
+    "json, webhookId, correctsWebhookId, correction",
+    "cloudevents, parleywebhookid, parleycorrects, parleycorrection"
+  })
+  void correctionsComeOnRequestAndNameTheirEvents(
+      String format, String id, String corrects, String mark) {
     a.put(SINK, definition(",'format':'%s'".formatted(format)));
-    for (Entry event : List.of(a.node.append("use", "k", "1", "1"), a.node.append("use", "k", null, "2"))) {
+    for (Entry event :
+        List.of(a.node.append("use", "k", "1", "1"), a.node.append("use", "k", null, "2"))) {
       a.node.correct(Correction.of(event, IdWindow.UNLIMITED), event, "k", "3");
     }
     run(3);
@@ -120,7 +127,10 @@ class WebhookSinkTest {
     assertEquals(6, receiver.accepted.size());
     assertEquals(
         events,
-        receiver.accepted.stream().filter(item -> item.containsKey(mark)).map(item -> item.getString(corrects)).toList());
+        receiver.accepted.stream()
+            .filter(item -> item.containsKey(mark))
+            .map(item -> item.getString(corrects))
+            .toList());
   }
 
   @Test
