@@ -57,7 +57,7 @@ class ArchitectureTest {
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
-          List.of("sink", "site", "statement"),
+          List.of("load", "sink", "site", "statement"),
           List.of("archive", "view"),
           List.of("identity", "concurrent", "outbound", "segment"),
           List.of("export", "retention"),
@@ -255,6 +255,16 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage("java..", NULLNESS, TEXT);
+
+  /** The WAR has neither the command nor its libraries. */
+  @ArchTest
+  static final ArchRule whatLoadsFilesNeedsNothingOfTheCommand =
+      noClasses()
+          .that()
+          .resideInAPackage(packageOf("load"))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(CLI, "picocli..", "com.google.gson..");
 
   @ArchTest
   static final ArchRule nothingUsesWhatOnlyTheTestJarHas =

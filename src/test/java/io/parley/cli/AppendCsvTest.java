@@ -176,7 +176,7 @@ class AppendCsvTest extends FilesFixture {
   void wrongOptionsAreNamed() throws IOException {
     Path file = table("a;n~x;12.5~");
     parley("append s --decimal-comma n", file).expect(2, "line 2: n: got \"12.5\", want a number");
-    parley("append s --decimal-comma N", file).expect(2, "want one of the columns \"a\", \"n\"");
+    parley("append s --decimal-comma N", file).expect(2, "line 2: n: got \"12.5\", want a number");
     parley("append s --key-field b", file).expect(2, "--key-field: got \"b\", want one of");
     parley("append s --decimal-comma n --verbatim n", file).expect(2, "one format");
     for (String pattern : List.of("dd.mm.yyyy", "DD.MM.YYYY", "d.M.y_hh:mm", "d.M.y_H:MM", "{")) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Program;
-import io.parley.cli.log.csv.CsvOptions;
+import io.parley.cli.log.AppendCommand;
 import io.parley.cli.support.ConnectionOptions;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -64,7 +64,10 @@ class StartTest extends ViewFixture {
     assertAll(
         () -> assertTrue(output.contains("417"), output),
         () -> assertTrue(loaded.contains(ConnectionOptions.class.getName()), "its own options"),
-        () -> assertFalse(loaded.contains(CsvOptions.class.getName()), "the options of append"),
+        () ->
+            assertFalse(
+                loaded.contains(AppendCommand.class.getPackageName() + ".CsvOptions"),
+                "the options of append"),
         () -> assertFalse(loaded.contains("sun.security.ssl.SSLContextImpl"), "TLS"),
         () -> assertFalse(output.contains("still running"), output));
   }

@@ -1,6 +1,5 @@
 package io.parley.cli.log;
 
-import io.parley.cli.log.csv.CsvOptions;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
@@ -10,14 +9,26 @@ import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
 import io.parley.cli.support.UserFiles;
 import io.parley.crdt.InvalidInputException;
-import io.parley.replica.EntryAttributes;
+import io.parley.load.Loader;
+import io.parley.load.Report;
+import io.parley.load.Target;
+import io.parley.load.option.BadLineException;
+import io.parley.load.option.JsonText;
+import io.parley.load.option.Limits;
+import io.parley.load.option.LoadException;
+import io.parley.load.option.LoadOptions;
+import io.parley.load.option.Problem;
+import io.parley.load.read.Input;
+import io.parley.load.table.TableOptions;
 import io.parley.replica.StreamPattern;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -30,7 +41,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "append",
     description = {
-      "Appends one entry for each line, CSV record or CloudEvent of some files or of standard input, which may be compressed with gzip.",
+      "Appends one entry for each line, row of CSV or xlsx, or CloudEvent of some files or of standard input, which may be compressed with gzip.",
       "Run it again, at any node, to continue after a failure or when a file has grown. Files are recognised by their content, also after a rotation.%n"
     })
 public final class AppendCommand extends NodeCommand {
@@ -43,17 +54,17 @@ public final class AppendCommand extends NodeCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      description = "One JSON value on each line, or CSV (default: standard input).")
+      description = "One JSON value on each line, CSV or xlsx (default: standard input).")
   Path file = STANDARD_INPUT;
 
   @Parameters(index = "2..*", paramLabel = "MORE", description = "Further files.")
   List<Path> more = new ArrayList<>();
 
-  @Mixin LineFormat format = new LineFormat();
+  @Mixin EntryOptions format = new EntryOptions();
 
   @Mixin InputOptions reading = new InputOptions();
 
-  @ArgGroup(validate = false, heading = "%nCSV:%n")
+  @ArgGroup(validate = false, heading = "%nCSV and xlsx:%n")
   CsvOptions csv = new CsvOptions();
 
   @Option(
@@ -86,164 +97,242 @@ public final class AppendCommand extends NodeCommand {
       description = "The most lines in a request (default: 1000).")
   int batch = 1000;
 
-  /** Whether the node has acknowledged a line of the current input. */
-  private boolean sent;
+  @Option(
+      names = "--dry-run",
+      description =
+          "Store nothing. Show the first entries, the columns, all problems, and how many rows are new, known or changed.")
+  boolean dryRun;
+
+  @Option(
+      names = "--replace",
+      description = "Correct the entry of each row whose id is stored with other content.")
+  boolean replace;
+
+  @Option(
+      names = "--removed-rows",
+      paramLabel = "skip|restore",
+      description =
+          "For rows whose entries were erased or voided (default: leave them out, and fail).")
+  @Nullable String removedRows;
+
+  @Option(
+      names = "--undo",
+      paramLabel = "LOAD",
+      description =
+          "Void the entries that a load has added. Name the load, or a file for its latest load.")
+  @Nullable String undo;
+
+  @Option(names = "--loads", description = "List the loads that can be undone.")
+  boolean loads;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Why entries are replaced, restored or undone.")
+  @Nullable String reason;
 
   @Override
   protected Exit run() {
-    checkArguments();
-    Bookmarks bookmarks = new Bookmarks(api(), stream);
-    if (more.isEmpty()) {
-      append(file, bookmarks);
-      return Exit.OK;
+    LoadOptions options = translated(this::options);
+    Loader loader = new Loader(new NodeTarget(api(), stream, nodes), stream);
+    if (loads || undo != null) {
+      return translated(() -> manage(loader));
+    }
+    if (file.equals(STANDARD_INPUT) && terminal().interactive() && Terminal.console().isPresent()) {
+      terminal()
+          .error("Type entries for the stream " + stream + ", one on each line. Ctrl+D ends.");
     }
     Exit exit = Exit.OK;
     for (Path one : Stream.concat(Stream.of(file), more.stream()).toList()) {
       try {
-        append(one, bookmarks);
+        exit = exit.worst(translated(() -> append(one, options, loader)));
       } catch (CommandException e) {
-        if (e.exit == Exit.UNAVAILABLE) {
+        if (e.exit == Exit.UNAVAILABLE || more.isEmpty()) {
           throw e;
         }
         // A file that is refused every time must not hold up the others.
-        String reason = String.valueOf(e.getMessage());
-        terminal().error("error: " + (reason.startsWith(one + ": ") ? "" : one + ": ") + reason);
+        String why = String.valueOf(e.getMessage());
+        terminal().error("error: " + (why.startsWith(one + ": ") ? "" : one + ": ") + why);
         exit = exit.worst(e.exit);
       }
     }
     return exit;
   }
 
-  private void checkArguments() {
-    format.check(csv.isGiven());
-    csv.check();
+  /** Gives the loader's failures their exit codes. */
+  private static <T> T translated(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (LoadException e) {
+      throw new CommandException(
+          e.isRefusal() ? Exit.REFUSED : Exit.USAGE, String.valueOf(e.getMessage()), e);
+    } catch (Target.Failure e) {
+      Exit exit = e.getCause() instanceof CommandException cause ? cause.exit : Exit.UNAVAILABLE;
+      throw new CommandException(exit, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private LoadOptions options() {
+    LoadOptions options =
+        LoadOptions.NONE
+            .with(format.json())
+            .with(csv.json())
+            .with(
+                JsonText.object(
+                    "encoding",
+                    reading.encoding.name(),
+                    "growing",
+                    reading.growing,
+                    "source",
+                    source,
+                    "unchecked",
+                    unchecked,
+                    "newFile",
+                    newFile,
+                    "batch",
+                    batch,
+                    "replace",
+                    replace,
+                    "removedRows",
+                    removedRows,
+                    "reason",
+                    reason))
+            .checked();
+    var unused = new TableOptions(options);
     reading.check();
     if (source != null && !more.isEmpty()) {
       throw CommandException.usage("--source identifies one input; give one file, or leave it out");
     }
-    if (newFile && (source != null || unchecked)) {
-      throw CommandException.usage("--new-file cannot be combined with --source or --unchecked");
-    }
-    if (batch < 1) {
-      throw CommandException.usage("--batch: got " + batch + ", want 1 or more");
+    if ((loads || undo != null) && (!file.equals(STANDARD_INPUT) || (loads && undo != null))) {
+      throw CommandException.usage("give only one of files to load, --undo and --loads");
     }
     if (nodes != null && !nodes.matches("(?i)[1-9][0-9]{0,3}|majority|all")) {
       throw CommandException.usage("--nodes: got " + nodes + ", want a number, majority or all");
     }
     try {
       StreamPattern.requireName(stream);
-      EntryAttributes.check("--source", source);
-      EntryAttributes.check("--key", format.key);
     } catch (InvalidInputException e) {
       throw new CommandException(Exit.USAGE, e.getMessage(), e);
     }
-    if (file.equals(STANDARD_INPUT) && terminal().interactive() && Terminal.console().isPresent()) {
-      terminal()
-          .error("Type entries for the stream " + stream + ", one on each line. Ctrl+D ends.");
-    }
+    return options;
   }
 
-  private void append(Path path, Bookmarks bookmarks) {
-    sent = false;
+  private Exit manage(Loader loader) {
+    if (undo == null) {
+      Fields list = NodeTarget.fields(JsonText.object("items", loader.loads()));
+      print(list, () -> LoadText.loads(list, terminal()));
+      return Exit.OK;
+    }
+    // A path means that very file, and a bare name the latest file of that name.
+    boolean isPath = new File(undo).getParent() != null && new File(undo).isFile();
+    Fields result =
+        NodeTarget.fields(loader.undo(isPath ? name(Path.of(undo)) : undo, reason, dryRun));
+    print(result, LoadText.undone(result, dryRun));
+    return Exit.OK;
+  }
+
+  private static String name(Path path) {
+    return path.equals(STANDARD_INPUT)
+        ? "standard input"
+        : path.toAbsolutePath().normalize().toString();
+  }
+
+  private Exit append(Path path, LoadOptions options, Loader loader) {
     boolean piped = path.equals(STANDARD_INPUT);
     boolean regular =
         !piped
             && Files.isRegularFile(path)
             && !path.toString().matches("/dev/(stdin|fd/.*)|/proc/.*");
     try (InputStream in = piped ? terminal().in() : UserFiles.open(path)) {
-      long size = regular ? Files.size(path) : ProgressBar.UNKNOWN;
       Path behind = !piped ? path : in.equals(System.in) ? Path.of("/dev/stdin") : null;
-      Input input = open(in, behind, regular, path);
-      // A wrong URL or login must fail before a pipe's lines are consumed.
-      api().get("/status");
-      if (regular) {
-        input.verify();
+      try (Input input =
+          new Input(
+              in,
+              regular ? path : null,
+              name(path),
+              options,
+              Limits.NONE,
+              reading.writerOf(in, behind))) {
+        // A wrong URL or login must fail before a pipe's lines are consumed.
+        api().get("/status");
+        return report(path, input, load(path, input, loader));
       }
-      if (source != null || !regular || unchecked) {
-        append(path, input, size, named(regular ? path : null, bookmarks));
-        return;
-      }
-      Recognition.Result found =
-          new Recognition(api(), bookmarks, stream, path.getFileName().toString(), newFile)
-              .recognise(input, input.format(), note -> terminal().error(path + " " + note));
-      Resumption resumption = found.resumption();
-      if (found.copied() == 0) {
-        append(path, input, size, resumption);
-      } else {
-        new BatchSender(api(), stream, format, resumption, nodes, batch)
-            .confirm(resumption.start());
-        report(path, input, resumption, 0, found.copied());
-      }
-    } catch (BadLineException e) {
-      if (!sent) {
-        terminal().error(label(path) + "Nothing was appended.");
-      }
-      throw e;
     } catch (IOException e) {
       throw CommandException.file(path, e);
     }
   }
 
-  private Input open(InputStream in, @Nullable Path behind, boolean regular, Path path)
-      throws IOException {
-    Input lines = new Input(in, behind, regular, format, reading);
-    if (!csv.isGiven()) {
-      if (!regular || !format.suggestsCsv(path)) {
-        return lines;
-      }
-      // Released commands read such a file as JSON Lines, and it must continue as that.
-      if (lines.beginsWithJson()) {
-        warn(path, "the lines are JSON values, and are appended as such; for CSV, add --csv");
-        return lines;
+  private Fields load(Path path, Input input, Loader loader) throws IOException {
+    try (ProgressBar bar =
+        progress(stream, input.isFile() ? Files.size(path) : ProgressBar.UNKNOWN)) {
+      Report report = new Report(new Progress(path, bar));
+      try {
+        if (dryRun) {
+          loader.dryRun(input, report);
+        } else {
+          loader.load(input, report);
+        }
+        return NodeTarget.fields(report.json());
+      } catch (CommandException | LoadException | Target.Failure | IOException e) {
+        Fields done = NodeTarget.fields(report.json());
+        if (report.lastPlace() != null) {
+          terminal()
+              .error(
+                  "Appended %s, up to %s. %s"
+                      .formatted(
+                          Units.entries(done.number("new")),
+                          report.lastPlace(),
+                          !done.has("source") && !input.options().hasIds()
+                              ? "Without --source, another run appends them again."
+                              : "The same command continues from there."));
+        } else if (e instanceof BadLineException) {
+          terminal().error(label(path) + "Nothing was appended.");
+        }
+        throw e;
       }
     }
-    return new Input(in, behind, regular, format.asCsv(csv), reading);
   }
 
-  /** Null for a pipe without {@code --source}, and if only the entries' ids tell a repeat. */
-  private @Nullable Resumption named(@Nullable Path regular, Bookmarks bookmarks) {
-    if (unchecked && format.hasIds()) {
-      return null;
-    }
-    String name = source;
-    if (name == null && regular != null) {
-      name = Recognition.source(stream, regular.getFileName().toString(), 1);
-    }
-    Resumption.Kind kind = unchecked ? Resumption.Kind.UNCHECKED : Resumption.Kind.NAMED;
-    return name == null ? null : new Resumption(api(), bookmarks, stream, name, kind);
-  }
+  private final class Progress implements Report.Listener {
+    private final Path path;
+    private final ProgressBar bar;
 
-  private void append(Path path, Input input, long size, @Nullable Resumption resumption)
-      throws IOException {
-    BatchSender sender = new BatchSender(api(), stream, format, resumption, nodes, batch);
-    long total;
-    try (ProgressBar bar = progress(stream, size)) {
-      input.rewind(bar::showBytes, sender::flush, text -> warn(path, text));
-      total =
-          new Appending(input, input.format(), sender, text -> warn(path, text)).run(resumption);
-    } catch (CommandException | IOException e) {
-      sent = sender.lastPlace() != null;
-      if (sent) {
-        terminal()
-            .error(
-                "Appended %s, up to %s. %s"
-                    .formatted(
-                        Units.entries(sender.appended()),
-                        sender.lastPlace(),
-                        resumption == null && !format.hasIds()
-                            ? "Without --source, another run appends them again."
-                            : "The same command continues from there."));
+    Progress(Path path, ProgressBar bar) {
+      this.path = path;
+      this.bar = bar;
+    }
+
+    @Override
+    public void bytesRead(long count) {
+      bar.showBytes(count);
+    }
+
+    @Override
+    public void warning(Problem warning) {
+      if (!dryRun) {
+        warn(path, warning.message());
       }
-      throw e;
     }
-    report(path, input, resumption, sender.appended(), total - sender.appended());
+
+    @Override
+    public void note(String text) {
+      if (!dryRun) {
+        terminal().error(path + " " + text);
+      }
+    }
   }
 
-  private void report(
-      Path path, Input input, @Nullable Resumption resumption, long appended, long known) {
-    Fields result = Fields.of("stream", stream, "appended", appended, "skipped", known);
-    if (resumption != null) {
-      result.json().addProperty("source", resumption.source());
+  private Exit report(Path path, Input input, Fields report) {
+    Fields result = Fields.of("stream", stream);
+    if (dryRun) {
+      report.json().asMap().forEach(result.json()::add);
+    } else {
+      result.json().addProperty("appended", report.number("new"));
+      result.json().addProperty("skipped", report.number("known") + report.number("repeated"));
+      Stream.of("source", "load", "erased", "voided")
+          .filter(report::has)
+          .forEach(name -> result.json().add(name, report.json().get(name)));
+      result.json().addProperty("replaced", report.number("changed"));
     }
     result.json().addProperty("file", path.toString());
     result.json().addProperty("incomplete", input.incomplete() != null);
@@ -253,14 +342,23 @@ public final class AppendCommand extends NodeCommand {
           "%s is still being written, and is left for the next run. If the input is complete, use --finished"
               .formatted(input.incomplete()));
     }
-    print(
-        result,
-        "%sAppended %s to %s%s"
-            .formatted(
-                label(path),
-                Units.entries(appended),
-                stream,
-                known == 0 ? "" : "; skipped %s appended before".formatted(Units.number(known))));
+    List<Fields> problems = report.objects("problems");
+    if (dryRun) {
+      print(result, () -> LoadText.dryRun(report, label(path), terminal()));
+      return problems.isEmpty() ? Exit.OK : Exit.USAGE;
+    }
+    for (Fields warning : report.objects("warnings")) {
+      if (warning.number("count") > 1) {
+        warn(
+            path,
+            "%s more rows are like line %s"
+                .formatted(Units.number(warning.number("count") - 1), warning.text("line")));
+      }
+    }
+    print(result, label(path) + LoadText.loaded(report, stream));
+    problems.forEach(
+        problem -> terminal().error("error: " + label(path) + LoadText.counted(problem)));
+    return problems.isEmpty() ? Exit.OK : Exit.REFUSED;
   }
 
   private void warn(Path path, String text) {

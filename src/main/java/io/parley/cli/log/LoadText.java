@@ -1,0 +1,109 @@
+package io.parley.cli.log;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Units;
+
+/** Prints the results of {@code parley append} for people. */
+final class LoadText {
+  private static final int SHOWN_CHARS = 300;
+
+  private LoadText() {}
+
+  static String loaded(Fields report, String stream) {
+    return "Appended %s to %s".formatted(Units.entries(report.number("new")), stream)
+        + part(report, "changed", "; replaced %s")
+        + part(report, "known", "; skipped %s appended before")
+        + part(report, "repeated", "; skipped %s repeated in the input")
+        + part(report, "erased", "; left out %s erased")
+        + part(report, "voided", "; left out %s voided");
+  }
+
+  private static String part(Fields report, String count, String pattern) {
+    return report.number(count) == 0
+        ? ""
+        : pattern.replace("%s", Units.number(report.number(count)));
+  }
+
+  /** A problem or a warning, with the number of its like. */
+  static String counted(Fields problem) {
+    long more = problem.number("count") - 1;
+    return problem.text("message")
+        + (more == 0 ? "" : " (and %s more like it)".formatted(Units.number(more)));
+  }
+
+  static void dryRun(Fields report, String label, Terminal terminal) {
+    terminal.print(label + "Dry run; nothing was stored");
+    if (!report.objects("entries").isEmpty()) {
+      Table entries = new Table(">LINE", "ID", "KEY", "PAYLOAD");
+      for (Fields entry : report.objects("entries")) {
+        String payload = entry.text(entry.has("json") ? "json" : "text");
+        entries.row(
+            entry.text("line"),
+            entry.text("id"),
+            entry.text("key"),
+            payload.length() > SHOWN_CHARS ? payload.substring(0, SHOWN_CHARS) + "..." : payload);
+      }
+      terminal.print("");
+      entries.print(terminal);
+    }
+    if (!report.objects("columns").isEmpty()) {
+      Table columns = new Table("COLUMN", "KIND", ">EMPTY", "EXAMPLE");
+      for (Fields column : report.objects("columns")) {
+        columns.row(
+            column.text("name"),
+            column.text("kind"),
+            Units.number(column.number("empty")),
+            column.text("example"));
+      }
+      terminal.print("");
+      columns.print(terminal);
+    }
+    terminal.print("");
+    report.objects("warnings").forEach(warning -> terminal.print("warning: " + counted(warning)));
+    report.objects("problems").forEach(problem -> terminal.print("problem: " + counted(problem)));
+    terminal.print(
+        "Readable rows: %s; %s new, %s known, %s changed"
+                .formatted(
+                    Units.number(report.number("rows")),
+                    Units.number(report.number("new")),
+                    Units.number(report.number("known")),
+                    Units.number(report.number("changed")))
+            + part(report, "repeated", ", %s repeated in the input")
+            + part(report, "erased", ", %s erased")
+            + part(report, "voided", ", %s voided")
+            + (report.flag("compared")
+                ? ""
+                : ". They could not be compared with the stream, so some of the new ones may be known"));
+  }
+
+  static void loads(Fields list, Terminal terminal) {
+    Table table = new Table("LOAD", "TIME", ">ENTRIES", ">REPLACED", "STATE", "FILE");
+    for (Fields load : list.objects("items")) {
+      table.row(
+          load.text("load"),
+          Units.time(load.text("time")),
+          Units.number(load.number("entries")),
+          Units.number(load.number("replaced")),
+          load.text("state"),
+          load.text("file"));
+    }
+    table.print(terminal);
+  }
+
+  static String undone(Fields result, boolean dryRun) {
+    String load = "load %s (%s)".formatted(result.text("load"), result.text("file"));
+    if (result.flag("undoneBefore")) {
+      return "The %s is undone already. For earlier loads, see --loads".formatted(load);
+    }
+    return "%s %s of the %s"
+            .formatted(
+                dryRun ? "Would void" : "Voided", Units.entries(result.number("voided")), load)
+        + part(result, "removed", "; %s had been erased or voided before")
+        + part(
+            result,
+            "replaced",
+            ". The entries that it replaced (%s) keep their new content; to put the old content back, load the earlier file with --replace");
+  }
+}

@@ -1,0 +1,164 @@
+package io.parley.cli.log;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.load.Target;
+import io.parley.site.proto.Failure;
+import io.parley.view.payload.JsonLibrary;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A stream at the node that the command talks to. */
+final class NodeTarget implements Target {
+  private static final String LINES = "application/x-ndjson";
+
+  private final Api api;
+  private final String stream;
+  private final @Nullable String nodes;
+  private boolean unconfirmed;
+
+  NodeTarget(Api api, String stream, @Nullable String nodes) {
+    this.api = api;
+    this.stream = Api.encode(stream);
+    this.nodes = nodes;
+  }
+
+  static Fields fields(JsonObject json) {
+    return Fields.parse(json.toString()).orElseThrow();
+  }
+
+  private static JsonObject json(Fields fields) {
+    try (JsonReader reader =
+        JsonLibrary.PROVIDER.createReader(new StringReader(fields.toString()))) {
+      return reader.readObject();
+    }
+  }
+
+  private static <T> T call(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (ApiException e) {
+      throw new Failure(e.status, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  @Override
+  public List<String> registers(String prefix) {
+    return call(() -> api.list("/registers", "&prefix=" + Api.encode(prefix)))
+        .objects("items")
+        .stream()
+        .map(item -> item.text("name"))
+        .toList();
+  }
+
+  @Override
+  public Optional<JsonObject> register(String name) {
+    return call(() -> api.find("/registers/" + Api.encode(name))).map(NodeTarget::json);
+  }
+
+  @Override
+  public JsonObject source(String name) {
+    String path = "/sources/" + Api.encode(name);
+    return json(
+        call(
+            () -> {
+              try {
+                return api.get(path + "?stream=" + stream);
+              } catch (ApiException e) {
+                if (!e.is("invalid-request")) {
+                  throw e;
+                }
+                // An older node refuses the parameter.
+                return api.get(path);
+              }
+            }));
+  }
+
+  @Override
+  public JsonObject batch(String lines) {
+    return post("/batch?atomic=true", LINES, lines);
+  }
+
+  @Override
+  public JsonObject write(String lines) {
+    // Without a write, there is nothing whose replication could be awaited.
+    unconfirmed |= lines.isEmpty() && nodes != null;
+    return Target.super.write(lines);
+  }
+
+  @Override
+  public JsonObject events(String array) {
+    return post("/streams/" + stream + "/events", "application/cloudevents-batch+json", array);
+  }
+
+  @Override
+  public JsonObject corrections(String lines, boolean dryRun) {
+    String path = "/streams/" + stream + "/corrections";
+    return dryRun
+        ? json(
+            call(() -> api.send(api.request("POST", path + "?dryRun=true", LINES, lines))).body())
+        : post(path, LINES, lines);
+  }
+
+  private JsonObject post(String path, String mediaType, String body) {
+    HttpRequest.Builder request = api.request("POST", path, mediaType, body);
+    Api.Reply reply =
+        call(() -> api.send(nodes == null ? request : request.header("Parley-Nodes", nodes)));
+    unconfirmed |= reply.status() == 202;
+    return json(reply.body());
+  }
+
+  @Override
+  public boolean isUntouched() {
+    try {
+      return api.get("/streams/" + stream + "/corrections?limit=1").objects("items").isEmpty()
+          && api.get("/log/erasures?limit=1").objects("items").isEmpty();
+    } catch (ApiException e) {
+      // The user may lack the right to see them, and the node may be too old.
+      return false;
+    }
+  }
+
+  @Override
+  public <T> T retrying(Supplier<T> calls) {
+    return call(
+        () ->
+            api.retrying(
+                () -> {
+                  try {
+                    return calls.get();
+                  } catch (Failure e) {
+                    throw e.getCause() instanceof ApiException cause ? cause : e;
+                  }
+                }));
+  }
+
+  @Override
+  public boolean awaitsReplication() {
+    return nodes != null;
+  }
+
+  @Override
+  public boolean isReplicated() {
+    return !unconfirmed;
+  }
+
+  @Override
+  public void requireReplicated() {
+    if (unconfirmed) {
+      unconfirmed = false;
+      throw new CommandException(
+          Exit.NOT_READY,
+          "the node has stored the entries, but --nodes " + nodes + " is not confirmed");
+    }
+  }
+}

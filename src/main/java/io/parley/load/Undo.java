@@ -1,0 +1,152 @@
+package io.parley.load;
+
+import io.parley.load.Bookmarks.Stored;
+import io.parley.load.option.JsonText;
+import io.parley.load.option.LoadException;
+import io.parley.load.option.Problem;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Voids the entries of one load, and moves its source back so that the file can be loaded again.
+ */
+final class Undo {
+  private final Target target;
+  private final Stored stored;
+  private final Load load;
+  private final String name;
+  private final String reason;
+  private final List<String> pending = new ArrayList<>();
+  private long voided;
+  private long removed;
+  private long refused;
+  private String obstacle = "";
+
+  Undo(Target target, Stored stored, Load load, @Nullable String reason) {
+    this.target = target;
+    this.stored = stored;
+    this.load = load;
+    this.name = load.name(stored.source());
+    this.reason = RowCorrections.reason(RowCorrections.UNDID + name, reason);
+  }
+
+  /** It is safe to repeat after a failure. */
+  JsonObject run(Bookmarks bookmarks, boolean dryRun) {
+    boolean repeated = load.undone;
+    if (!repeated) {
+      requirePossible();
+      // Asking first keeps a load from being undone by half.
+      voidAll(true);
+      if (refused > 0) {
+        throw refusal(
+            "%s of it cannot be voided, so nothing was: %s"
+                .formatted(Plural.entries(refused), obstacle));
+      }
+    }
+    if (!repeated && !dryRun) {
+      voidAll(false);
+      load.undone = true;
+      load.removed = removed;
+      Bookmark now = stored.bookmark();
+      String line =
+          bookmarks.save(
+              new Stored(
+                  stored.source(),
+                  isNumbered() ? now.rewoundTo(load.start) : Bookmark.START,
+                  stored.history()),
+              !now.marks().isEmpty());
+      var unused = target.retrying(() -> target.batch(line));
+      target.requireReplicated();
+    }
+    return JsonText.object(
+        "load",
+        name,
+        "file",
+        load.file,
+        "voided",
+        voided,
+        "removed",
+        removed,
+        "replaced",
+        load.replaced,
+        "undoneBefore",
+        repeated);
+  }
+
+  private boolean isNumbered() {
+    return Objects.requireNonNullElse(stored.history().ids(), "").isEmpty();
+  }
+
+  private void requirePossible() {
+    if (load.overflowed) {
+      throw refusal("its entries lie between too many others to be remembered");
+    }
+    for (Load later : stored.history().loads()) {
+      if (isNumbered() && later.number > load.number && !later.undone) {
+        throw refusal(
+            "the load %s continues it; undo that first".formatted(later.name(stored.source())));
+      }
+    }
+  }
+
+  private LoadException refusal(String why) {
+    return LoadException.refusal(Problem.of("cannot undo the load %s: %s".formatted(name, why)));
+  }
+
+  private void voidAll(boolean dryRun) {
+    load.forEachEvent(
+        stored.source(),
+        event -> {
+          pending.add("{" + event + "," + reason + "}\n");
+          if (pending.size() == RowCorrections.MAX_LINES) {
+            flush(dryRun);
+          }
+        });
+    flush(dryRun);
+  }
+
+  private void flush(boolean dryRun) {
+    List<String> lines = List.copyOf(pending);
+    pending.clear();
+    List<JsonObject> answers = post(lines, true);
+    List<String> due = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      if (dryRun) {
+        count(answers.get(i));
+      } else if (isDue(answers.get(i))) {
+        due.add(lines.get(i));
+      }
+    }
+    var unused = post(due, false);
+  }
+
+  /** An erased entry is left as it is, so that it is never taken for one that may come back. */
+  private static boolean isDue(JsonObject answer) {
+    return answer.getString("outcome", "").equals("voided")
+        && !answer.getString("was", "").equals("erased");
+  }
+
+  private void count(JsonObject answer) {
+    String was = answer.getString("was", "");
+    if (isDue(answer)
+        || (was.equals("voided")
+            && answer.getString("reason", "").startsWith(RowCorrections.UNDID))) {
+      voided++;
+    } else if (was.equals("erased") || was.equals("voided")) {
+      removed++;
+    } else {
+      refused++;
+      obstacle = answer.getString("detail", "this node does not have them");
+    }
+  }
+
+  private List<JsonObject> post(List<String> lines, boolean dryRun) {
+    return lines.isEmpty()
+        ? List.of()
+        : JsonText.objects(
+            target.retrying(() -> target.corrections(String.join("", lines), dryRun)), "items");
+  }
+}
