@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-corrector` what a writer may, and correct events; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -1553,6 +1553,80 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/streams/{stream}/corrections:
+    post:
+      operationId: correctEvents
+      tags:
+      - streams
+      summary: Void or replace events
+      description: Needs `parley-corrector` and the right to append to the stream. Up to 1,000 lines are applied in turn, all or none. 409 means that several events have the id, or that the event's values are gone.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - name: dryRun
+        in: query
+        description: Stores nothing, needs only `parley-writer`, and reports an unknown or refused event as an outcome
+        schema: {type: boolean, default: false}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CorrectionRequest'}
+          application/x-ndjson:
+            schema: {$ref: '#/components/schemas/CorrectionRequest'}
+      responses:
+        '201':
+          description: The correction is durable at this node
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CorrectionResult'}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+        '200':
+          description: The event was already so, or this is the result of lines or of a dry run
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CorrectionResult'}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+        '202':
+          description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CorrectionResult'}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/streams/{stream}/events:
     post:
       operationId: appendCloudEvents
@@ -7609,6 +7683,7 @@ components:
       - parley-auditor
       - parley-reader
       - parley-writer
+      - parley-corrector
       - parley-admin
     UserScope:
       type: string
@@ -7826,6 +7901,64 @@ components:
       - playground
       - paths
       - openapi
+    CorrectionRequest:
+      type: object
+      description: Names an event by `id` (and `source`), by `source` and `sourceSequence`, or by `origin` and `sequence`. With `json`, `text` or `base64` it replaces the event, and otherwise it voids it
+      additionalProperties: false
+      required: [reason]
+      properties:
+        id: {$ref: '#/components/schemas/EntryText'}
+        source: {$ref: '#/components/schemas/EntryText'}
+        sourceSequence: {type: integer, format: int64, minimum: 1}
+        site:
+          type: string
+          nullable: true
+          description: The site at which the event was appended, or null for this cluster. By default, the sites' events are searched if this cluster has no such event
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64, minimum: 0, description: Of the event's entry or of one of its corrections}
+        reason: {$ref: '#/components/schemas/EntryText'}
+        key:
+          type: string
+          nullable: true
+          description: The replacement's key, or null for none. By default, the event's current key
+        json: {description: Is stored with the bytes that the request has}
+        text: {type: string}
+        base64: {type: string, format: byte}
+        mediaType: {type: string, description: 'For `json` and `text`, the default is the media type of the event'}
+    CorrectionResult:
+      oneOf:
+      - $ref: '#/components/schemas/CorrectionOutcome'
+      - type: object
+        required: [items]
+        properties:
+          items:
+            type: array
+            items: {$ref: '#/components/schemas/CorrectionOutcome'}
+    CorrectionOutcome:
+      type: object
+      description: '`origin`, `sequence` and `timestamp` are those of the entry that is current now. A dry run leaves them out if it would write that entry'
+      required: [outcome, stream]
+      properties:
+        outcome:
+          type: string
+          description: Only a dry run has the last two
+          enum: [replaced, voided, unchanged, unknown, refused]
+        was:
+          type: string
+          description: The state of the event before
+          enum: [original, replaced, voided, erased, expired]
+        reason: {type: string, description: 'Of the correction that was current before, if the caller may read the stream'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64}
+        timestamp: {$ref: '#/components/schemas/Time'}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        corrects:
+          type: object
+          description: The event's own entry
+          properties:
+            origin: {type: string}
+            sequence: {type: integer, format: int64}
+        detail: {type: string, description: Why it is refused}
     AppendResult:
       oneOf:
       - $ref: '#/components/schemas/Appended'

@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.impact"),
+          List.of("node.correction", "node.impact"),
           List.of(
               "node.admin",
               "node.export",

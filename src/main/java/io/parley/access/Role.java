@@ -14,6 +14,8 @@ public enum Role {
   READER,
   /** Read, and write to the log, counters, registers, and submit states to checkpoints. */
   WRITER,
+  /** What a writer may, and void or replace events. */
+  CORRECTOR,
   /** Everything. */
   ADMIN;
 

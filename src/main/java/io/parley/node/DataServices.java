@@ -2,6 +2,7 @@ package io.parley.node;
 
 import io.parley.archive.ArchiveReader;
 import io.parley.node.config.Settings;
+import io.parley.node.correction.CorrectionService;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
 import io.parley.node.group.Overruns;
@@ -39,7 +40,8 @@ public record DataServices(
     PollService polls,
     GroupLag groupLag,
     Overruns overruns,
-    RetentionService retention) {
+    RetentionService retention,
+    CorrectionService corrections) {
 
   /** Creates the services over one writer, its store, and the node's time in microseconds. */
   public static DataServices of(
@@ -65,9 +67,10 @@ public record DataServices(
     WholeLog whole = new WholeLog(writer, store, index, archive);
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
+    EventLog log = new EventLog(appends, index, keys, limits);
     return new DataServices(
         settings,
-        new EventLog(appends, index, keys, limits),
+        log,
         whole,
         new FeedService(writer, store, whole),
         new StreamService(store, index),
@@ -79,6 +82,7 @@ public record DataServices(
         new PollService(writer, store, whole.index()),
         new GroupLag(writer, whole),
         new Overruns(store),
-        new RetentionService(writer, store, whole, time));
+        new RetentionService(writer, store, whole, time),
+        new CorrectionService(writer, store, whole, log));
   }
 }

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.ArchivedContents;
 import io.parley.replica.internal.CopyPairs;
+import io.parley.replica.internal.CutEntries;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.IdentityIndex;
 import io.parley.replica.internal.IdentityRecords;
@@ -206,6 +207,13 @@ public final class Deduplicator {
     new FeedDuplicates(index, state, EntryFilter.ALL, LostWrites.NONE)
         .repeats(entry, before)
         .forEach(other -> pair.accept(entry, other));
+  }
+
+  /** For Parley's corrections: the listed cut entries with these identities. Any thread may ask. */
+  public void findCut(Set<Hash> identities, CutEntries<Entry> found) {
+    IdentityCache known = new IdentityCache();
+    known.expectCut(identities);
+    identities.forEach(identity -> known.cut(index, identity).forEach(found::accept));
   }
 
   /**

@@ -3,7 +3,8 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import io.parley.replica.internal.EveryCopy;
+import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.FeedOptions;
 import io.parley.replica.internal.IdentityIndex;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,7 +75,7 @@ final class FeedDuplicates {
       return Verdict.UNKNOWN;
     }
     caughtUp.add(after);
-    if (lost instanceof EveryCopy) {
+    if (lost instanceof FeedOptions options && options.everyCopy()) {
       return Verdict.NEW;
     }
     Verdict verdict = Verdict.NEW;
@@ -84,7 +85,15 @@ final class FeedDuplicates {
           || OtherProducers.areApart(entry, copy)) {
         continue;
       }
-      if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
+      if (Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
+        // An event's corrections share an identity, so only their bodies show a repeat.
+        if (entry.hasBody()
+            && copy.hasBody()
+            && sameContent(entry, copy)
+            && precedes(copy, entry, after, passed)) {
+          return Verdict.DUPLICATE;
+        }
+      } else if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
         verdict = Verdict.CONFLICT;
       } else if (precedes(copy, entry, after, passed)) {
         return Verdict.DUPLICATE;

@@ -2,6 +2,8 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.FeedOptions;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +42,7 @@ final class FeedReader {
   private VersionVector after;
   private EntryFilter filter = EntryFilter.ALL;
   private boolean filtered;
+  private boolean corrections = true;
   private int skipped;
   private int ignored;
 
@@ -69,6 +72,7 @@ final class FeedReader {
   Feed read(LogIndex index, EntryFilter filter, LostWrites lost) {
     this.filter = filter;
     this.filtered = true;
+    this.corrections = !(lost instanceof FeedOptions options) || options.corrections();
     after = after.merge(index.cuts(state, filter));
     return read(
         (origin, from, upTo, count, weight) ->
@@ -147,9 +151,17 @@ final class FeedReader {
         && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
   }
 
+  /** A consumer that has not asked for corrections would take one for a new event. */
+  private boolean isUnwanted(Entry entry) {
+    return isForged(entry)
+        || (!corrections
+            && Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()));
+  }
+
   /** The cursor that has yet to pass an entry; null if the consumer has none. */
   private @Nullable VersionVector cursorBefore(Entry entry) {
-    VersionVector cursor = endsSearch(entry) || isForged(entry) ? null : position.cursorFor(entry);
+    VersionVector cursor =
+        endsSearch(entry) || isUnwanted(entry) ? null : position.cursorFor(entry);
     return cursor != null && cursor.get(entry.origin()) < entry.version() ? cursor : null;
   }
 

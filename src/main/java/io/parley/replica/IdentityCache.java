@@ -42,6 +42,11 @@ final class IdentityCache {
     }
   }
 
+  /** Adds identities to the next query for cut entries. */
+  void expectCut(Set<Hash> identities) {
+    unasked.addAll(identities);
+  }
+
   /**
    * The stored entries with an identity.
    *

@@ -22,12 +22,22 @@ public final class ValueFields {
   private ValueFields() {}
 
   public static Value read(JsonFields fields, Settings settings) {
+    return read(fields, settings, "");
+  }
+
+  /**
+   * @param usual the media type of a line that names none, if it suits the line's kind of value
+   */
+  public static Value read(JsonFields fields, Settings settings, String usual) {
     List<String> given = VALUES.stream().filter(fields::has).toList();
     if (given.size() != 1) {
       throw RequestException.invalid("value: got %s, want one of %s".formatted(given, VALUES));
     }
     Optional<String> mediaType =
-        fields.text("mediaType", "a media type in a string").map(MediaTypes::ofBody);
+        fields
+            .text("mediaType", "a media type in a string")
+            .map(MediaTypes::ofBody)
+            .or(() -> Optional.of(usual).filter(type -> suits(type, given.get(0))));
     Value value =
         switch (given.get(0)) {
           case "json" ->
@@ -45,6 +55,11 @@ public final class ValueFields {
       return value;
     }
     return new Value(mediaType.get(), TextBody.payload(mediaType.get(), value.bytes()));
+  }
+
+  private static boolean suits(String mediaType, String field) {
+    return !mediaType.isEmpty()
+        && (field.equals("json") ? MediaTypes.isJson(mediaType) : field.equals("text"));
   }
 
   /** Encodes the text in the charset of its media type. */

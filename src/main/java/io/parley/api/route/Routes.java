@@ -48,6 +48,7 @@ public final class Routes {
           path("tlog/**", AUDITOR).uncached().indexed(),
           log("streams/*").cells(),
           log("streams/*/events").gzip(),
+          log("streams/*/corrections").gzip().uncached(),
           appends("streams/*/entries").gzip(),
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),

@@ -9,6 +9,7 @@ import io.parley.replica.GroupDefinition;
 import io.parley.replica.LogIndex;
 import io.parley.replica.Partitions;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Corrections;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -94,6 +95,11 @@ final class Backlog {
     return result;
   }
 
+  /** Most members never get a correction, and so could not make up for it. */
+  private static boolean isEvent(Entry header) {
+    return !Corrections.isCorrection(header.mediaType(), header.attributes().writer());
+  }
+
   /** Drops the blocks that all cursors have passed, and those that no longer fit the range. */
   private static void trim(Deque<Block> known, long after, long upTo) {
     known.removeIf(block -> block.upTo() <= after || block.upTo() > upTo);
@@ -167,7 +173,9 @@ final class Backlog {
 
     private Block block(long after, List<Entry> headers) {
       Counts all = new Counts(partitions);
-      headers.forEach(entry -> all.add(Partitions.of(entry, partitions), 1, entry.timestamp()));
+      headers.stream()
+          .filter(Backlog::isEvent)
+          .forEach(entry -> all.add(Partitions.of(entry, partitions), 1, entry.timestamp()));
       return new Block(after, headers.get(headers.size() - 1).version(), all);
     }
 
@@ -192,7 +200,7 @@ final class Backlog {
     private void addEach(List<Entry> headers, long[] passed) {
       for (Entry entry : headers) {
         int partition = Partitions.of(entry, partitions);
-        if (entry.version() > passed[partition]) {
+        if (entry.version() > passed[partition] && isEvent(entry)) {
           counts.add(partition, 1, entry.timestamp());
         }
       }

@@ -1,12 +1,12 @@
 package io.parley.node.group;
 
 import io.parley.crdt.InvalidInputException;
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Partition;
 import io.parley.group.Placement;
 import io.parley.node.state.EventLog;
+import io.parley.node.state.FeedRules;
 import io.parley.node.state.ForkedEnds;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
@@ -17,7 +17,6 @@ import io.parley.replica.Feed;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.GroupEpoch;
 import io.parley.replica.LogIndex;
-import io.parley.replica.LostWrites;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.PartitionFeed;
 import io.parley.replica.Partitions;
@@ -25,7 +24,6 @@ import io.parley.replica.ReplayCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
-import io.parley.replica.internal.EveryCopy;
 import io.parley.replica.internal.MovedRanges;
 import io.parley.replica.internal.StatementStreams;
 import java.time.Duration;
@@ -102,23 +100,19 @@ public final class PollService {
       List<Integer> free,
       Set<Stamp> replayRequests) {}
 
-  private record ForEveryCopy(LostWrites lost) implements LostWrites, EveryCopy {
-    @Override
-    public boolean isLost(Origin origin, long after, long upTo) {
-      return lost.isLost(origin, after, upTo);
-    }
-  }
-
   private final Writes writer;
   private final Store store;
   private final LogIndex index;
   private final boolean everyCopy;
+  private final boolean corrections;
 
   public PollService(Writes writer, Store store, LogIndex index) {
-    this(writer, store, index, false);
+    this(writer, store, index, false, false);
   }
 
-  private PollService(Writes writer, Store store, LogIndex index, boolean everyCopy) {
+  private PollService(
+      Writes writer, Store store, LogIndex index, boolean everyCopy, boolean corrections) {
+    this.corrections = corrections;
     this.everyCopy = everyCopy;
     this.writer = writer;
     this.store = store;
@@ -127,7 +121,12 @@ public final class PollService {
 
   /** A service whose polls skip no duplicates and mark no conflicts. */
   public PollService withEveryCopy() {
-    return new PollService(writer, store, index, true);
+    return new PollService(writer, store, index, true, corrections);
+  }
+
+  /** The same polls with or without corrections. By default, they leave them out. */
+  public PollService withCorrections(boolean wanted) {
+    return new PollService(writer, store, index, everyCopy, wanted);
   }
 
   /**
@@ -258,7 +257,7 @@ public final class PollService {
             cursors,
             partitions,
             filter,
-            everyCopy ? new ForEveryCopy(writer.lostWrites()) : writer.lostWrites(),
+            new FeedRules(writer.lostWrites(), everyCopy, corrections),
             max - items.size(),
             bytes);
     if (ends.stopBefore(state.version())) {

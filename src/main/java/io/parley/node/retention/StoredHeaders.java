@@ -7,8 +7,8 @@ import io.parley.replica.Store;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the header of an entry to erase. It reads only the database, so the writer may use it. */
-record StoredHeaders(Store store) {
+/** Finds the header of an entry. It reads only the database, so the writer may use it. */
+public record StoredHeaders(Store store) {
   /** The header as it is stored now, or as it was read if it is cut. */
   Entry current(Entry header) {
     return store
@@ -21,7 +21,7 @@ record StoredHeaders(Store store) {
   }
 
   /** Bisects the versions, which grow at least as fast as the sequences. */
-  Optional<Entry> at(OriginState log, long sequence) {
+  public Optional<Entry> at(OriginState log, long sequence) {
     long low = Math.max(sequence, log.pruning().cutVersion()) + 1;
     long high = log.version() - (log.log().size() - 1 - sequence);
     while (sequence < log.log().size() && low <= high) {

@@ -18,6 +18,7 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Corrections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,12 +109,40 @@ public final class EventLog {
     List<Hash> identities = new ArrayList<>();
     for (NewEntry entry : entries) {
       Rights.requireUnreserved(entry.stream());
+      requireUnreserved(entry.mediaType());
       bytes += weight(entry);
       Optional.ofNullable(entry.identity()).ifPresent(identities::add);
     }
     Operation<List<Appended>> operation =
         key == null ? batch -> stage(batch, entries, tenant) : once(entries, key, tenant);
     return new Write<>(Operation.appending(identities, operation), bytes);
+  }
+
+  /** Refuses the media type of corrections. */
+  public static void requireUnreserved(String mediaType) {
+    if (mediaType.regionMatches(
+        true, 0, Corrections.MEDIA_TYPE, 0, Corrections.MEDIA_TYPE.length())) {
+      throw new SerialisationException(
+          "The media type %s is reserved. To correct an event, use POST /streams/{stream}/corrections."
+              .formatted(Corrections.MEDIA_TYPE));
+    }
+  }
+
+  /** Stages writes all or none, and refuses entries that do not fit a hard limit together. */
+  public static void together(WriteBatch batch, Runnable writes) {
+    HardLimitCheck.together(batch, writes);
+  }
+
+  /** Stages a correction. It is never a duplicate, although an event's corrections share an id. */
+  public Entry stageCorrection(WriteBatch batch, NewEntry correction) {
+    limits.requireForEntries(batch, weight(correction));
+    HardLimitCheck.require(batch, correction);
+    try {
+      batch.require(Corrections.SINCE);
+      return batch.append(correction);
+    } catch (UnknownKindException e) {
+      throw new ReplicationException(e.getMessage(), e);
+    }
   }
 
   private Operation<List<Appended>> once(

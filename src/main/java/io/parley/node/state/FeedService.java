@@ -26,6 +26,7 @@ public final class FeedService {
   private final Writes writer;
   private final Store store;
   private final WholeLog log;
+  private final boolean corrections;
 
   /** Reads what the writer has committed to {@code store}. */
   public FeedService(Writes writer, Store store, LogIndex index) {
@@ -34,9 +35,19 @@ public final class FeedService {
 
   /** The same, through to the log's archive. */
   public FeedService(Writes writer, Store store, WholeLog log) {
+    this(writer, store, log, false);
+  }
+
+  private FeedService(Writes writer, Store store, WholeLog log, boolean corrections) {
+    this.corrections = corrections;
     this.writer = writer;
     this.store = store;
     this.log = log;
+  }
+
+  /** The same feed with or without corrections. By default, it leaves them out. */
+  public FeedService withCorrections(boolean wanted) {
+    return new FeedService(writer, store, log, wanted);
   }
 
   /**
@@ -61,7 +72,7 @@ public final class FeedService {
               state,
               from,
               filter,
-              writer.lostWrites(),
+              new FeedRules(writer.lostWrites(), false, corrections),
               max,
               EventLog.PAGE_BYTES);
       Feed page = ends.limit(from, whole);
@@ -156,7 +167,7 @@ public final class FeedService {
   public Optional<Entry> oldest(VersionVector after, EntryFilter filter) {
     ReplicaState state = writer.state();
     LogIndex index = log.local();
-    LostWrites noWait = (origin, from, upTo) -> true;
+    LostWrites noWait = new FeedRules((origin, from, upTo) -> true, false, corrections);
     Feed page = Feed.read(store, index, state, after, filter, noWait, 1, EventLog.PAGE_BYTES);
     if (!page.entries().isEmpty() || !page.more()) {
       return page.entries().stream().findFirst();

@@ -6,7 +6,7 @@ public final class PartRefusedException extends RuntimeException {
 
   private final int index;
 
-  PartRefusedException(int index, RuntimeException why) {
+  public PartRefusedException(int index, RuntimeException why) {
     super("write " + index + ": " + why.getMessage(), why);
     this.index = index;
   }

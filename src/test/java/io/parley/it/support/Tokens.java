@@ -39,7 +39,7 @@ public final class Tokens {
     JWSAlgorithm algorithm =
         switch (role) {
           case MONITOR, AUDITOR -> JWSAlgorithm.EdDSA;
-          case READER, WRITER -> JWSAlgorithm.ES256;
+          case READER, WRITER, CORRECTOR -> JWSAlgorithm.ES256;
           case ADMIN -> JWSAlgorithm.RS256;
         };
     return "Bearer " + KEYS.sign(algorithm, claims(role, DAY).build());

@@ -1,0 +1,26 @@
+package io.parley.client.testing;
+
+import io.parley.api.correction.CorrectionWrites;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.text.Json;
+import io.parley.node.config.LimitSettings;
+import jakarta.json.JsonObject;
+
+/** Corrects events. */
+final class CorrectionRoutes {
+  private CorrectionRoutes() {}
+
+  static Reply correct(MemoryNode node, Call call) {
+    CorrectionWrites writes =
+        new CorrectionWrites(
+            node.data(),
+            Routes.CALLER,
+            call.segment(1),
+            call.header("Content-Type"),
+            QueryFlag.of("dryRun", call.parameter("dryRun")));
+    byte[] body = call.bodyWithin(node.data().settings(), LimitSettings.MAX_LINES_BYTES);
+    JsonObject json =
+        writes.write(body, call.idempotencyKey()).toCompletableFuture().join().get().build();
+    return Reply.json(Json.PROVIDER.createObjectBuilder(json)).withStatus(writes.status(json));
+  }
+}

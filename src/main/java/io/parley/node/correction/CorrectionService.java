@@ -1,0 +1,118 @@
+package io.parley.node.correction;
+
+import io.parley.node.site.Sites;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.node.view.Views;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Store;
+import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.view.ViewDefinition;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Voids and replaces events. Its methods may read the archive. Thread-safe. */
+public final class CorrectionService {
+  private static final int LINE_BYTES = 2000;
+
+  private final Writes writer;
+  private final Store store;
+  private final WholeLog whole;
+  private final EventLog log;
+  private volatile Consumer<Entry> guard = event -> {};
+
+  public CorrectionService(Writes writer, Store store, WholeLog whole, EventLog log) {
+    this.writer = writer;
+    this.store = store;
+    this.whole = whole;
+    this.log = log;
+  }
+
+  /**
+   * Sets what throws an {@link io.parley.access.ForbiddenException} for an event that this cluster
+   * may not correct. It gets the event's entry, or a correction if that is gone.
+   */
+  public void guardWith(Consumer<Entry> check) {
+    guard = check;
+  }
+
+  /**
+   * Makes all changes or none. The write fails with a {@link
+   * io.parley.node.state.PartRefusedException} for the first one that is refused.
+   *
+   * @param bytes the size of the request
+   */
+  public Write<List<Outcome>> correcting(
+      String stream, List<Change> changes, String by, int bytes) {
+    Plan plan = plan(stream, changes, by, true);
+    return new Write<>(
+        batch -> plan.stage(batch, log, () -> {}), bytes + LINE_BYTES * changes.size());
+  }
+
+  /**
+   * What each change would do. New rows are common here, so the archive is not searched for ids.
+   */
+  public List<Outcome> dryRun(String stream, List<Change> changes, String by) {
+    return plan(stream, changes, by, false).dryRun(() -> {});
+  }
+
+  /** The headers of the corrections of an event's entry; none for an entry that is a correction. */
+  public List<Entry> correctionsOf(Entry header) {
+    KnownEntries known = new KnownEntries(whole, header.stream(), entry -> {});
+    return new EventFinder(store, whole, writer.state(), header.stream(), known)
+        .of(header).stream()
+            .flatMap(event -> event.corrections().stream())
+            .map(Version::header)
+            .toList();
+  }
+
+  private Plan plan(String stream, List<Change> changes, String by, boolean thorough) {
+    List<? extends NamedCell> definitions = store.all(CellKinds.definitions().kind());
+    KnownEntries known = new KnownEntries(whole, stream, guard);
+    EventFinder finder = new EventFinder(store, whole, writer.state(), stream, known);
+    List<List<Event>> events =
+        finder.find(changes.stream().map(Change::event).toList(), sites(definitions), thorough);
+    long billed = lastStatement(stream, definitions);
+    return new Plan(
+        stream, by, changes, events, known, finder.isComplete(), time -> time <= billed);
+  }
+
+  /** Includes deleted sites, whose entries stay. */
+  private static List<String> sites(List<? extends NamedCell> definitions) {
+    String prefix = Sites.KIND + "/";
+    return definitions.stream()
+        .map(NamedCell::name)
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .toList();
+  }
+
+  /** The timestamp of the last statement that may have billed a stream's entries; or -1. */
+  private long lastStatement(String stream, List<? extends NamedCell> definitions) {
+    return whole.local().streams().entrySet().stream()
+        .filter(one -> StatementStreams.includes(one.getKey()))
+        .filter(one -> definitions.stream().noneMatch(cell -> skips(cell, one.getKey(), stream)))
+        .mapToLong(one -> one.getValue().entries() == 0 ? Long.MAX_VALUE : one.getValue().last())
+        .max()
+        .orElse(-1);
+  }
+
+  /** Whether the cell defines the view of these statements, and that does not read the stream. */
+  private static boolean skips(NamedCell cell, String statements, String stream) {
+    Definition view = CellKinds.definitions().read(cell);
+    try {
+      return view != null
+          && view.kind().equals(Views.KIND)
+          && StatementStreams.of(view.name()).equals(statements)
+          && !ViewDefinition.parse(view.json()).reads(stream);
+    } catch (IllegalArgumentException e) {
+      // A later release has written the definition, so the view may read any stream.
+      return false;
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package io.parley.client.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.support.JsonText;
+import jakarta.json.JsonObject;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The routes that a server shares with the in-memory cluster. JSON has single quotes. */
+class CorrectionRoutesTest {
+  private static final String PATH = "streams/sales/corrections";
+  private static final String LINES = "application/x-ndjson";
+
+  private final MemoryNodes nodes = new MemoryNodes(List.of("n1", "n2"));
+  private JsonObject first;
+
+  @BeforeEach
+  void sell() {
+    is(201, call("PUT", "views/sales", "{'streams':'sales','values':{'n':{'sum':'/n'}}}"));
+    first = append("'id':'1','entryKey':'acme','json':{'n':91.00}");
+    append("'source':'till','sourceSequence':1,'json':{'n':10.00}");
+  }
+
+  @AfterEach
+  void close() {
+    nodes.close();
+  }
+
+  private Reply call(String method, String path, String body, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(MemoryNodes.address("n1") + "/parley/api/v1/" + path))
+            .method(method, HttpRequest.BodyPublishers.noBody())
+            .header("Content-Type", "application/json");
+    for (int i = 0; i < headers.length; i += 2) {
+      request.setHeader(headers[i], headers[i + 1]);
+    }
+    try {
+      return nodes.serve(new Call(request.build(), body.replace('\'', '"').getBytes(UTF_8)));
+    } catch (ConnectException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static JsonObject is(int status, Reply reply) {
+    String body = new String(reply.body(), UTF_8);
+    assertEquals(status, reply.statusCode(), body);
+    return JsonText.object(body);
+  }
+
+  private static List<JsonObject> items(JsonObject page) {
+    return page.getJsonArray("items").getValuesAs(JsonObject.class);
+  }
+
+  private JsonObject get(String path) {
+    return is(200, call("GET", path, ""));
+  }
+
+  private JsonObject append(String fields) {
+    String line = "{'op':'append','stream':'sales',%s}".formatted(fields);
+    return items(is(200, call("POST", "batch", line))).get(0).getJsonObject("body");
+  }
+
+  private JsonObject correct(int status, String fields) {
+    return is(status, call("POST", PATH, "{'reason':'typo',%s}".formatted(fields)));
+  }
+
+  private Reply lines(String query, String... lines) {
+    return call("POST", PATH + query, String.join("\n", lines), "Content-Type", LINES);
+  }
+
+  private static String place(JsonObject entry) {
+    return "'origin':'%s','sequence':%s"
+        .formatted(entry.getString("origin"), entry.get("sequence"));
+  }
+
+  private static String outcome(JsonObject result) {
+    return (result.getString("outcome") + " " + result.getString("was", "")).strip();
+  }
+
+  private static List<String> outcomes(Reply reply) {
+    return items(is(200, reply)).stream().map(CorrectionRoutesTest::outcome).toList();
+  }
+
+  private String total() {
+    return items(get("views/sales/totals")).get(0).getJsonObject("values").getString("n");
+  }
+
+  @Test
+  void anEventIsReplacedVoidedAndBroughtBack() {
+    JsonObject replaced = correct(201, "'id':'1','json':{'n':19.00}");
+    assertEquals("replaced original", outcome(replaced));
+    assertEquals(place(first), place(replaced.getJsonObject("corrects")));
+    assertEquals("29.00", total());
+
+    JsonObject again = correct(200, place(first) + ",'json':{'n':19.00}");
+    assertEquals("unchanged replaced", outcome(again));
+    assertEquals(place(replaced), place(again));
+    assertEquals("typo", again.getString("reason"));
+
+    assertEquals("voided replaced", outcome(correct(201, place(replaced))));
+    assertEquals("10.00", total());
+    assertEquals("unchanged voided", outcome(correct(200, "'id':'1'")));
+    assertEquals("replaced voided", outcome(correct(201, "'id':'1','json':{'n':91.00}")));
+    assertEquals("101.00", total());
+    correct(201, "'source':'till','sourceSequence':1");
+    assertEquals("91.00", total());
+  }
+
+  @Test
+  void anEventWithoutAnIdIsNamedByItsPlace() {
+    JsonObject plain = append("'json':{'n':5}");
+    JsonObject replaced = correct(201, place(plain) + ",'text':'{\\'n\\':6}'");
+    assertEquals("107.00", total(), "the text has the event's media type");
+    assertEquals("voided replaced", outcome(correct(201, place(replaced))));
+    correct(200, place(plain));
+    assertEquals("101.00", total());
+  }
+
+  @Test
+  void theKeyStaysUnlessItIsGiven() {
+    correct(200, "'id':'1','key':'acme','json':{'n':91.00}");
+    correct(201, "'id':'1','key':'bob','json':{'n':91.00}");
+    correct(201, "'id':'1','json':{'n':7}");
+    assertEquals(1, items(get("views/sales/entries?key=bob")).size());
+    correct(201, "'id':'1','key':null,'json':{'n':7}");
+    assertEquals(0, items(get("views/sales/entries?key=bob")).size());
+  }
+
+  @Test
+  void linesAreAppliedInTurnAndADryRunPredictsThem() {
+    String[] all = {
+      "{'id':'1','reason':'a','json':{'n':1}}",
+      "{%s,'reason':'b','json':{'n':1}}".formatted(place(first)),
+      "{'id':'1','reason':'c','json':{'n':91.00}}",
+      "{'id':'1','reason':'d'}"
+    };
+    List<String> expected =
+        List.of("replaced original", "unchanged replaced", "replaced replaced", "voided replaced");
+    assertEquals(expected, outcomes(lines("?dryRun=true", all)));
+    assertEquals("101.00", total());
+    assertEquals(expected, outcomes(lines("", all)));
+    assertEquals("10.00", total());
+  }
+
+  @Test
+  void anUnknownEventFailsAllLinesButNoDryRun() {
+    String[] all = {"{'id':'1','reason':'a'}", "{'id':'9','reason':'a'}"};
+    assertEquals(List.of("voided original", "unknown"), outcomes(lines("?dryRun=true", all)));
+    String detail = is(404, lines("", all)).getString("detail");
+    assertTrue(detail.startsWith("line 2: ") && detail.contains("origin and sequence"), detail);
+    assertEquals("101.00", total());
+    is(404, call("POST", "streams/other/corrections", "{'reason':'a',%s}".formatted(place(first))));
+  }
+
+  @Test
+  void aRepeatWithAnIdempotencyKeyDoesNotUndoALaterCorrection() {
+    String body = "{'id':'1','reason':'a'}";
+    JsonObject voided = is(201, call("POST", PATH, body, "Idempotency-Key", "k"));
+    correct(201, "'id':'1','json':{'n':1}");
+    assertEquals(voided, is(201, call("POST", PATH, body, "Idempotency-Key", "k")));
+    assertEquals("11.00", total());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'id':'1'}                                       | needs a reason
+          {'reason':'a'}                                   | exactly one way
+          {'reason':'a','id':'1','sequence':0}             | exactly one way
+          {'reason':'a','id':'1','key':'k'}                | need a payload
+          {'reason':'a','id':'1','jsno':1}                 | unknown
+          {'reason':'a','id':'1','json':1,'text':'a'}      | want one of
+          {'reason':'a','id':'1','text':'no JSON'}         | JSON
+          {'reason':'a','id':'1','json':1,'mediaType':'application/vnd.parley.correction+json'} | reserved
+          """)
+  void badInputIsRefused(String body, String detail) {
+    JsonObject problem = is(400, call("POST", PATH, body));
+    assertTrue(problem.getString("detail").contains(detail), problem.toString());
+  }
+
+  @Test
+  void noUserAppendsTheReservedMediaType() {
+    JsonObject problem =
+        append("'json':{},'mediaType':'application/vnd.parley.correction+json; event=AA'");
+    assertTrue(problem.getString("detail").contains("reserved"), problem.toString());
+  }
+
+  @Test
+  void aFeedAndItsLagLeaveCorrectionsOut() {
+    String cursor = get("log/feed").getString("next");
+    correct(201, "'id':'1'");
+    assertEquals(0, get("log/lag?after=" + cursor).getInt("entries"));
+    assertEquals(2, items(get("log/feed")).size());
+    assertFalse(get("log/feed?after=" + cursor).getBoolean("more"));
+  }
+}
