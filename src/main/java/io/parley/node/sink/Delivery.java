@@ -191,7 +191,10 @@ final class Delivery {
         new PollService.Request(
             parts.self(), null, new TreeMap<>(Map.of(0, start)), replay, PAGE, Duration.ZERO);
     PollService polls = target.choosesCopies() ? parts.polls().withEveryCopy() : parts.polls();
-    return polls.open(() -> group, request, parts.time()).read();
+    return polls
+        .withCorrections(target.corrections() != Target.Corrections.SKIPPED)
+        .open(() -> group, request, parts.time())
+        .read();
   }
 
   /**

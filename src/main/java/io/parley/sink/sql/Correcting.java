@@ -121,9 +121,11 @@ final class Correcting {
             .map(replacements::get)
             .filter(Objects::nonNull)
             .toList();
+    // A correction that comes again after it has expired must not delete its own row.
     if (others.stream()
         .flatMap(row -> row.stamp().stream())
-        .anyMatch(stamp -> Revisions.LOG_ORDER.compare(stamp, entry.stamp()) > 0)) {
+        .map(stamp -> Revisions.LOG_ORDER.compare(stamp, entry.stamp()))
+        .anyMatch(order -> order > 0 || (order == 0 && correction.voidsOnly()))) {
       return;
     }
     for (Stored row : others) {

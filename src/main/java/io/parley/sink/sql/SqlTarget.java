@@ -292,7 +292,15 @@ public final class SqlTarget implements Target {
             });
   }
 
-  private Batch batchOf(List<Message> messages) {
+  private Batch batchOf(List<Message> messages) throws TargetException {
+    // The table may have had a later correction that this node lacks.
+    VersionVector reached = expected.reached();
+    if (corrected
+        && !log.state().version().covers(reached)
+        && messages.stream()
+            .anyMatch(one -> one.isCorrection() || EntryRef.of(one.entry()).isCoveredBy(reached))) {
+      throw access.overtaken();
+    }
     List<Message> corrections = messages.stream().filter(Message::isCorrection).toList();
     List<Rows.Source> events =
         messages.stream()
