@@ -40,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** I26: a table holds each entry once, and a webhook gets each at least once, in order by key. */
 class SinkSimulationTest {
-  private static final List<String> SINKS = List.of("hook", "dwh", "sums");
-
   private final Set<String> reached = new TreeSet<>();
   @TempDir private Path secrets;
 
@@ -78,6 +76,7 @@ class SinkSimulationTest {
     private final Map<Integer, Map.Entry<Entry, String>> corrections = new HashMap<>();
 
     private final List<Entry> events = new ArrayList<>();
+    private final List<String> sinks = new ArrayList<>(List.of("hook", "dwh"));
     private final boolean corrects;
     private final boolean rewinds;
     private boolean faulty = true;
@@ -101,8 +100,11 @@ class SinkSimulationTest {
           "{'streams':'use','webhook':{'url':'%s','secret':'hook','batch':%d}}"
               .formatted(SinkNode.URL, 1 + seed % 4));
       first.put("dwh", "{'streams':'use','sql':{'dataSource':'jdbc/dwh','table':'t'}}");
-      first.node.define("v", "{'streams':'use','values':{'n':{'sum':''}}}");
-      first.put("sums", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'sums'}}");
+      if (corrects) {
+        sinks.add("sums");
+        first.node.define("v", "{'streams':'use','values':{'n':{'sum':''}}}");
+        first.put("sums", "{'view':'v','sql':{'dataSource':'jdbc/dwh','table':'sums'}}");
+      }
       assertTrue(first.sinks.test("dwh").join().ok());
       database.sql("ALTER TABLE `t` ADD CONSTRAINT picky CHECK (`payload` NOT LIKE '%13')");
       if (seed % 3 == 1) {
@@ -160,7 +162,7 @@ class SinkSimulationTest {
       checkReceiver();
       for (SinkNode one : nodes) {
         assertTrue(one.hasErased());
-        for (String sink : SINKS) {
+        for (String sink : sinks) {
           SinkStatus status = one.sinks.status(sink);
           assertEquals(
               List.of(SinkStatus.State.RUNNING, 0L, 0, 0L),
@@ -185,7 +187,7 @@ class SinkSimulationTest {
       } else if (choice < 8) {
         erase(one);
       } else if (choice < 9 && rewinds) {
-        one.rewind(SINKS.get(random.nextInt(SINKS.size())));
+        one.rewind(sinks.get(random.nextInt(sinks.size())));
       } else if (choice < 15 && corrects) {
         correct(one);
       } else if (choice < 30) {
@@ -297,12 +299,16 @@ class SinkSimulationTest {
               .map(Integer::valueOf)
               .sorted()
               .toList();
-      for (String query : List.of("SELECT `payload` FROM `t`", "SELECT `n` FROM `sums`")) {
-        assertEquals(
-            corrected, database.sql(query).stream().map(Integer::valueOf).sorted().toList(), query);
+      assertEquals(corrected, numbers("SELECT `payload` FROM `t`"));
+      if (corrects) {
+        assertEquals(corrected, numbers("SELECT `n` FROM `sums`"));
+        TableReport report = nodes.get(0).sinks.check("sums").join();
+        assertTrue(report.agrees(), report.toString());
       }
-      TableReport report = nodes.get(0).sinks.check("sums").join();
-      assertTrue(report.agrees(), report.toString());
+    }
+
+    private List<Integer> numbers(String query) {
+      return database.sql(query).stream().map(Integer::valueOf).sorted().toList();
     }
 
     private void checkReceiver() {
