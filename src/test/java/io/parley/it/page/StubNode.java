@@ -22,7 +22,6 @@ import org.jspecify.annotations.NullMarked;
 /** Serves the page's sources, with API responses that no healthy node would give. */
 @NullMarked
 final class StubNode implements AutoCloseable {
-  private static final Path SOURCES = Path.of("src/main/webapp");
   private static final Map<String, String> TYPES =
       Map.of("css", "text/css", "html", "text/html", "js", "text/javascript");
 
@@ -46,7 +45,15 @@ final class StubNode implements AutoCloseable {
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
+  private final Path sources;
+
   StubNode() throws IOException {
+    this(Path.of("src/main/webapp"));
+  }
+
+  /** Serves the page in this folder. */
+  StubNode(Path sources) throws IOException {
+    this.sources = sources;
     server.createContext("/", this::serve);
     reset();
     server.start();
@@ -73,7 +80,7 @@ final class StubNode implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
-    Path file = SOURCES.resolve(path.substring(1)).normalize();
+    Path file = sources.resolve(path.substring(1)).normalize();
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     if (path.startsWith("/api/")) {
       requests.add(request);
@@ -84,7 +91,7 @@ final class StubNode implements AutoCloseable {
       return;
     }
     String text =
-        file.startsWith(SOURCES) && Files.isRegularFile(file)
+        file.startsWith(sources) && Files.isRegularFile(file)
             ? Files.readString(file)
             : responses.get(file.getFileName().toString());
     boolean isGone = gone.stream().anyMatch(exchange.getRequestURI().toString()::contains);

@@ -27,7 +27,7 @@ public final class ReleasedWar {
   }
 
   /** Returns the WAR, or the jar of the release's command line or client. */
-  static Path file(Released release, String name) throws IOException, InterruptedException {
+  public static Path file(Released release, String name) throws IOException, InterruptedException {
     Path file = release.cache().resolve(name);
     if (Files.notExists(file)) {
       Path builds = Files.createDirectories(Path.of("target", "released").toAbsolutePath());
@@ -85,7 +85,7 @@ public final class ReleasedWar {
   }
 
   /** Returns the exit code of a program. */
-  static int run(Path directory, Path output, String... command)
+  public static int run(Path directory, Path output, String... command)
       throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)

@@ -1,0 +1,92 @@
+package io.parley.it.page;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.cli.Run;
+import io.parley.cli.SampleLog;
+import io.parley.cli.SampleStatements;
+import io.parley.it.Tier;
+import io.parley.it.upgrade.ReleasedWar;
+import io.parley.node.statement.SampleClosing;
+import io.parley.released.Released;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A customer may check today's statements with the command or page of commit 9c5ddad3. Both prove a
+ * statement that uses nothing new, and say of any other that it is from a later release.
+ */
+@NullMarked
+@Tag(Tier.FULL)
+class ReleasedVerifiersIT {
+  private static final Released RELEASE = Released.FORMAT_4;
+
+  @RegisterExtension final WebPage page = new WebPage();
+  @TempDir Path folder;
+
+  private Path fileOf(SampleClosing closing) throws IOException {
+    return new SampleStatements(folder.resolve(closing.name()), closing, json -> json)
+        .save(folder.resolve(closing + ".json"));
+  }
+
+  @Test
+  void theCommandProvesOnlyWhatItKnows() throws IOException, InterruptedException {
+    Path policy = Files.writeString(folder.resolve("policy"), SampleLog.POLICY);
+    for (SampleClosing closing : SampleClosing.values()) {
+      var sample = new SampleStatements(folder.resolve(closing.name()), closing, json -> json);
+      sample.publish();
+      Path file = sample.save(folder.resolve("acme.json"));
+      Run verify = parley("verify", file, "--policy", policy);
+      if (closing == SampleClosing.NOTHING_NEW) {
+        verify.expect(0, "x = " + closing.figure, "added up   yes");
+        parley(
+                "recompute",
+                folder.resolve(closing.name()),
+                "usage",
+                closing.period,
+                "--policy",
+                policy)
+            .expect(0, "every line and the summary match");
+      } else {
+        assertTrue(
+            verify.code() != 0 && verify.out().contains("later release"), closing + ": " + verify);
+      }
+    }
+  }
+
+  private Run parley(Object... arguments) throws IOException, InterruptedException {
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    Path jar = ReleasedWar.file(RELEASE, "parley-cli.jar");
+    Path output = folder.resolve("output");
+    String[] command =
+        Stream.concat(Stream.of(java, "-XX:TieredStopAtLevel=1", "-jar", jar), Stream.of(arguments))
+            .map(Object::toString)
+            .toArray(String[]::new);
+    return new Run(ReleasedWar.run(folder, output, command), Files.readString(output), "");
+  }
+
+  @Test
+  void thePageProvesOnlyWhatItKnows() throws IOException, InterruptedException {
+    try (FileSystem war = FileSystems.newFileSystem(ReleasedWar.of(RELEASE));
+        StubNode node = new StubNode(war.getPath("/"))) {
+      VerifyFileDialog dialog = new VerifyFileDialog(page);
+      Path plain = fileOf(SampleClosing.NOTHING_NEW);
+      dialog.open(node, SampleLog.POLICY);
+      for (SampleClosing closing : EnumSet.complementOf(EnumSet.of(SampleClosing.NOTHING_NEW))) {
+        // In between, this also clears the last verdict.
+        dialog.check(plain, "Verified with your trusted keys", "gives the same totals");
+        dialog.check(fileOf(closing), "Not checked", "later release");
+      }
+    }
+  }
+}
