@@ -98,11 +98,17 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
       return new Pointer(text, names.indexOf(text), List.of());
     }
     String others =
-        names.isEmpty() ? "" : ", or the name of a computed value; " + Spelling.hint(text, names);
+        Spelling.nearest(text, names)
+            .map(name -> "; did you mean \"" + name + "\"?")
+            .orElse(". A formula goes into \"computed\", and its name here");
     return Pointer.parse(text)
         .orElseThrow(
             () ->
-                DefinitionJson.wrong(field, value, "a JSON Pointer such as /data/amount" + others));
+                DefinitionJson.wrong(
+                    field,
+                    value,
+                    "a JSON Pointer such as /data/amount, or the name of a computed value"
+                        + others));
   }
 
   boolean isEmpty() {

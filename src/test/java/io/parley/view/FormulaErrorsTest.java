@@ -39,6 +39,7 @@ class FormulaErrorsTest {
           a == 1          # 3  # want =
           /data/a * 2     # 1  # without a slash
           '😀' || 'x      # 8  # not closed
+          concat(a, b)    # 1  # write a || b
           a like b        # 8  # a pattern in single quotes
           round(a, b)     # 10 # decimal places
           abs(a, b)       # 1  # is 2, want 1

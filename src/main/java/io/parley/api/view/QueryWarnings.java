@@ -35,6 +35,9 @@ final class QueryWarnings {
         warnings.add(
             "filter: nothing was found. In a pattern of like, % stands for any text, and * only for itself");
       }
+      if (filter.formula().text().matches("(?is).*(=|<>)\\s*+null\\b.*")) {
+        warnings.add("filter: a comparison with null is never true. Write is null, or is not null");
+      }
       for (int index : filter.fields()) {
         if (rows.hasShortened(selection, index)) {
           warnings.add(

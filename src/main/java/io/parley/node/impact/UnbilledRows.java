@@ -62,7 +62,7 @@ final class UnbilledRows {
     found.forEach(
         (entry, time) -> {
           Period period = view.definition().periodAt(time);
-          if (!entry.isCoveredBy(chain.cursor(period))) {
+          if (!view.definition().excludes(period) && !entry.isCoveredBy(chain.cursor(period))) {
             counts.merge(new ViewPeriod(view.name(), period.name()), 1L, Long::sum);
           }
         });

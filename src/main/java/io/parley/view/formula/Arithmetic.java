@@ -144,6 +144,11 @@ final class Arithmetic {
       throw new FormulaException(
           array.at(), "want the name of an array, as in sum(lines, quantity * price)");
     }
+    if (array.type() != Type.ANY) {
+      throw new FormulaException(
+          at,
+          "sum adds up an array within one entry, and cannot test totals. To rank the groups, use sort");
+    }
     Node number = Convert.toDecimal(term);
     Node.Evaluation evaluation =
         scope -> {

@@ -18,6 +18,26 @@ final class Functions {
 
   private record Signature(int min, int max, BiFunction<Integer, List<Node>, Node> call) {}
 
+  /** What to write for the functions of spreadsheets and of other databases. */
+  private static final Map<String, String> INSTEAD =
+      Map.of(
+          "concat",
+          "write a || b",
+          "if",
+          "write case when a then b else c end",
+          "hour",
+          "write extract(hour from a)",
+          "month",
+          "write extract(month from a)",
+          "year",
+          "write extract(year from a)",
+          "weekday",
+          "write extract(isodow from a)",
+          "cast",
+          "the operator decides the type, so write a + 0 or a || ''",
+          "mod",
+          "write a % b");
+
   private static final Map<String, Signature> ALL = new TreeMap<>();
 
   static {
@@ -111,7 +131,8 @@ final class Functions {
       known.addAll(List.of("extract", "sum"));
       throw new FormulaException(
           token.at(),
-          "unknown function %s; %s".formatted(token.shown(), Spelling.hint(name, known)));
+          "unknown function %s; %s"
+              .formatted(token.shown(), INSTEAD.getOrDefault(name, Spelling.hint(name, known))));
     }
     return arguments -> {
       if (arguments.size() < signature.min() || arguments.size() > signature.max()) {

@@ -30,7 +30,7 @@ final class Lexer {
           "`",
           "double quotes around a name",
           "^",
-          "* instead");
+          "a product such as a * a, because there are no powers");
 
   enum Kind {
     NUMBER,

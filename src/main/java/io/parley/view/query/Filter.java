@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,10 +55,18 @@ public record Filter(Formula formula, List<Measure.Kind> kinds) {
     String name = String.join(".", written.tokens());
     Integer root = roots.get(name);
     if (root == null) {
-      String quotes = written.text().startsWith("\"") ? ". A text needs single quotes" : "";
+      String advice =
+          name.equals("time")
+              ? "Select times with from and to"
+              : "To filter by a member of the payload, add it to the view's fields"
+                  + (written.text().startsWith("\"") ? ". A text needs single quotes" : "");
+      Optional<String> nearest = Spelling.nearest(name, roots.keySet());
       throw new InvalidInputException(
           "unknown name %s; %s%s"
-              .formatted(JsonTree.shown(name), Spelling.hint(name, roots.keySet()), quotes));
+              .formatted(
+                  JsonTree.shown(name),
+                  Spelling.hint(name, roots.keySet()),
+                  nearest.isPresent() ? "" : ". " + advice));
     }
     Measure.Kind kind =
         root >= VALUES && root < KEY ? view.values().get(root - VALUES).kind() : null;
