@@ -6,6 +6,9 @@ const FILLED = 0.8;
 /** Fewer positions are centred, so that a single bar does not fill the chart. */
 const MIN_POSITIONS = 6;
 
+/** In pixels, about that of a digit on the axis. */
+const CHARACTER_WIDTH = 7;
+
 const STEPS = [0, 1, 2, 3, 4, 5, 6, 7].flatMap(power => [1, 2, 3, 6].map(step => step * 10 ** power));
 
 /** @typedef {{data: number[][], valToPos(value: number, scale: string, inCanvasPixels: boolean): number}} Plot */
@@ -13,23 +16,21 @@ const STEPS = [0, 1, 2, 3, 4, 5, 6, 7].flatMap(power => [1, 2, 3, 6].map(step =>
 /**
  * @param {{axes: object[], series: {stroke?: string}[]}} options of uPlot
  * @param {(position: number) => string} label
+ * @param {boolean} stacked
  */
-export function asBars(options, label) {
+export function asBars(options, label, stacked) {
   const [x, y] = options.axes;
   const [, ...series] = options.series;
   /** @type {(plot: Plot, ticks: number[]) => string[]} */
-  const values = (plot, ticks) => ticks.map(at => (at < plot.data[0][0] || at > (plot.data[0].at(-1) ?? at) ? '' : shortened(label(at))));
+  const values = (plot, ticks) => ticks.map(at => (at < plot.data[0][0] || at > (plot.data[0].at(-1) ?? at) ? '' : label(at)));
   return {
     ...options,
     cursor: {y: false, drag: {x: false, y: false}, points: {show: false}},
-    scales: {x: {time: false, range: positions}, y: {range: heights}},
-    axes: [{...x, space: 110, incrs: STEPS, values}, y],
-    series: [{}, ...series.map(({stroke}) => ({fill: stroke, width: 0, points: {show: false}, paths: bars}))],
+    scales: {x: {time: false, range: positions}, y: {range: (/** @type {Plot} */ plot) => heights(plot, stacked)}},
+    axes: [{...x, space: 20 + CHARACTER_WIDTH * label(0).length, incrs: STEPS, values}, y],
+    series: [{}, ...series.map(({stroke}) => ({fill: stroke, width: 0, points: {show: false}, paths: (/** @type {Plot} */ plot, /** @type {number} */ i) => bars(plot, i, stacked)}))],
   };
 }
-
-/** @param {string} text */
-const shortened = text => (text.length > 18 ? `${text.slice(0, 17)}…` : text);
 
 /** @param {Plot} plot */
 function positions({data: [all]}) {
@@ -38,22 +39,33 @@ function positions({data: [all]}) {
   return [first - margin, last + margin];
 }
 
-/** @type {(plot: Plot, low: number, high: number) => number[]} */
-const heights = (plot, low, high) => (low || high ? [Math.min(0, low * 1.1), Math.max(0, high * 1.1)] : [0, 1]);
+/**
+ * Where a stacked bar begins: at the end of those before it that point the same way.
+ * @type {(plot: Plot, series: number, i: number) => number}
+ */
+const baseOf = ({data}, series, i) => data.slice(1, series).reduce((sum, values) => sum + (values[i] < 0 === data[series][i] < 0 ? values[i] : 0), 0);
+
+/** @type {(plot: Plot, stacked: boolean) => number[]} */
+function heights(plot, stacked) {
+  const ends = plot.data.slice(1).flatMap((values, series) => values.map((value, i) => value + (stacked ? baseOf(plot, series + 1, i) : 0)));
+  const [low, high] = [Math.min(0, ...ends), Math.max(0, ...ends)];
+  return low || high ? [low * 1.1, high * 1.1] : [0, 1];
+}
 
 /**
- * The series stand side by side. uPlot's own bars would cover each other.
- * @type {(plot: Plot, series: number) => {fill: Path2D}}
+ * The series stand side by side, or on top of each other. uPlot's own bars would cover each other.
+ * @type {(plot: Plot, series: number, stacked: boolean) => {fill: Path2D}}
  */
-function bars(plot, series) {
+function bars(plot, series, stacked) {
   const fill = new Path2D();
-  const width = FILLED / (plot.data.length - 1);
-  const base = plot.valToPos(0, 'y', true);
+  const width = stacked ? FILLED : FILLED / (plot.data.length - 1);
   plot.data[series].forEach((value, i) => {
     if (value !== null) {
-      const start = plot.data[0][i] - FILLED / 2 + (series - 1) * width;
+      const start = plot.data[0][i] - FILLED / 2 + (stacked ? 0 : (series - 1) * width);
+      const base = stacked ? baseOf(plot, series, i) : 0;
       const [left, right] = [start, start + width].map(at => plot.valToPos(at, 'x', true));
-      fill.rect(left, base, Math.max(1, right - left - 1), plot.valToPos(value, 'y', true) - base);
+      const [bottom, top] = [base, base + value].map(at => plot.valToPos(at, 'y', true));
+      fill.rect(left, bottom, Math.max(1, right - left - 1), top - bottom);
     }
   });
   return {fill};

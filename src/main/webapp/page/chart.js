@@ -16,6 +16,7 @@ export class Chart {
   #legend = el('ul', {class: 'legend'});
   #format;
   #bars;
+  #stacked;
 
   /** @type {number[]} */
   #times = [];
@@ -27,13 +28,14 @@ export class Chart {
   #plot;
 
   /**
-   * @param {{title: string, description: string, format: (value: number) => string, bars?: (position: number) => string}} about
-   *     `bars` draws bars at positions in place of lines over time, and names each position
+   * @param {{title: string, description: string, format: (value: number) => string, bars?: (position: number) => string, stacked?: boolean}} about
+   *     `bars` draws bars at positions in place of lines over time, and names each position; `stacked` puts the bars of a position on top of each other
    * @param {AbortSignal} signal ends it
    */
-  constructor({title, description, format, bars}, signal) {
+  constructor({title, description, format, bars, stacked = false}, signal) {
     this.#format = format;
     this.#bars = bars;
+    this.#stacked = stacked;
     const caption = el('figcaption', {}, el('h3', {}, title), el('p', {class: 'hint'}, description));
     this.element = el('figure', {class: 'panel'}, caption, this.#canvas, this.#legend);
     const size = new ResizeObserver(() => this.#plot?.setSize({width: this.#canvas.clientWidth, height: this.#canvas.clientHeight}));
@@ -71,7 +73,7 @@ export class Chart {
     if (this.#plot) {
       this.#plot.setData(data);
     } else {
-      this.#plot = new uPlot(this.#bars ? asBars(this.#options(), this.#bars) : this.#options(), data, this.#canvas);
+      this.#plot = new uPlot(this.#bars ? asBars(this.#options(), this.#bars, this.#stacked) : this.#options(), data, this.#canvas);
     }
     this.#canvas.classList.toggle('no-data', series.every(one => one.values.every(value => value === null)));
     this.#drawLegend();

@@ -67,6 +67,7 @@ function navigate() {
     navigation(current, chosen),
     el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', () => showLogin())),
   );
+  header.querySelector('[aria-current]')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   view = new View(main, current, report);
   chosen.open(view);
   scrollTo(0, 0);

@@ -1,10 +1,12 @@
 import {el} from './dom.js';
 
+/** @typedef {{direction?: 'ascending' | 'descending', sort: () => void}} Order `direction` if the rows are sorted by this column */
+
 /**
  * A column's head, cell and classes: `number` aligns right, `fill` takes the spare width, `clip`
  * keeps to one line, and `optional` is hidden on narrow screens.
  * @template T
- * @typedef {[head: string, cell: (item: T) => unknown, classes?: string]} Column
+ * @typedef {[head: string, cell: (item: T) => unknown, classes?: string, order?: Order]} Column
  */
 
 /**
@@ -19,25 +21,30 @@ import {el} from './dom.js';
 /**
  * @template T
  * @param {T[]} items
- * @param {{label: string, columns: Column<T>[], key?: (item: T) => string, details?: Details<T>, stacked?: boolean}} options
- *     `stacked` turns each row into a card on narrow screens
+ * @param {{label: string, columns: Column<T>[], key?: (item: T) => string, details?: Details<T>, link?: (item: T) => string, stacked?: boolean}} options
+ *     `link` gives the address that a row leads to, and `stacked` turns each row into a card on narrow screens
  * @returns {HTMLElement}
  */
-export function table(items, {label, columns, key, details, stacked}) {
+export function table(items, {label, columns, key, details, link, stacked}) {
+  /**
+   * The button or link serves keyboards. A click anywhere in the row does the same.
+   * @type {(item: T, open: boolean | undefined, content: unknown) => unknown}
+   */
+  function first(item, open, content) {
+    if (details) {
+      return el('button', {type: 'button', class: 'expander', 'aria-expanded': String(open)}, content);
+    }
+    return link ? el('a', {href: link(item)}, content) : content;
+  }
+
   /** @param {T} item */
   function rows(item) {
     const id = key?.(item);
     const open = id !== undefined && details?.open.has(id);
-    const cells = columns.map(([head, cell, classes], i) =>
-      el(
-        'td',
-        {class: classes, 'data-label': head},
-        // The button serves keyboards; its click reaches the row.
-        details && i === 0 ? el('button', {type: 'button', class: 'expander', 'aria-expanded': String(open)}, cell(item)) : cell(item),
-      ),
-    );
+    const cells = columns.map(([head, cell, classes], i) => el('td', {class: classes, 'data-label': head}, i === 0 ? first(item, open, cell(item)) : cell(item)));
+    const behaviour = details ? {class: 'expandable', onclick: () => details.toggle(item)} : link && {class: 'linked', onclick: follow};
     return [
-      el('tr', {'data-key': id, class: details && 'expandable', onclick: details && (() => details.toggle(item))}, cells),
+      el('tr', {'data-key': id, ...behaviour}, cells),
       open && el('tr', {'data-key': `\n${id}`, class: 'details'}, el('td', {colspan: columns.length}, details?.content(item))),
     ];
   }
@@ -48,8 +55,22 @@ export function table(items, {label, columns, key, details, stacked}) {
     el(
       'table',
       {class: stacked && 'stacked'},
-      el('thead', {}, el('tr', {}, columns.map(([head, , classes]) => el('th', {scope: 'col', class: classes}, head)))),
+      el('thead', {}, el('tr', {}, columns.map(header))),
       el('tbody', {}, items.map(rows)),
     ),
   );
+}
+
+/** @type {(column: Column<never>) => HTMLElement} */
+const header = ([head, , classes, order]) =>
+  el('th', {scope: 'col', class: classes, 'aria-sort': order?.direction}, order ? el('button', {type: 'button', class: 'sorter', onclick: order.sort}, head) : head);
+
+/**
+ * Follows a row's link, unless the user is selecting a figure to copy it.
+ * @param {{target: HTMLElement, currentTarget: HTMLElement}} event
+ */
+function follow({target, currentTarget}) {
+  if (!target.closest('a') && !String(getSelection())) {
+    currentTarget.querySelector('a')?.click();
+  }
 }

@@ -125,13 +125,16 @@ const describe = ({rejected, partial}, account, rejectedInTotals) => [
  * A note on a page of totals, or false if there is nothing to say.
  * @param {Omissions} page
  * @param {boolean} isExpiryShown whether another notice says that entries have expired
+ * @param {string} rejectedAddress
  */
-export function omissionsNote({omitted, includesErased}, isExpiryShown) {
+export function omissionsNote({omitted, includesErased}, isExpiryShown, rejectedAddress) {
   const {rejected = 0, conflicts = 0, expired = false} = omitted ?? {};
-  return warning('These totals differ from what was sent', [
+  const texts = [
     rejected > 0 && `They leave out ${entries(rejected)} ${MEANINGS.rejected}.`,
     conflicts > 0 && `They leave out ${entries(conflicts)} ${MEANINGS.conflicts}.`,
     expired && !isExpiryShown && 'They may lack entries that have expired or were lost.',
     includesErased && 'They come from statements that include entries which were erased since.',
-  ]);
+  ].filter(Boolean);
+  const reasons = rejected + conflicts > 0 && el('a', {href: rejectedAddress}, 'See the reasons');
+  return texts.length > 0 && notice('warning', el('strong', {}, 'These totals differ from what was sent.'), ` ${texts.join(' ')} `, reasons);
 }

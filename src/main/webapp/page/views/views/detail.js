@@ -3,10 +3,10 @@ import {el} from '../../dom.js';
 import {count, number} from '../../text.js';
 import {button, heading, keyed, loading, notice} from '../../ui.js';
 import {periods, unbilled} from './periods.js';
-import {addressOf, changed, isBilling, sectionOf} from './query.js';
+import {addressOf, changed, isBilling, resolved, sectionOf} from './query.js';
+import {questionLine} from './question/line.js';
 import {rows} from './rows.js';
-import {searchForm} from './search.js';
-import {stateOf, warnings} from './status.js';
+import {rulesNote, stateOf, warnings} from './status.js';
 import {totals} from './totals.js';
 
 /** @import {View} from '../../view.js' */
@@ -17,14 +17,16 @@ import {totals} from './totals.js';
  * What a section needs to show one query.
  * @typedef {object} Context
  * @property {View} tab
- * @property {URLSearchParams} query
+ * @property {URLSearchParams} query as in the address
+ * @property {URLSearchParams} asked the query with its range and defaults resolved
+ * @property {(query: URLSearchParams) => void} ask shows another query
  * @property {Definition} definition
  * @property {() => boolean} isReady
  * @property {() => void} draw
  * @property {AbortSignal} signal is aborted when another section takes its place
  */
 
-/** @typedef {{render(): HTMLElement, poll(): Promise<void>, drawn?(): unknown}} Section `drawn` runs once it is on the page */
+/** @typedef {{render(): unknown, poll(): Promise<void>, isLoading?(): boolean, drawn?(): unknown}} Section `drawn` runs once it is on the page */
 
 const POLL_MILLIS = 2000;
 
@@ -40,32 +42,39 @@ const SECTIONS = {totals, entries: rows, rejected: rows, periods, unbilled};
 export function detail(tab, name, query) {
   /** @type {Status | undefined} */
   let status;
-  /** @type {Section | undefined} */
-  let section;
+  /** @type {{section: Section, asked: string, ending: AbortController} | undefined} */
+  let current;
+  /** @type {typeof current} The last answer stays until the next one has come, so that the page does not jump. */
+  let shown;
   /** @type {string | undefined} */
   let refusal;
-  let ending = new AbortController();
+  const line = questionLine(draw, tab.signal);
 
   function draw() {
     const all = el('a', {href: '#views'}, 'All views');
-    if (!status || !section) {
+    if (shown !== current && !(shown && current?.section.isLoading?.())) {
+      shown?.ending.abort();
+      shown = current;
+    }
+    if (!status || !shown) {
       tab.show(heading(name, `As seen from ${tab.user.node}`, all), refusal ? notice('bad', refusal) : loading());
       return;
     }
     tab.show(
       heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, tab.user.may('parley-admin') && adminTools(tab, name)),
-      warnings(status, addressOf({view: name, show: 'rejected'})),
       sectionLinks(query, status),
-      !isBilling(query) && searchForm(status.definition, query, search),
-      section.render(),
+      warnings(status, sectionOf(query) !== 'totals' && addressOf({view: name, show: 'rejected'})),
+      !isBilling(query) && line({definition: status.definition, query, ask}),
+      el('div', {class: shown === current ? 'stack answer' : 'stack answer stale', 'data-key': '/answer'}, shown.section.render()),
+      rulesNote(status),
     );
-    section.drawn?.();
+    shown.section.drawn?.();
   }
 
   /** @param {URLSearchParams} wanted */
-  function search(wanted) {
+  function ask(wanted) {
     if (String(wanted) !== String(query)) {
-      // Setting the hash would open the tab again, and take the focus from the form.
+      // Setting the hash would open the tab again, and take the focus from the control.
       history.pushState(null, '', addressOf(wanted));
     }
     query = wanted;
@@ -73,14 +82,27 @@ export function detail(tab, name, query) {
   }
 
   function open() {
-    ending.abort();
-    ending = new AbortController();
-    const signal = AbortSignal.any([tab.signal, ending.signal]);
-    const isReady = () => status?.state === 'ready';
-    section = status && SECTIONS[sectionOf(query)]({tab, query, definition: status.definition, isReady, draw, signal});
+    if (current !== shown) {
+      current?.ending.abort();
+    }
+    current = undefined;
+    if (status) {
+      const {definition} = status;
+      const ending = new AbortController();
+      const signal = AbortSignal.any([tab.signal, ending.signal]);
+      const isReady = () => status?.state === 'ready';
+      const asked = resolved(query, definition);
+      current = {section: SECTIONS[sectionOf(query)]({tab, query, asked, definition, isReady, draw, ask, signal}), asked: String(asked), ending};
+    }
     draw();
     // The next poll reports a failure.
-    section?.poll().catch(() => {});
+    poll().catch(() => {});
+  }
+
+  async function poll() {
+    const polled = current;
+    // Another question ends the requests of this one, which is no failure.
+    await polled?.section.poll().catch(failure => (polled === current ? Promise.reject(failure) : undefined));
   }
 
   draw();
@@ -96,13 +118,14 @@ export function detail(tab, name, query) {
       status = undefined;
       refusal = failure.message;
     }
-    if (status && status.defined === defined) {
+    // A range such as today moves on with the clock.
+    if (status && status.defined === defined && current?.asked === String(resolved(query, status.definition))) {
       draw();
     } else {
       open();
     }
   });
-  tab.every(POLL_MILLIS, async () => section?.poll());
+  tab.every(POLL_MILLIS, poll);
 }
 
 /** @type {(status: Status, node: string) => string} */

@@ -1,6 +1,7 @@
 /** A definition as the editor's form holds it, and its JSON. */
 
 import {exact} from '../../client.js';
+import {WEEKDAYS} from './times.js';
 
 /** @typedef {Partial<Record<string, string | boolean | number>> & {unit?: string, decimals?: number}} Measure such as {sum: '/amount', optional: true} */
 
@@ -24,57 +25,74 @@ import {exact} from '../../client.js';
 
 /** @typedef {{path: string, value: string}} Condition conditions with one path are alternatives */
 /** @typedef {{name: string, path: string}} Field */
-/** @typedef {Field & {kind: string, optional: boolean}} Value */
-/** @typedef {{streams: string, zone: string, period: string, grace: string, time: string, key: string, where: Condition[], fields: Field[], values: Value[]}} Draft */
+/** @typedef {Field & {kind: string, optional: boolean, unit: string, decimals: string}} Value */
+/** @typedef {{name: string, formula: string}} Computed */
+/** @typedef {Record<'streams' | 'zone' | 'filter' | 'time' | 'key' | 'period' | 'startDay' | 'startTime' | 'since' | 'grace' | 'rules', string>} Settings */
+/** @typedef {Settings & {where: Condition[], computed: Computed[], fields: Field[], text: {path: string}[], values: Value[]}} Draft */
 
-export const KINDS = {count: 'Count', sum: 'Sum', min: 'Minimum', max: 'Maximum', unique: 'Unique', latest: 'Latest'};
+export const KINDS = {count: 'Count', sum: 'Sum', avg: 'Average', min: 'Minimum', max: 'Maximum', unique: 'Unique', latest: 'Latest'};
 
-export const PERIODS = {'': 'None', day: 'Day', month: 'Month'};
+export const PERIODS = {'': 'None', day: 'Day', week: 'Week', month: 'Month', quarter: 'Quarter'};
 
-const MEMBERS = ['streams', 'where', 'time', 'zone', 'period', 'grace', 'key', 'fields', 'values'];
+export const DAYS_OF_MONTH = Array.from({length: 31}, (_, i) => String(i + 1));
+
+const MEMBERS = ['streams', 'where', 'computed', 'filter', 'time', 'zone', 'period', 'periodStart', 'since', 'grace', 'key', 'fields', 'text', 'values', 'rules'];
 
 /** The node refuses these as names of fields and values. */
 const RESERVED = ['key', 'stream', 'site', 'start', 'end', 'time', 'origin', 'sequence', 'payload'];
 
-/** @returns {Draft} */
-export const newDraft = () => ({
-  streams: '',
-  zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
-  period: '',
-  grace: '',
-  time: '',
-  key: '',
-  where: [],
-  fields: [],
-  values: [{name: 'count', kind: 'count', path: '', optional: false}],
-});
+export const newJson = () => JSON.stringify({streams: [], zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC', values: {count: {count: true}}}, null, 2);
+
+/** @type {(name: string, kind: string, path: string) => Value} */
+export const newValue = (name, kind, path) => ({name, kind, path, optional: false, unit: '', decimals: ''});
 
 /** @param {Draft} draft */
 export const patternsOf = draft => draft.streams.split(/[\s,]+/).filter(Boolean);
 
 /** @param {Draft} draft */
 export function jsonOf(draft) {
-  const {where, time, zone, period, grace, key, fields, values} = draft;
+  const {where, filter, time, zone, period, startDay, startTime, since, grace, key, fields, text, values, rules} = draft;
   const alternatives = where.map(({path}) => [path, where.filter(one => one.path === path).map(one => one.value)]);
+  // A formula that is not written yet would keep the others from being previewed.
+  const computed = draft.computed.filter(one => one.formula.trim());
   const definition = {
     streams: patternsOf(draft),
     where: where.length > 0 ? Object.fromEntries(alternatives) : undefined,
+    computed: computed.length > 0 ? Object.fromEntries(computed.map(({name, formula}) => [name, formula])) : undefined,
+    filter: filter.trim() ? filter : undefined,
     time: time || undefined,
     zone: zone.trim() || undefined,
     period: period || undefined,
+    periodStart: startDay || startTime ? {day: numberOrText(startDay), time: startTime || undefined} : undefined,
+    since: (period && since.trim()) || undefined,
     grace: (period && grace.trim()) || undefined,
     key: key || undefined,
     fields: Object.fromEntries(fields.map(({name, path}) => [name, path])),
-    values: Object.fromEntries(values.map(({name, kind, path, optional}) => [name, kind === 'count' ? {count: true} : {[kind]: path, optional: optional || undefined}])),
+    text: text.length > 0 ? text.map(one => one.path) : undefined,
+    values: Object.fromEntries(values.map(value => [value.name, measureOf(value)])),
+    rules: numberOrText(rules),
   };
   return JSON.stringify(definition, null, 2);
 }
+
+/** @param {Value} value */
+const measureOf = ({kind, path, optional, unit, decimals}) => ({
+  ...(kind === 'count' ? {count: true} : {[kind]: path, optional: optional || undefined}),
+  unit: unit || undefined,
+  decimals: numberOrText(decimals.trim()),
+});
+
+/**
+ * Any other text is left for the node to read or refuse.
+ * @param {string} typed
+ */
+const numberOrText = typed => (/^\d{1,9}$/.test(typed) ? Number(typed) : typed || undefined);
 
 /**
  * A name that is used twice. JSON would keep only the last use.
  * @param {Draft} draft
  */
-export const repeatedName = draft => namesOf(draft).find((name, i, all) => all.indexOf(name) < i);
+export const repeatedName = draft => [namesOf(draft), draft.computed.map(one => one.name)].flatMap(names => names.filter((name, i) => names.indexOf(name) < i)).at(0);
 
 /** @param {Draft} draft */
 const namesOf = ({fields, values}) => [...fields, ...values].map(one => one.name);
@@ -86,7 +104,7 @@ const namesOf = ({fields, values}) => [...fields, ...values].map(one => one.name
 export function nameFor(draft, path) {
   const words = path.split('/').map(part => part.normalize('NFKD').replace(/\p{M}/gu, '').replace(/~[01]|[^\w-]+/g, '_').replace(/^[^A-Za-z]+|_+$/g, ''));
   const base = (words.filter(Boolean).at(-1) ?? 'value').slice(0, 60);
-  const taken = [...RESERVED, ...namesOf(draft)];
+  const taken = [...RESERVED, ...namesOf(draft), ...draft.computed.map(one => one.name)];
   let name = base;
   for (let i = 2; taken.includes(name); i++) {
     name = base + i;
@@ -116,13 +134,19 @@ export function draftOf(json) {
     ensure(Object.keys(all).every(name => MEMBERS.includes(name)) && all.time !== '' && all.key !== '');
     const streams = [all.streams ?? []].flat().map(text);
     ensure(streams.every(pattern => /^[^\s,]+$/.test(pattern)));
-    const [period, grace] = [text(all.period ?? ''), text(all.grace ?? '')];
-    ensure(Object.hasOwn(PERIODS, period) && (period !== '' || grace === ''));
+    const [period, since, grace] = [all.period, all.since, all.grace].map(one => text(one ?? ''));
+    ensure(Object.hasOwn(PERIODS, period) && (period !== '' || since + grace === ''));
     return {
       streams: streams.join(' '),
       zone: text(all.zone ?? ''),
       period,
+      ...startOf(all.periodStart, period),
+      since,
       grace,
+      rules: text(all.rules ?? ''),
+      filter: all.filter === undefined ? '' : formulaOf(all.filter),
+      computed: members(all.computed).map(([name, formula]) => ({name, formula: formulaOf(formula)})),
+      text: [all.text ?? []].flat().map(path => ({path: text(path)})),
       time: text(all.time ?? ''),
       key: text(all.key ?? ''),
       where: members(all.where).flatMap(([path, anyOf]) => conditionsOf(path, [anyOf].flat())),
@@ -134,6 +158,22 @@ export function draftOf(json) {
   }
 }
 
+/** @type {(start: unknown, period: string) => Pick<Draft, 'startDay' | 'startTime'>} */
+function startOf(start, period) {
+  const {day = '', time = '', ...others} = Object.fromEntries(members(start));
+  // With weeks, a number is a weekday.
+  const startDay = (period === 'week' && WEEKDAYS[Number(day) - 1]) || text(day).toLowerCase();
+  ensure(Object.keys(others).length === 0 && ['', ...WEEKDAYS, ...DAYS_OF_MONTH].includes(startDay) && /^(([01]\d|2[0-3]):[0-5]\d)?$/.test(text(time)));
+  return {startDay, startTime: text(time)};
+}
+
+/** @param {unknown} value */
+function formulaOf(value) {
+  // A text area keeps line feeds, but not carriage returns.
+  ensure(typeof value === 'string' && value.trim() !== '' && !value.includes('\r'));
+  return String(value);
+}
+
 /** @type {(path: string, anyOf: unknown[]) => Condition[]} */
 function conditionsOf(path, anyOf) {
   ensure(anyOf.length > 0);
@@ -142,10 +182,10 @@ function conditionsOf(path, anyOf) {
 
 /** @type {(name: string, how: unknown) => Value} */
 function valueOf(name, how) {
-  const {optional = false, ...kinds} = Object.fromEntries(members(how));
+  const {optional = false, unit = '', decimals = '', ...kinds} = Object.fromEntries(members(how));
   const [[kind, path], ...others] = Object.entries(kinds);
   ensure(others.length === 0 && Object.hasOwn(KINDS, kind) && typeof optional === 'boolean' && (kind !== 'count' || path === true));
-  return {name, kind, path: kind === 'count' ? '' : text(path), optional: optional === true};
+  return {name, kind, path: kind === 'count' ? '' : text(path), optional: optional === true, unit: text(unit), decimals: text(decimals)};
 }
 
 /** @type {(value: unknown) => [string, unknown][]} */

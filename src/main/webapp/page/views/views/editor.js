@@ -1,23 +1,17 @@
-import {Refusal, call, exact, get, path} from '../../client.js';
+import {Refusal, call, get, path} from '../../client.js';
 import {el} from '../../dom.js';
-import {rowOf} from '../../entry.js';
-import {table} from '../../table.js';
-import {count, number} from '../../text.js';
-import {button, empty, field, footer, heading, hint, loading, notice, panel, toolbar} from '../../ui.js';
+import {button, empty, field, footer, heading, hint, loading, notice, panel} from '../../ui.js';
 import {messageOf} from '../../view.js';
-import {draftOf, jsonOf, newDraft, patternsOf, repeatedName} from './draft.js';
+import {draftOf, jsonOf, newJson, patternsOf, repeatedName} from './draft.js';
+import {DryRun} from './dry-run.js';
 import {bound, partsForm} from './parts.js';
 import {addressOf} from './query.js';
-import {OUTCOME, PAYLOAD, REASON, readingColumns} from './rows.js';
 import {samplePanel} from './sample.js';
+import {rulesNote} from './status.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Draft} from './draft.js' */
-/** @import {ViewRow} from './rows.js' */
 /** @import {Status} from './status.js' */
-/** @typedef {{json: string, rows?: ViewRow[], problem?: string}} DryRun */
-
-const JSON_TYPE = {'Content-Type': 'application/json'};
 
 /**
  * Defines a new view, or changes one.
@@ -41,13 +35,13 @@ function edit(tab, head, present, streams) {
   const target = {name: present?.name ?? ''};
 
   /** This is what gets saved. The form and the text area both change it. */
-  let json = present ? JSON.stringify(present.definition, null, 2) : jsonOf(newDraft());
+  let json = present ? JSON.stringify(present.definition, null, 2) : newJson();
 
   /** @type {Draft | undefined} undefined while the form cannot hold the JSON */
   let draft = draftOf(json);
 
-  /** @type {DryRun | undefined} */
-  let dryRun;
+  // A dry run stores nothing, so any name will do.
+  const dryRun = new DryRun(tab, present?.name ?? 'draft', draw);
   const sample = samplePanel(tab, draw);
 
   function formChanged() {
@@ -66,14 +60,19 @@ function edit(tab, head, present, streams) {
     if (draft) {
       sample.follow(patternsOf(draft));
     }
+    const repeated = draft && repeatedName(draft);
+    const lacksStreams = draft?.streams.trim() === '';
+    dryRun.follow(lacksStreams ? undefined : json, repeated === undefined ? undefined : `The name “${repeated}” is used twice. Give each formula, field and value its own.`);
     const area = el('textarea', {name: 'json', rows: 16, spellcheck: 'false', 'aria-label': 'Definition as JSON', oninput: jsonChanged}, json);
-    const parts = draft ? partsForm(draft, formChanged) : empty('The form cannot show this JSON', 'Go on in the JSON. A dry run says what is wrong with it.');
+    const parts = draft ? partsForm(draft, dryRun, formChanged) : empty('The form cannot show this JSON', 'Go on in the JSON. The dry run says what is wrong with it.');
     tab.show(
       head(),
+      rulesNote(present),
       source(),
       sample.render(draft, formChanged),
-      el('div', {class: 'columns editor', 'data-key': '/definition'}, panel({title: 'Definition'}, parts), panel({title: 'JSON'}, el('div', {class: 'form'}, area))),
-      dryRunPanel(),
+      el('div', {class: 'editor halves', 'data-key': '/definition'}, panel({title: 'Definition'}, parts), panel({title: 'JSON'}, el('div', {class: 'form'}, area))),
+      dryRunPanel(lacksStreams),
+      el('div', {class: 'panel saving', 'data-key': '/saving'}, dryRun.verdict(), button('Save view', tab.action(save), {class: 'primary', disabled: !dryRun.isValid})),
     );
     if (!tab.signal.aborted) {
       showValues();
@@ -94,33 +93,13 @@ function edit(tab, head, present, streams) {
       ),
       suggestions('stream-names', streams),
       suggestions('zones', Intl.supportedValuesOf('timeZone')),
+      suggestions('paths', [...(draft?.computed.map(one => one.name) ?? []), ...sample.paths()]),
     );
-  }
-
-  function requireDistinctNames() {
-    const repeated = draft && repeatedName(draft);
-    if (repeated !== undefined) {
-      throw new Error(`The name “${repeated}” is used twice. Give each field and value its own.`);
-    }
-  }
-
-  async function tryOut() {
-    const body = json;
-    try {
-      requireDistinctNames();
-      // A dry run stores nothing, so any name will do.
-      const response = await call('PUT', `${path('views', present?.name ?? 'draft')}?dryRun=true`, {body, headers: JSON_TYPE, signal: tab.signal});
-      dryRun = {json: body, rows: exact(await response.text()).items.map(rowOf)};
-    } catch (failure) {
-      dryRun = {json: body, problem: messageOf(failure)};
-    }
-    draw();
   }
 
   async function save() {
     const name = target.name.trim();
     const body = json;
-    requireDistinctNames();
     // Checked here, because a name such as ".." would change the request's path.
     if (!/[^.]/.test(name)) {
       /** @type {HTMLElement | null} */ (document.querySelector('.editor [name=name]'))?.focus();
@@ -132,19 +111,15 @@ function edit(tab, head, present, streams) {
       const conflict = present ? `Somebody has changed ${name} since you began to edit it.` : `A view named ${name} exists already.`;
       await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
     }
-    await call('PUT', path('views', name), {body, headers: JSON_TYPE});
+    await call('PUT', path('views', name), {body, headers: {'Content-Type': 'application/json'}});
     location.hash = addressOf({view: name});
   }
 
-  function dryRunPanel() {
-    const {rows, problem} = dryRun?.json === json ? dryRun : {rows: undefined, problem: undefined};
-    const untried = empty('Not tried yet', 'A dry run shows what this definition makes of the latest entries. You can save after it.');
-    return panel(
-      {title: 'Dry run', tools: button('Dry run', tab.action(tryOut), {class: !rows && 'primary'})},
-      el('div', {class: 'form verdict', role: 'status', 'data-key': '/verdict'}, problem ? el('p', {class: 'notice bad'}, problem) : rows && verdict(rows)),
-      rows ? rows.length > 0 && outcomes(rows, json) : !problem && untried,
-      footer(hint(present ? changeHint(present) : ''), toolbar(button('Save view', tab.action(save), {class: 'primary', disabled: !rows}))),
-    );
+  /** @param {boolean} lacksStreams */
+  function dryRunPanel(lacksStreams) {
+    const again = button('Run again', tab.action(() => dryRun.run()), {disabled: lacksStreams});
+    const none = empty('Nothing to show', 'It takes a valid definition whose streams have entries.');
+    return panel({title: 'Dry run', description: 'What this definition makes of the latest entries', tools: again}, dryRun.outcomes() ?? none, present && footer(hint(changeHint(present))));
   }
 
   draw();
@@ -168,20 +143,4 @@ function showValues() {
       control.value = control.defaultValue;
     }
   }
-}
-
-/** @param {ViewRow[]} rows */
-function verdict(rows) {
-  const [counted, rejected, skipped] = ['counted', 'rejected', 'skipped'].map(outcome => rows.filter(row => row.outcome === outcome).length);
-  const text =
-    rows.length === 0
-      ? 'The definition is valid, but its streams have no entries to try it on.'
-      : `Of the latest ${count(rows.length, 'entry', 'entries')}: ${number(counted)} counted, ${number(rejected)} rejected, ${number(skipped)} skipped.`;
-  return el('p', {class: `notice ${counted > 0 && rejected === 0 ? 'good' : 'warning'}`}, text);
-}
-
-/** @type {(rows: ViewRow[], json: string) => HTMLElement} */
-function outcomes(rows, json) {
-  const reason = rows.some(row => row.reason) ? [REASON] : [];
-  return table(rows, {label: 'Outcomes', key: row => row.path, columns: [OUTCOME, ...reason, ...readingColumns(JSON.parse(json)), PAYLOAD]});
 }

@@ -2,6 +2,7 @@
 
 import {el} from '../../dom.js';
 import {number} from '../../text.js';
+import {alignmentOf, figure, headOf} from './figures.js';
 import {groupValue} from './query.js';
 
 /** @import {Column} from '../../table.js' */
@@ -15,7 +16,7 @@ const none = () => el('em', {class: 'muted'}, 'None');
 export const figureColumns = ({values = {}}) => [
   ['Entries', line => number(line.entries), 'number'],
   ...Object.entries(values).map(
-    ([name, how]) => /** @type {Column<Pick<Line, 'values'>>} */ ([name, line => line.values[name] ?? '–', how.latest === undefined ? 'number' : 'text']),
+    ([name, how]) => /** @type {Column<Pick<Line, 'values'>>} */ ([headOf(name, how), line => figure(line.values[name], how), alignmentOf(how)]),
   ),
 ];
 

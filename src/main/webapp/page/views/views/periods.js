@@ -11,7 +11,7 @@ import {lineColumns} from './lines.js';
 import {badges, marksOf, missingList, statementAddress, titleOf} from './marks.js';
 import {addressOf, listOf} from './query.js';
 import {Results} from './results.js';
-import {readable, wallTime} from './times.js';
+import {readable, unusualDays, wallTime} from './times.js';
 
 /** @import {Column} from '../../table.js' */
 /** @import {Tone} from '../../ui.js' */
@@ -43,29 +43,40 @@ export function periods({tab, query, definition, isReady, draw}) {
 
   /** @type {Column<Period>[]} */
   const columns = [
-    ['Period', one => el('strong', {}, one.period)],
+    ['Period', nameOf],
     ['State', stateOf, 'text'],
-    ['Statements', one => (one.statements.length > 0 ? one.statements.map(statementLink) : '–'), 'fill'],
+    ['Statements', one => (one.statements.length > 0 ? one.statements.map(statementLink) : one.state === 'excluded' ? hint(`Statements begin with ${definition.since}`) : '–'), 'fill'],
     ['Billed', one => number(one.billed), 'number'],
-    ['Unbilled', one => linked(one.unbilled, {show: 'unbilled', period: one.period}), 'number'],
+    ['Unbilled', one => (one.state === 'excluded' ? '–' : linked(one.unbilled, {show: 'unbilled', period: one.period})), 'number'],
     ['Rejected', one => linked(one.rejected, {show: 'rejected'}), 'number'],
     ['Due', ({due}) => (due ? el('time', {datetime: due, title: due}, readable(wallTime(due, zone)).slice(0, 16)) : '–')],
     ['Actions', actions, 'actions'],
   ];
 
+  /** @param {Period} period */
+  function nameOf({period, start, end}) {
+    const days = start && unusualDays(definition.period ?? '', start, end);
+    return [el('strong', {}, period), days && hint(days)];
+  }
+
   /** @param {Period} one */
   function actions(one) {
+    if (one.state === 'excluded') {
+      return undefined;
+    }
     const mayClose = tab.user.may('parley-admin') && (one.state !== 'closed' || needsSupplement(one));
     return [button('Account', tab.action(() => showAccount(one))), ' ', mayClose && closeButton(tab, view, one, () => results.refresh())];
   }
 
   const closes = definition.grace ? `by itself after a grace of ${definition.grace}` : 'only on request';
   return {
-    render: () =>
+    render: () => [
+      results.notes(),
       panel(
-        {title: 'Periods', description: `Each ${definition.period} closes ${closes}. Times are in ${zone}.`},
+        {title: 'Periods', description: `Each ${definition.period} closes ${closes}. Times are in ${zone}${definition.periodStart?.time ? `, and a day begins at ${definition.periodStart.time}` : ''}.`},
         results.content(table(results.items, {label: 'Periods and their statements', key: one => one.period, stacked: true, columns}), 'No periods yet', 'A period appears with its first entry.'),
       ),
+    ],
     poll: () => results.poll(),
   };
 }
@@ -86,11 +97,13 @@ export function unbilled({tab, query, definition, isReady, draw}) {
   const results = new Results(tab, query, {pageSize: 500, isReady, draw});
   const columns = lineColumns(definition, listOf(query, 'by'));
   return {
-    render: () =>
+    render: () => [
+      results.notes(),
       panel(
         {title: `Unbilled in ${query.get('period')}`, description: 'What the period’s next statement would hold. These figures can still change.', tools: csvTools(tab, query, isReady())},
         results.content(table(results.items, {label: 'Unbilled totals', columns}), 'Nothing is unbilled', 'Every counted entry of this period is in a statement.'),
       ),
+    ],
     poll: () => results.poll(),
   };
 }

@@ -5,16 +5,32 @@ import {List} from '../../list.js';
 import {badge, empty, keyed, notice} from '../../ui.js';
 import {messageOf} from '../../view.js';
 import {omissionsNote} from './account.js';
-import {isBilling, parametersOf, routeOf, timeProblem} from './query.js';
+import {marked} from './formulas.js';
+import {addressOf, isBilling, parametersOf, routeOf, timeProblem} from './query.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Omissions} from './account.js' */
+/** @typedef {Omissions & {isEarly: boolean, isExpired: boolean, warnings?: string[]}} Remarks what a response says about its results */
 
 /** After a read, the page rests this many times as long, so that an open tab does not keep a node busy. */
 const REST = 10;
 
 const EXPIRED =
   'These totals are partial. Statements stand in for expired entries only in whole periods, not for unique values, and not if the entries expired before the period was closed.';
+
+/**
+ * Reads results, or as much of them as a view has that is behind the log.
+ * @type {(where: string, isReady: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>}
+ */
+export const readSoFar = (where, isReady, signal) => read(where, !isReady, signal).catch(failure => (isBehind(failure) ? read(where, true, signal) : Promise.reject(failure)));
+
+/** @type {(where: string, partial: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>} */
+async function read(where, partial, signal) {
+  const page = exact(await (await call('GET', `${where}${partial ? '&partial=true' : ''}`, {signal})).text());
+  const {omitted, includesErased, warnings} = page;
+  // Without being asked for a part, the node gives one only if entries have expired.
+  return {page, remarks: {omitted, includesErased, warnings, isEarly: page.partial === true && partial, isExpired: page.partial === true && !partial}};
+}
 
 /**
  * One page of the totals, the entries or the periods that a query asks for.
@@ -25,12 +41,14 @@ export class Results {
   #draw;
   #isReady;
   #isBilling;
-  #partial = false;
-  #expired = false;
+  #query;
+  #signal;
+  #alongside;
+  #isLoaded = false;
   #due = 0;
 
-  /** @type {Omissions} */
-  #omissions = {};
+  /** @type {Map<'beside' | 'page', Remarks>} */
+  #remarks = new Map();
 
   /** @type {string | undefined} why the query is invalid */
   #problem;
@@ -44,10 +62,13 @@ export class Results {
   /**
    * @param {View} tab
    * @param {URLSearchParams} query
-   * @param {{pageSize: number, isReady: () => boolean, draw: () => void}} options
+   * @param {{pageSize: number, isReady: () => boolean, draw: () => void, alongside?: () => Promise<unknown>}} options `alongside` loads what is shown with the page
    */
-  constructor(tab, query, {pageSize, isReady, draw}) {
+  constructor(tab, query, {pageSize, isReady, draw, alongside}) {
     this.#draw = draw;
+    this.#query = query;
+    this.#signal = tab.signal;
+    this.#alongside = alongside;
     this.#isReady = isReady;
     this.#isBilling = isBilling(query);
     this.#problem = timeProblem(query);
@@ -55,7 +76,7 @@ export class Results {
     const list = new List(tab, routeOf(query), draw, {
       pageSize,
       parameters: parametersOf(query),
-      read: where => this.#read(where, tab.signal),
+      read: where => this.#read(where),
       gap: 'The search found nothing in this part of the view.',
     });
     this.#list = list;
@@ -65,25 +86,41 @@ export class Results {
     return this.#problem ? [] : this.#list.items;
   }
 
-  /** @type {(where: string, signal: AbortSignal) => Promise<unknown>} */
-  async #read(where, signal) {
+  get isRefused() {
+    return this.#problem !== undefined;
+  }
+
+  get isLoading() {
+    return !this.#isLoaded && !this.#problem && !this.#obstacle;
+  }
+
+  get #partial() {
+    return [...this.#remarks.values()].some(one => one.isEarly);
+  }
+
+  /**
+   * Reads figures that are shown beside the page, so that the notes cover them too.
+   * @param {string} where
+   */
+  async readBeside(where) {
+    const {page, remarks} = await readSoFar(where, this.#isReady(), this.#signal);
+    this.#remarks.set('beside', remarks);
+    return page;
+  }
+
+  /** @param {string} where */
+  async #read(where) {
     const [route, parameters] = where.split('?');
     const query = new URLSearchParams(parameters);
     if (this.until) {
       query.set('to', this.until);
     }
-    /** @param {boolean} partial */
-    const read = async partial => {
-      const page = exact(await (await call('GET', `${route}?${query}${partial ? '&partial=true' : ''}`, {signal})).text());
-      // Without being asked for a part, the node gives one only if entries have expired.
-      this.#partial = page.partial === true && partial;
-      this.#expired = page.partial === true && !partial;
-      this.#omissions = {omitted: page.omitted, includesErased: page.includesErased};
+    try {
+      const address = `${route}?${query}`;
+      const {page, remarks} = await (this.#isBilling ? read(address, false, this.#signal) : readSoFar(address, this.#isReady(), this.#signal));
+      this.#remarks.set('page', remarks);
       this.#obstacle = undefined;
       return page;
-    };
-    try {
-      return await (this.#isBilling ? read(false) : read(!this.#isReady()).catch(failure => (isBehind(failure) ? read(true) : Promise.reject(failure))));
     } catch (failure) {
       if (isInvalid(failure)) {
         this.#problem = messageOf(failure);
@@ -117,7 +154,9 @@ export class Results {
     }
     this.#due = Infinity;
     try {
-      await this.#list.load();
+      await Promise.all([this.#list.load(), this.#alongside?.()]);
+      this.#isLoaded = true;
+      this.#draw();
       this.#due = performance.now() + REST * (performance.now() - started);
     } catch (failure) {
       this.#due = 0;
@@ -132,20 +171,33 @@ export class Results {
     return this.#partial && keyed('/partial', badge('warning', 'Partial', 'The view has not read the whole log yet'));
   }
 
+  /** What the reader has to know before relying on the results. */
+  notes() {
+    const all = this.#problem ? [] : [...this.#remarks.values()];
+    const isExpired = all.some(one => one.isExpired);
+    const most = (/** @type {'rejected' | 'conflicts'} */ name) => Math.max(0, ...all.map(one => one.omitted?.[name] ?? 0));
+    const omitted = {rejected: most('rejected'), conflicts: most('conflicts'), expired: all.some(one => one.omitted?.expired)};
+    const reasons = addressOf({view: this.#query.get('view') ?? '', show: 'rejected'});
+    const omissions = omissionsNote({omitted, includesErased: all.some(one => one.includesErased)}, isExpired, reasons);
+    const warnings = [...new Set(all.flatMap(one => one.warnings ?? []))];
+    return [
+      warnings.length > 0 && keyed('/warnings', notice('warning', warnings.map(text => el('p', {}, text)))),
+      omissions && keyed('/omitted', omissions),
+      isExpired && keyed('/expired', notice('warning', el('strong', {}, 'Expired entries are missing'), el('p', {}, EXPIRED))),
+    ];
+  }
+
   /** @type {(table: HTMLElement, title: string, advice: string) => unknown} the table with its pager, or what stands in for it */
   content(table, title, advice) {
     if (this.#problem) {
-      return el('div', {class: 'form', 'data-key': '/problem'}, notice('bad', el('strong', {}, 'Invalid search'), el('p', {}, this.#problem)));
+      const formula = new URLSearchParams(parametersOf(this.#query)).get('filter');
+      const where = formula && this.#problem.startsWith('filter') && marked(formula, this.#problem);
+      return el('div', {class: 'form', 'data-key': '/problem'}, notice('bad', el('strong', {}, 'Invalid search'), el('p', {}, this.#problem), where));
     }
     if (this.#obstacle) {
       return empty('Not available', this.#obstacle);
     }
-    const omissions = omissionsNote(this.#omissions, this.#expired);
-    return [
-      omissions && el('div', {class: 'form', 'data-key': '/omitted'}, omissions),
-      this.#expired && el('div', {class: 'form', 'data-key': '/expired'}, notice('warning', el('strong', {}, 'Expired entries are missing'), el('p', {}, EXPIRED))),
-      this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice)),
-    ];
+    return this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice));
   }
 }
 

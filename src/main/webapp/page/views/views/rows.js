@@ -7,18 +7,19 @@ import {table} from '../../table.js';
 import {capitalised} from '../../text.js';
 import {badge, panel} from '../../ui.js';
 import {csvTools} from './csv.js';
+import {figure, headOf} from './figures.js';
 import {sectionOf} from './query.js';
 import {Results} from './results.js';
-import {isBefore, readable} from './times.js';
+import {compared, readable, timed} from './times.js';
 
 /** @import {Entry, Row} from '../../entry.js' */
 /** @import {OnErased} from '../../erase.js' */
 /** @import {Column} from '../../table.js' */
 /** @import {Tone} from '../../ui.js' */
 /** @import {Context, Section} from './detail.js' */
-/** @import {Definition} from './draft.js' */
+/** @import {Definition, Measure} from './draft.js' */
 /** @typedef {Record<string, string | string[] | null>} Texts */
-/** @typedef {{eventTime?: string, viewKey?: string, fields?: Texts, values?: Texts, outcome?: string, reason?: string}} Reading */
+/** @typedef {{eventTime?: string, viewKey?: string, fields?: Texts, values?: Texts, outcome?: string, reason?: string, computed?: Record<string, unknown>, errors?: Record<string, string>}} Reading */
 /** @typedef {Row & Reading} ViewRow */
 
 const PAGE_SIZE = 100;
@@ -47,14 +48,16 @@ const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];
  * @returns {Column<ViewRow>[]}
  */
 export function readingColumns({fields = {}, values = {}}) {
-  /** @type {(part: 'fields' | 'values', name: string, classes?: string) => Column<ViewRow>} */
-  const column = (part, name, classes) => [name, row => (classes ? textOf(row[part]?.[name]) : abbreviated(textOf(row[part]?.[name]))), classes];
+  /** @type {(part: 'fields' | 'values', name: string) => Column<ViewRow>} */
+  const column = (part, name) => [name, row => abbreviated(textOf(row[part]?.[name]))];
+  /** @type {(name: string, how: Measure) => Column<ViewRow>} */
+  const amount = (name, how) => [headOf(name, how), row => row.values?.[name] && figure(textOf(row.values[name]), how), 'number'];
   const measures = Object.entries(values ?? {}).filter(([, how]) => !how.count);
   return [
     ['Event time', ({eventTime}) => eventTime && el('time', {datetime: eventTime, title: eventTime}, readable(eventTime))],
     ['Key', row => abbreviated(row.viewKey)],
     ...Object.keys(fields ?? {}).map(name => column('fields', name)),
-    ...measures.map(([name, how]) => column('values', name, (how.sum ?? how.min ?? how.max) === undefined ? undefined : 'number')),
+    ...measures.map(([name, how]) => ((how.unique ?? how.latest) === undefined ? amount(name, how) : column('values', name))),
   ];
 }
 
@@ -62,7 +65,7 @@ export function readingColumns({fields = {}, values = {}}) {
 const textOf = texts => [texts ?? []].flat().join(', ');
 
 /** @type {(context: Context) => Section} */
-export function rows({tab, query, definition, isReady, draw}) {
+export function rows({tab, asked: query, definition, isReady, draw}) {
   /** @type {Results<Entry & Reading>} */
   const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
   const isSearch = sectionOf(query) === 'entries';
@@ -77,7 +80,7 @@ export function rows({tab, query, definition, isReady, draw}) {
     }
     // New entries would push it out of sight.
     const newest = results.items[0].eventTime;
-    results.until = isSearch && newest && open.size > 0 ? (results.until ?? endAfter(newest, query.get('to'))) : undefined;
+    results.until = isSearch && newest && open.size > 0 ? (results.until ?? endAfter(newest, query.get('to'), definition)) : undefined;
     draw();
   }
 
@@ -101,23 +104,24 @@ export function rows({tab, query, definition, isReady, draw}) {
     const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
     const description = isSearch ? `Newest first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
     const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns});
-    return panel(
+    const entries = panel(
       {title, description, tools: [results.mark(), csvTools(tab, query, isReady())]},
       isSearch
-        ? results.content(list, 'No matching entries', 'Keys and fields must match exactly. The search covers the streams that you may read.')
+        ? results.content(list, 'No matching entries', 'No entry that you may read matches. Try a longer range, or fewer filters.')
         : results.content(list, 'Nothing was left out', 'An entry appears here if the view cannot read its time or one of its values.'),
     );
+    return [results.notes(), entries];
   }
 
-  return {render, poll: () => results.poll()};
+  return {render, poll: () => results.poll(), isLoading: () => results.isLoading};
 }
 
 /**
  * The end of a range that has nothing newer than this time, unless the query's own end comes first.
- * @type {(time: string, to: string | null) => string}
+ * @type {(time: string, to: string | null, definition: Definition) => string}
  */
-function endAfter(time, to) {
+function endAfter(time, to, definition) {
   const offset = /(Z|[+-]\d\d:\d\d)$/.exec(time)?.[0] ?? 'Z';
   const end = new Date(Date.parse(`${time.slice(0, -offset.length)}Z`) + 1).toISOString().replace('Z', offset);
-  return to && isBefore(to, end) ? to : end;
+  return to && compared(timed(to, definition), end) < 0 ? to : end;
 }

@@ -5,7 +5,7 @@ import {el} from '../../dom.js';
 import {table} from '../../table.js';
 import {button, empty, footer, hint, panel, toolbar} from '../../ui.js';
 import {messageOf} from '../../view.js';
-import {nameFor, scalarText} from './draft.js';
+import {nameFor, newValue, scalarText} from './draft.js';
 
 /** @import {Entry} from '../../entry.js' */
 /** @import {View} from '../../view.js' */
@@ -15,8 +15,8 @@ import {nameFor, scalarText} from './draft.js';
 const SAMPLES = 20;
 const MAX_PATHS = 200;
 
-/** Of an array of objects, only the first elements get paths. */
-const MAX_ELEMENTS = 3;
+/** Of an array of objects, only the first elements get paths of their own. */
+const MAX_ELEMENTS = 2;
 
 const NO_STREAM = ['No stream chosen', 'Enter a stream above to see one of its entries here.'];
 const NO_JSON = ['No JSON entries', 'None of the latest entries of these streams is JSON. You can still type paths into the definition.'];
@@ -95,13 +95,13 @@ export function samplePanel(tab, draw) {
     paths.classList.add('history');
     const cut = sample.leaves.length > MAX_PATHS ? `, with its first ${MAX_PATHS} paths` : '';
     return panel(
-      {title, description: 'Pick the event’s time, a key, fields to group and search by, and values to add up'},
+      {title, description: 'Pick the event’s time, a key, fields to group and filter by, values to add up, and texts to search by words'},
       paths,
       footer(hint(`Entry ${index + 1} of ${samples.length}, from ${sample.stream}${cut}`), toolbar(turn('Newer', -1), turn('Older', 1))),
     );
   }
 
-  return {follow, render};
+  return {follow, render, paths: () => samples[index]?.leaves.slice(0, MAX_PATHS).map(leaf => leaf.path) ?? []};
 }
 
 /** @type {(draft: Draft, leaf: Leaf, onChanged: () => void) => HTMLElement} */
@@ -129,19 +129,20 @@ function uses(draft, {path, value}, onChanged) {
     return toggle(label, pressed, () => (pressed ? list.splice(0, list.length, ...list.filter(one => !isThis(one))) : list.push(item())), possible);
   }
 
-  const kind = NUMBER.test(text ?? '') ? 'sum' : 'unique';
+  const kind = [value].flat().every(one => NUMBER.test(scalarText(one) ?? '')) ? 'sum' : 'unique';
   return toolbar(
     single('Time', 'time'),
     single('Key', 'key'),
     member('Field', draft.fields, one => one.path === path, () => ({name: nameFor(draft, path), path})),
-    member('Value', draft.values, one => one.kind !== 'count' && one.path === path, () => ({name: nameFor(draft, path), kind, path, optional: false})),
-    member('Filter', draft.where, one => one.path === path && one.value === text, () => ({path, value: text ?? ''}), text !== undefined),
+    member('Value', draft.values, one => one.kind !== 'count' && one.path === path, () => newValue(nameFor(draft, path), kind, path)),
+    member('Text', draft.text, one => one.path === path, () => ({path})),
+    member('Condition', draft.where, one => one.path === path && one.value === text, () => ({path, value: text ?? ''}), text !== undefined),
   );
 }
 
 /**
  * A view reads JSON under any media type.
- * @param {Entry} entry
+ * @param {Pick<Entry, 'json' | 'text'>} entry
  * @returns {unknown}
  */
 function jsonIn({json, text}) {
@@ -153,14 +154,32 @@ function jsonIn({json, text}) {
 }
 
 /**
+ * A path goes on within a text that holds an object or an array.
+ * @param {unknown} value
+ */
+const decoded = value => (typeof value === 'string' && /^\s*[{[]/.test(value) ? (jsonIn({text: value}) ?? value) : value);
+
+/**
  * An array of plain values is one leaf, because a field matches each of its elements.
  * @type {(value: unknown, path: string) => Leaf[]}
  */
 function leavesOf(value, path) {
   const isPlain = (/** @type {unknown} */ one) => one === null || scalarText(one) !== undefined;
-  if (isPlain(value) || (Array.isArray(value) && value.every(isPlain))) {
+  const inner = decoded(value);
+  if (isPlain(inner)) {
     return [{path, value}];
   }
-  const members = Object.entries(Array.isArray(value) ? value.slice(0, MAX_ELEMENTS) : (value ?? {}));
-  return members.flatMap(([name, member]) => leavesOf(member, `${path}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`));
+  if (!Array.isArray(inner)) {
+    return Object.entries(inner ?? {}).flatMap(([name, member]) => leavesOf(member, `${path}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`));
+  }
+  if (inner.every(isPlain)) {
+    // A path that ends at a text does not decode it.
+    return [{path: inner === value ? path : `${path}/*`, value: inner}];
+  }
+  /** @type {Map<string, unknown[]>} */
+  const ofAll = new Map();
+  for (const leaf of inner.slice(0, MAX_PATHS).flatMap(element => leavesOf(element, `${path}/*`))) {
+    ofAll.set(leaf.path, (ofAll.get(leaf.path) ?? []).concat(leaf.value));
+  }
+  return [...[...ofAll].map(([path, value]) => ({path, value})), ...inner.slice(0, MAX_ELEMENTS).flatMap((element, i) => leavesOf(element, `${path}/${i}`))];
 }

@@ -2,11 +2,11 @@
 
 import {el} from '../../dom.js';
 import {count} from '../../text.js';
-import {badge, keyed, notice} from '../../ui.js';
+import {badge, hint, keyed, notice} from '../../ui.js';
 
 /** @import {Definition} from './draft.js' */
 /** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number}} Counts */
-/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, bytes?: number, problem?: string}} Status */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rules?: number, bytes?: number, problem?: string}} Status */
 
 /**
  * Rounded down, so that an unfinished view never shows 100%.
@@ -26,7 +26,7 @@ export function stateOf(status) {
 /**
  * What makes the view's results incomplete.
  * @param {Status} status
- * @param {string} rejectedAddress
+ * @param {string | false} rejectedAddress false if the results have their own note on what they leave out
  */
 export function warnings(status, rejectedAddress) {
   const {state, problem, rejected, conflicts} = status;
@@ -36,6 +36,12 @@ export function warnings(status, rejectedAddress) {
       keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, 'Results are partial, and CSV is not available, until it has read the whole log.'))),
     state === 'failing' && keyed('/failing', notice('bad', el('strong', {}, 'The view does not advance'), el('p', {}, problem))),
     left.length > 0 &&
+      rejectedAddress &&
       keyed('/rejected', notice('warning', `Totals and searches leave out ${left.join(' and ')}. `, el('a', {href: rejectedAddress}, 'See the reasons'))),
   ];
 }
+
+/** @param {Status} [status] */
+export const rulesNote = status =>
+  status?.rules === 1 &&
+  keyed('/rules', hint('This view reads entries by the rules of an earlier release. It takes NULL and empty cells as texts, and its paths lead neither into JSON within a text nor through arrays with *.'));

@@ -57,10 +57,10 @@ class PageStatementsIT extends ApiTest {
     page.press("Close period");
     page.seeMatch(MONTH, ".*Closed.*Statement 1\\s+Final.*");
     page.click(MONTH + " .marks a");
-    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9007199254740993.50\\s+bolt\\s+1\\s+7\\s*");
+    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9,007,199,254,740,993.50\\s+bolt\\s+1\\s+7\\s*");
     page.click(LINE_ROWS + " a");
-    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9007199254740993.50\\s*");
-    assertFalse(page.text("main").contains("9007199254741000.50"));
+    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9,007,199,254,740,993.50\\s*");
+    assertFalse(page.text("main").contains("9,007,199,254,741,000.50"));
 
     page.browser()
         .executeCdpCommand(

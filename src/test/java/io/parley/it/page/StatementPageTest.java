@@ -26,14 +26,14 @@ class StatementPageTest {
   private static final String DEFINITION =
       """
       'definition':{'streams':['usage'],'zone':'Europe/Berlin','period':'month','grace':'P3D',
-       'fields':{'model':'/model'},'values':{'tokens':{'sum':'/n'}}}\
+       'fields':{'model':'/model'},'values':{'tokens':{'sum':'/n','unit':'k','decimals':2}}}\
       """;
   private static final String STATEMENT =
       """
       'view':'usage','period':'2027-01','number':2,'status':'provisional','id':'n1~0000000000000001~9',
       'start':'2027-01-01T00:00:00+01:00','end':'2027-02-01T00:00:00+01:00','node':'n1',
       'closed':'2027-02-04T10:00:00Z','forced':true,'missing':['n3'],'partial':true,
-      'entries':777,'keys':555,'rejected':333,'values':{'tokens':'999.99'}\
+      'entries':777,'keys':555,'rejected':333,'values':{'tokens':'999.985'}\
       """;
 
   @RegisterExtension final WebPage page = new WebPage();
@@ -136,7 +136,7 @@ class StatementPageTest {
     logIn(SHOW);
     page.seeMatch(keyed("Lines"), ".*key-0\\s.*key-119\\s.*");
     page.see(keyed("/Lines erased"), "2 erased");
-    page.see(keyed("Totals of all keys"), "999.99");
+    page.seeMatch(keyed("Totals of all keys"), ".*tokens \\(k\\).*999.99\\s*");
     assertEquals(List.of(), page.accessibilityViolations());
     page.emulatePhone();
     assertTrue(page.fitsPhone());
@@ -179,7 +179,7 @@ class StatementPageTest {
     logIn("&show=editor");
     page.see("only its grace can change");
     page.fill(keyed("/parts"), "Key", "/user");
-    String json = String.valueOf(page.find("textarea").getDomProperty("value"));
+    String json = String.valueOf(page.find("[name=json]").getDomProperty("value"));
     assertTrue(
         json.matches("(?s).*\"period\": \"month\",\\s+\"grace\": \"P3D\",\\s+\"key\": \"/user\".*"),
         json);
