@@ -9740,6 +9740,7 @@ components:
       properties:
         streams: {type: array, maxItems: 32, items: {type: string}, description: Names or patterns}
         erasures: {type: boolean, default: true, description: Whether the site's erasures reach its copies at headquarters}
+        corrections: {type: boolean, default: false, description: Whether the site may correct the entries that it sends}
     SiteDown:
       type: object
       properties:

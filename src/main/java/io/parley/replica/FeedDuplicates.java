@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.EveryCopy;
 import io.parley.replica.internal.IdentityIndex;
 import java.util.ArrayList;
@@ -74,7 +75,9 @@ final class FeedDuplicates {
       return Verdict.UNKNOWN;
     }
     caughtUp.add(after);
-    if (lost instanceof EveryCopy) {
+    // The corrections of an event share an identity, and each of them changes the event anew.
+    if (lost instanceof EveryCopy
+        || Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
       return Verdict.NEW;
     }
     Verdict verdict = Verdict.NEW;

@@ -14,6 +14,7 @@ import io.parley.tlog.NoteSignature;
 import io.parley.tlog.Receipt;
 import io.parley.tlog.SignedNote;
 import io.parley.tlog.TreeHead;
+import io.parley.view.Correction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -93,8 +94,15 @@ public final class Original {
    * @param skew how far the sender's clock is ahead
    */
   public NewEntry copy(String site, long skew) {
+    // The header of a correction's copy must name the event here, because it outlives the proof.
+    Optional<String> translated =
+        Correction.in(entry).map(one -> one.copiedFrom(site, entry.stream()).mediaType());
+    CanonicalWriter start =
+        translated.isEmpty()
+            ? new CanonicalWriter(Originals.TAG)
+            : new CanonicalWriter(Originals.TAG_WITH_TYPE).text(entry.mediaType());
     byte[] proof =
-        new CanonicalWriter(Originals.TAG)
+        start
             .number(entry.version())
             .bytes(entry.salt())
             .number(headSize)
@@ -105,7 +113,7 @@ public final class Original {
     EntryAttributes its = entry.attributes();
     return new NewEntry(
         entry.stream(),
-        entry.mediaType(),
+        translated.orElse(entry.mediaType()),
         entry.payload(),
         new EntryAttributes(
             its.key(),

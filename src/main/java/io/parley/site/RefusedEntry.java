@@ -3,6 +3,7 @@ package io.parley.site;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.site.proto.EntryName;
+import io.parley.site.proto.ErasedCorrection;
 import io.parley.site.proto.Item;
 import io.parley.site.proto.Page;
 import io.parley.view.DefinitionJson;
@@ -58,6 +59,11 @@ public final class RefusedEntry {
   public static String message(Page page, Item item, String cause) {
     String origin = page.getHeads(item.getHead()).getOrigin();
     return message(origin + "/" + item.getSequence(), item.getStream(), cause);
+  }
+
+  /** The same for a correction that was erased. */
+  public static String message(ErasedCorrection one, String cause) {
+    return message(one.getOrigin() + "/" + one.getSequence(), one.getStream(), cause);
   }
 
   private static String message(String name, String stream, String cause) {

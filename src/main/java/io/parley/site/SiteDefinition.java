@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param template has the rules in its place
  * @param registers prefixes of names
  * @param erasures whether the site's erasures reach its copies at headquarters
+ * @param corrections whether the site may correct the entries that it sends
  */
 public record SiteDefinition(
     @Nullable String template,
@@ -31,7 +32,8 @@ public record SiteDefinition(
     List<String> down,
     List<String> registers,
     long bytesPerDay,
-    boolean erasures) {
+    boolean erasures,
+    boolean corrections) {
 
   /** A name fits into a stream's name as one token. */
   static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]{0,63}";
@@ -66,7 +68,7 @@ public record SiteDefinition(
       throw DefinitionJson.wrong("template", template, "a name, and no other field beside it");
     }
     return new SiteDefinition(
-        requireName("template", name), List.of(), List.of(), List.of(), 0, true);
+        requireName("template", name), List.of(), List.of(), List.of(), 0, true, false);
   }
 
   public static SiteDefinition parseTemplate(String json) {
@@ -74,7 +76,7 @@ public record SiteDefinition(
   }
 
   private static SiteDefinition withRules(Map<String, @Nullable Object> all) {
-    Map<String, @Nullable Object> up = object(all, "up", "streams", "erasures");
+    Map<String, @Nullable Object> up = object(all, "up", "streams", "erasures", "corrections");
     Map<String, @Nullable Object> down = object(all, "down", "streams", "registers");
     SiteDefinition definition =
         new SiteDefinition(
@@ -83,7 +85,8 @@ public record SiteDefinition(
             texts("down.streams", down.get("streams")),
             texts("down.registers", down.get("registers")),
             quota(object(all, "quota", "bytesPerDay").get("bytesPerDay")),
-            erasures(up.get("erasures")));
+            flag("up.erasures", up.get("erasures"), true),
+            flag("up.corrections", up.get("corrections"), false));
     if (definition.up.isEmpty() && definition.down.isEmpty() && definition.registers.isEmpty()) {
       throw new InvalidInputException(
           "definition: got nothing to send, want up.streams, down.streams or down.registers");
@@ -104,11 +107,11 @@ public record SiteDefinition(
         : DefinitionJson.texts(field, value, MAX_ITEMS, "texts");
   }
 
-  private static boolean erasures(@Nullable Object value) {
+  private static boolean flag(String field, @Nullable Object value, boolean otherwise) {
     if (value != null && !(value instanceof Boolean)) {
-      throw DefinitionJson.wrong("up.erasures", value, "true or false");
+      throw DefinitionJson.wrong(field, value, "true or false");
     }
-    return value == null || (Boolean) value;
+    return value == null ? otherwise : (Boolean) value;
   }
 
   private static long quota(@Nullable Object value) {
@@ -129,6 +132,7 @@ public record SiteDefinition(
         .addAllRegisters(prefixes(site))
         .setBytesPerDay(bytesPerDay)
         .setKeepsCopies(!erasures)
+        .setCorrections(corrections)
         .build();
   }
 
@@ -187,7 +191,10 @@ public record SiteDefinition(
       return DefinitionJson.object().add("template", template).build();
     }
     JsonObjectBuilder sent = DefinitionJson.object().add("streams", DefinitionJson.strings(up));
-    // An older node refuses the field, so only a site that needs it has it.
+    // An older node refuses these fields, so only a site that needs them has them.
+    if (corrections) {
+      sent.add("corrections", true);
+    }
     return DefinitionJson.object()
         .add("up", erasures ? sent : sent.add("erasures", false))
         .add(

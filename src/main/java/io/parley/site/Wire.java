@@ -25,6 +25,12 @@ public final class Wire {
   /** The version of the link's protocol. */
   public static final int VERSION = 1;
 
+  /** That of a request with corrections. A release that would take them for events refuses it. */
+  public static final int WITH_CORRECTIONS = 2;
+
+  /** Begins the message of every release for a version that it does not know. */
+  public static final String WRONG_VERSION = "version of the link";
+
   public static final String MEDIA_TYPE = "application/vnd.parley.link";
 
   /** Far more than the largest commit with its proofs. */
@@ -85,11 +91,11 @@ public final class Wire {
 
   /** Refuses a site that speaks another version. */
   public static void requireVersion(int version) {
-    if (version != VERSION) {
+    if (version != VERSION && version != WITH_CORRECTIONS) {
       throw new LinkException(
           LinkException.INVALID,
-          "version of the link: got %d, want %d. Upgrade headquarters before its sites"
-              .formatted(version, VERSION));
+          "%s: got %d, want %d. Upgrade headquarters before its sites"
+              .formatted(WRONG_VERSION, version, VERSION));
     }
   }
 

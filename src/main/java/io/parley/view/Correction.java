@@ -72,32 +72,36 @@ public record Correction(
       return Optional.empty();
     }
     try {
-      Correction written =
-          decode(
-              Base64.getUrlDecoder()
-                  .decode(entry.mediaType().substring(Corrections.PREFIX.length())));
-      Provenance from = entry.attributes().from();
-      return Optional.of(from == null ? written : written.copied(entry, from));
-    } catch (IllegalArgumentException | BufferUnderflowException e) {
+      return Optional.of(named(entry.mediaType()));
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
 
-  /** A copy's id is made from its site's name, so a site can name no entries but its own. */
-  private Correction copied(Entry copy, Provenance from) {
-    // Headquarters passes the corrections of other sites on, and their events have crossed two
-    // links too.
-    Hash sent =
-        Originals.of(copy)
-            .map(one -> one.attributes().from())
-            .map(earlier -> subjectOfCopy(subject, earlier, copy))
-            .orElse(subject);
-    return new Correction(
-        subjectOfCopy(sent, from, copy), null, content, node, origin, appended, retention, first);
+  /** Reads a correction's media type, or throws an {@link IllegalArgumentException}. */
+  public static Correction named(String mediaType) {
+    if (!mediaType.startsWith(Corrections.PREFIX)) {
+      throw DefinitionJson.wrong("mediaType", mediaType, "that of a correction");
+    }
+    try {
+      return decode(
+          Base64.getUrlDecoder().decode(mediaType.substring(Corrections.PREFIX.length())));
+    } catch (BufferUnderflowException e) {
+      throw new IllegalArgumentException("mediaType: got a correction that names no event", e);
+    }
   }
 
-  private static Hash subjectOfCopy(Hash sent, Provenance from, Entry copy) {
-    return Originals.identity(from.site(), sent).hash(copy.stream());
+  public String mediaType() {
+    return Corrections.PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(encode());
+  }
+
+  /**
+   * The correction as the other end of a link stores it, where it names the event's copy. A copy's
+   * id is made from its sender's name, so a site can name no entries but its own.
+   */
+  public Correction copiedFrom(String sender, String stream) {
+    Hash copy = Originals.identity(sender, subject).hash(stream);
+    return new Correction(copy, null, content, node, origin, appended, retention, first);
   }
 
   /** A further correction of the same event, whose entry is at this place if that is known. */
@@ -154,7 +158,7 @@ public record Correction(
   public NewEntry entry(String stream, @Nullable String key, CorrectionBody body) {
     return new NewEntry(
         stream,
-        Corrections.PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(encode()),
+        mediaType(),
         body.encode(),
         new EntryAttributes(key, identityOf(subject), Corrections.WRITER + body.by()));
   }

@@ -23,6 +23,7 @@ const patterns = (name, placeholder, streams = []) => input(name, {...VERBATIM, 
 export const ruleFields = ({up, down, quota} = {}) => [
   field('Streams up', patterns('up', 'sales.{site}', up?.streams), 'What the site sends: names or patterns, separated by spaces'),
   checkbox('Keep the copies here when the site erases its entries', {name: 'keep', checked: up?.erasures === false}),
+  checkbox('Let the site correct the entries that it sends', {name: 'corrections', checked: up?.corrections === true}),
   field('Streams down', patterns('down', 'catalog orders.{site}', down?.streams), 'What the site receives'),
   field('Registers down', el('textarea', {name: 'registers', rows: 2, placeholder: 'price/', ...VERBATIM}, down?.registers?.join('\n')), 'Prefixes of names, one on each line'),
   field('Quota per day', input('quota', {...VERBATIM, required: false, value: quota && exactSize(quota.bytesPerDay)}), `How much the site may send, such as 500 MB. If empty, ${size(DEFAULT_QUOTA)}`),
@@ -37,7 +38,7 @@ export function rulesOf(form, before) {
   const registers = String(form.get('registers')).split(/\r?\n/).map(line => (before?.down?.registers?.includes(line) ? line : line.trim()));
   const quota = textOf(form, 'quota');
   return {
-    up: {streams: words('up'), ...(form.has('keep') && {erasures: false})},
+    up: {streams: words('up'), ...(form.has('keep') && {erasures: false}), ...(form.has('corrections') && {corrections: true})},
     down: {streams: words('down'), registers: registers.filter(Boolean)},
     ...(quota && {quota: {bytesPerDay: parseSize(quota)}}),
   };

@@ -7,7 +7,7 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
 
 /** @import {Tone} from '../../ui.js' */
 
-/** @typedef {{up?: {streams?: string[], erasures?: boolean}, down?: {streams?: string[], registers?: string[]}, quota?: {bytesPerDay: number}}} Rules */
+/** @typedef {{up?: {streams?: string[], erasures?: boolean, corrections?: boolean}, down?: {streams?: string[], registers?: string[]}, quota?: {bytesPerDay: number}}} Rules */
 /** @typedef {Rules & {template?: string}} Definition */
 /** @typedef {{name: string, definition?: Rules, sites: number}} Template */
 /** @typedef {{type: string, message: string, since?: string, entry?: {origin: string, sequence: number}}} Failure */
@@ -69,6 +69,7 @@ const listed = names => names?.join(', ') || 'None';
 export const ruleFacts = ({up, down, quota}) => ({
   'Streams up': listed(up?.streams),
   'Erasures at the site': up?.erasures === false ? 'Do not reach headquarters' : undefined,
+  'Corrections at the site': up?.corrections ? 'Reach headquarters' : undefined,
   'Streams down': listed(down?.streams),
   'Registers down': listed(down?.registers),
   Quota: quota && `${size(quota.bytesPerDay)} a day`,

@@ -211,6 +211,8 @@ class SitesCommandTest extends ScriptedFixture {
   @Test
   void aSitesErasuresCanBeForbidden() {
     cluster.next(SITE, json(200, INVITED), recorded(json(200, INVITED)));
+    parley("sites define berlin --up sales --corrections").expect(0);
+    assertEquals(fields("{'streams':['sales'],'corrections':true}"), lastBody().object("up"));
     parley("sites define berlin --up sales --no-erasures").expect(0);
     assertEquals(fields("{'streams':['sales'],'erasures':false}"), lastBody().object("up"));
   }

@@ -26,6 +26,9 @@ final class LinkParts {
 
   static JsonObjectBuilder rules(Rules rules) {
     JsonObjectBuilder up = Json.object().add("streams", Json.strings(rules.getUpList()));
+    if (rules.getCorrections()) {
+      up.add("corrections", true);
+    }
     return Json.object()
         .add("up", rules.getKeepsCopies() ? up.add("erasures", false) : up)
         .add(

@@ -49,6 +49,9 @@ final class RuleOptions {
       description = "Erasures at the site do not reach the copies at headquarters.")
   boolean noErasures;
 
+  @Option(names = "--corrections", description = "The site may correct the entries that it sends.")
+  boolean corrections;
+
   /** Returns JSON from the options, the file or standard input. */
   String definition(@Nullable Path file, Terminal terminal) {
     if (!anyGiven()) {
@@ -67,11 +70,7 @@ final class RuleOptions {
           "give --up, --down or --registers too, because the whole definition is replaced");
     }
     JsonObject json =
-        Fields.of(
-                "up",
-                noErasures ? Fields.of("streams", up, "erasures", false) : Fields.of("streams", up),
-                "down",
-                Fields.of("streams", down, "registers", registers))
+        Fields.of("up", upRules(), "down", Fields.of("streams", down, "registers", registers))
             .json();
     if (quota != null) {
       json.add("quota", Fields.of("bytesPerDay", bytes(quota)).json());
@@ -79,8 +78,20 @@ final class RuleOptions {
     return json.toString();
   }
 
+  /** An older node refuses the flags, so they are sent only if they are given. */
+  private JsonObject upRules() {
+    JsonObject json = Fields.of("streams", up).json();
+    if (noErasures) {
+      json.addProperty("erasures", false);
+    }
+    if (corrections) {
+      json.addProperty("corrections", true);
+    }
+    return json;
+  }
+
   boolean anyGiven() {
-    return selectsData() || quota != null || noErasures;
+    return selectsData() || quota != null || noErasures || corrections;
   }
 
   private boolean selectsData() {

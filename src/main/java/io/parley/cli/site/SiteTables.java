@@ -123,6 +123,9 @@ final class SiteTables {
     if (keepsCopies(rules)) {
       facts.row("site's erasures", "do not reach headquarters");
     }
+    if (rules.object("up").flag("corrections")) {
+      facts.row("site's corrections", "reach headquarters");
+    }
     facts.row("down", rule(rules, "down", "streams"));
     facts.row("registers", rule(rules, "down", "registers"));
     facts.row("quota", quota(rules));

@@ -34,6 +34,7 @@ final class Downlink {
     DownRequest.Builder asking =
         DownRequest.newBuilder()
             .setVersion(Wire.VERSION)
+            .setKnowsCorrections(true)
             .setRules(rules)
             .setWanted(link.wanted)
             .setProgress(progress)
@@ -78,7 +79,12 @@ final class Downlink {
   private void apply(DownRequest request, DownResponse response) {
     Source source =
         new Source(
-            Provenance.HQ, request.getRules().getDownList(), -link.skew(), Long.MAX_VALUE, false);
+            Provenance.HQ,
+            request.getRules().getDownList(),
+            -link.skew(),
+            Long.MAX_VALUE,
+            false,
+            true);
     if (response.hasErasures()) {
       new ErasureReceiver(host).receive(source, response.getErasures(), false);
     }

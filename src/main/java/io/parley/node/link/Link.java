@@ -361,6 +361,28 @@ public final class Link {
     }
   }
 
+  /** Refuses the correction of an event unless headquarters would end with the same result. */
+  public void requireCorrectable(Entry event) {
+    String stream = event.stream();
+    Rules rules = records.rules().orElse(null);
+    String cause = null;
+    if (rules == null) {
+      cause = "this site has yet to get its rules from headquarters";
+    } else if (event.attributes().from() != null) {
+      cause = "the event came from headquarters. Correct it there";
+    } else if (!event.hasBody()
+        && Patterns.anyCovers(
+            Received.from(host.records(), Provenance.HQ).position().patterns(), stream)) {
+      cause = "the event's body is gone, and it may have come from headquarters";
+    } else if (Patterns.anyCovers(rules.getUpList(), stream) && !rules.getCorrections()) {
+      cause = "it goes to headquarters, and this site's rules there lack up.corrections";
+    }
+    if (cause != null) {
+      throw new ForbiddenException(
+          "stream \"%s\": the correction is refused, because %s".formatted(stream, cause));
+    }
+  }
+
   /** Whether this cluster has ever been a site, whatever this node's settings are. */
   public static boolean hasRules(Host host) {
     return new LinkRecords(host).rules().isPresent();

@@ -9,6 +9,7 @@ import io.parley.site.RefusedEntry;
 import io.parley.site.Wire;
 import io.parley.site.exchange.Locks;
 import io.parley.site.exchange.Sender;
+import io.parley.site.exchange.SentCorrections;
 import io.parley.site.proto.Item;
 import io.parley.site.proto.LinkState;
 import io.parley.site.proto.Page;
@@ -188,7 +189,9 @@ final class Uplink {
     boolean sent = request.getPage().getLanesCount() > 0 && link.up.failure().isEmpty();
     LinkStatus.Lag lag = link.lag(sent ? request.getPage().getLanesList() : link.lanes());
     report.setWaiting(lag.entries()).setOldest(lag.oldest());
-    request.setVersion(Wire.VERSION).setReport(report);
+    request
+        .setVersion(SentCorrections.areIn(request.getPage()) ? Wire.WITH_CORRECTIONS : Wire.VERSION)
+        .setReport(report);
     if (behind < TRIES_BEHIND) {
       request.addAllSeen(seen);
     }
@@ -224,8 +227,15 @@ final class Uplink {
     last = response;
   }
 
-  /** Headquarters has not read a body that is too large, and so cannot name the entry itself. */
+  /** Headquarters cannot name the entry if it has not read the body, or knows no corrections. */
   private LinkException named(LinkException refusal, Page page) {
+    if (SentCorrections.areIn(page)
+        && refusal.getMessage() != null
+        && refusal.getMessage().contains(Wire.WRONG_VERSION)) {
+      return SentCorrections.refusal(
+          page,
+          "it is a correction, and headquarters is of a release without corrections. Upgrade headquarters");
+    }
     if (!refusal.type().equals(LinkException.TOO_LARGE)
         || !link.up.hasSmallestPages()
         || RefusedEntry.in(refusal.getMessage()).isPresent()) {

@@ -21,6 +21,7 @@ import io.parley.site.exchange.Received;
 import io.parley.site.exchange.RegisterIndex;
 import io.parley.site.exchange.RegisterSender;
 import io.parley.site.exchange.Sender;
+import io.parley.site.exchange.SentCorrections;
 import io.parley.site.exchange.Source;
 import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.DownResponse;
@@ -192,7 +193,8 @@ public final class Hub {
             rules.getUpList(),
             request.getReport().getSkew(),
             rules.getBytesPerDay(),
-            true);
+            true,
+            rules.getCorrections());
     if (request.hasErasures()) {
       new ErasureReceiver(host).receive(source, request.getErasures(), rules.getKeepsCopies());
     }
@@ -293,7 +295,10 @@ public final class Hub {
                 .build(),
             new Sender.Order(
                 site.name(), rules.getDownList(), enrolled, true, Position.NONE, null, bytes));
-    Optional.ofNullable(reading.page()).ifPresent(response::setPage);
+    Optional<Page> page = Optional.ofNullable(reading.page());
+    boolean held =
+        !request.getKnowsCorrections() && page.filter(SentCorrections::areIn).isPresent();
+    page.filter(one -> !held).ifPresent(response::setPage);
     if (request.hasRegisters() && rules.getRegistersCount() > 0) {
       // A listing from a node that lags would delete prices.
       if (host.state().isReconciled()
@@ -302,6 +307,12 @@ public final class Hub {
       } else {
         response.setBehind(true);
       }
+    }
+    // Erasures and registers still go down.
+    if (held && !response.hasErasures() && !response.hasRegisters()) {
+      throw SentCorrections.refusal(
+          page.orElseThrow(),
+          "it is a correction, and the site is of a release without corrections. Upgrade the site");
     }
     return new Polls.Found(
         response.build(),

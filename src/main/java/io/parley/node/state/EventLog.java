@@ -18,6 +18,7 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Corrections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,6 +190,14 @@ public final class EventLog {
     int conflicts = 0;
     for (NewEntry entry : entries) {
       Deduplicator.Result result = stageUnlessKnown(batch, entry);
+      if (Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
+        // The corrections of an event share an identity, and the link has left out their repeats.
+        if (result.status() != Deduplicator.Status.NEW) {
+          batch.append(entry);
+        }
+        appended++;
+        continue;
+      }
       boolean conflict = result.status() == Deduplicator.Status.CONFLICT;
       boolean unproved =
           result.status() == Deduplicator.Status.DUPLICATE

@@ -79,6 +79,8 @@ public final class Receiver {
     Arrivals arrivals =
         new Arrivals(
             host, source, verified(source, page, before.progress()), before.position(), senders);
+    ArrivingCorrections corrections =
+        new ArrivingCorrections(host, source, page, arrivals.all, before.position());
     List<Hash> identities = new ArrayList<>();
     int bytes = 0;
     for (Arrival one : arrivals.all) {
@@ -96,7 +98,7 @@ public final class Receiver {
               }
               also.accept(batch);
               return Received.store(
-                  batch, source.name(), stage(batch, source, page, arrivals, present));
+                  batch, source.name(), stage(batch, source, page, arrivals, corrections, present));
             },
             bytes);
     return new Write<>(Operation.appending(identities, write.operation()), write.bytes());
@@ -110,7 +112,7 @@ public final class Receiver {
     return page.getBase().equals(received.position().hash());
   }
 
-  private static List<Original> verified(Source source, Page page, Progress progress) {
+  private List<Original> verified(Source source, Page page, Progress progress) {
     List<Original> originals;
     try {
       if (Page.newBuilder()
@@ -145,6 +147,11 @@ public final class Receiver {
             LinkException.FORBIDDEN,
             RefusedEntry.message(entry, "it is a copy, and a site can send only its own entries"));
       }
+      Optional<String> refusal = ArrivingCorrections.refusal(host, source, entry);
+      if (refusal.isPresent()) {
+        throw new LinkException(
+            LinkException.FORBIDDEN, RefusedEntry.message(entry, refusal.get()));
+      }
     }
     return originals;
   }
@@ -155,7 +162,12 @@ public final class Receiver {
   }
 
   private Progress stage(
-      WriteBatch batch, Source source, Page page, Arrivals arrivals, Received present) {
+      WriteBatch batch,
+      Source source,
+      Page page,
+      Arrivals arrivals,
+      ArrivingCorrections corrections,
+      Received present) {
     Progress.Builder next = present.progress().toBuilder().clearForked().clearResync();
     if (page.getForkedCount() > 0) {
       return next.addAllForked(page.getForkedList()).build();
@@ -171,18 +183,20 @@ public final class Receiver {
     List<Missed> dropped = new ArrayList<>(arrivals.unverifiedRanges());
     Predicate<Entry> repeatsErased = erased.apply(source);
     List<Arrival> kept = new ArrayList<>();
+    List<Entry> covered = new ArrayList<>();
     for (Arrival one : arrivals.all) {
       Entry original = one.original();
       used += original.header().size() + original.salt().length;
       if (isAside(original, present.progress())) {
         dropped.add(Shortfalls.single(original, false));
       } else if (isErased(one, erasures) || repeatsErased.test(original)) {
-        dropped.add(Shortfalls.single(original, true));
+        covered.add(original);
       } else {
         kept.add(one);
       }
     }
-    EventLog.Copied copied = copy(batch, source, kept);
+    EventLog.Copied copied =
+        copy(batch, source, corrections.arrange(batch, kept, covered, dropped));
     long gap =
         arrivals.unverified.stream().mapToLong(Entry::timestamp).reduce(page.getGap(), Math::max);
     if (gap > 0) {

@@ -23,6 +23,9 @@ public final class Originals {
   /** Begins a copy's proof. */
   public static final int TAG = 1;
 
+  /** Begins it instead if the original's media type follows, as in the copy of a correction. */
+  public static final int TAG_WITH_TYPE = 2;
+
   private Originals() {}
 
   /** Empty if the entry is no copy from another cluster, or has no body. */
@@ -59,12 +62,14 @@ public final class Originals {
 
   /** Reads the first fields of a copy's proof. */
   public static Entry read(Entry copy, Provenance from, CanonicalReader proof) {
-    if (proof.number() != TAG) {
+    long tag = proof.number();
+    if (tag != TAG && tag != TAG_WITH_TYPE) {
       throw new IllegalArgumentException("proof: got another tag, want " + TAG);
     }
+    String type = tag == TAG ? copy.mediaType() : Objects.toString(proof.text(), "");
     Stamp stamp = new Stamp(from.origin(), proof.natural(), from.timestamp());
     byte[] prefix = Objects.requireNonNullElse(proof.bytes(), new byte[0]);
-    return entry(stamp, from.sequence(), copy.stream(), copy.mediaType(), prefix, copy.payload());
+    return entry(stamp, from.sequence(), copy.stream(), type, prefix, copy.payload());
   }
 
   /** An entry of another cluster, from the parts that cross a link. */

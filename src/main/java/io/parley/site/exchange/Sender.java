@@ -22,6 +22,7 @@ import io.parley.site.proto.Mark;
 import io.parley.site.proto.Missed;
 import io.parley.site.proto.Page;
 import io.parley.site.proto.Progress;
+import io.parley.view.Correction;
 import io.parley.view.index.RemovalSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,7 +126,7 @@ public final class Sender {
       return new Reading(null, from, !all);
     }
     List<Missed> missed = new ArrayList<>();
-    List<Entry> selected = selected(slice, start, order, progress.getAsideList(), missed);
+    List<Entry> selected = selected(slice, start, order, progress.getAsideList(), missed, page);
     Proofs.add(page, selected, slice::head, host.tiles());
     if (order.receiver().equals(Provenance.HQ)) {
       page.setListsMissed(true).addAllMissed(missed);
@@ -205,9 +206,17 @@ public final class Sender {
     return false;
   }
 
-  /** Returns the entries that the receiver gets, and adds those that it misses to a list. */
+  /**
+   * Returns the entries that the receiver gets. It adds those that it misses to a list, and erased
+   * corrections to the page.
+   */
   private List<Entry> selected(
-      Slice slice, Position start, Order order, List<EntryName> aside, List<Missed> missed) {
+      Slice slice,
+      Position start,
+      Order order,
+      List<EntryName> aside,
+      List<Missed> missed,
+      Page.Builder page) {
     RemovalSet.Erasures erasures = host.removals().erasures();
     Map<String, VersionVector> had = new HashMap<>();
     List<Entry> selected = new ArrayList<>();
@@ -219,11 +228,19 @@ public final class Sender {
           || StatementStreams.includes(entry.stream())) {
         continue;
       }
+      Correction correction = Correction.in(entry).orElse(null);
+      if (correction != null && SentCorrections.returns(host, correction, order.receiver())) {
+        continue;
+      }
       Absence absence = entry.absence();
-      if (erasures.covers(entry) || (absence != null && absence.cause() == Absence.Cause.ERASED)) {
+      boolean erased =
+          erasures.covers(entry) || (absence != null && absence.cause() == Absence.Cause.ERASED);
+      boolean isAside = !aside.isEmpty() && aside.contains(RefusedEntry.name(entry));
+      if (erased && correction == null) {
         missed.add(Shortfalls.single(entry, true));
-      } else if (!entry.hasBody()
-          || (!aside.isEmpty() && aside.contains(RefusedEntry.name(entry)))) {
+      } else if (erased && !isAside) {
+        page.addErasedCorrections(SentCorrections.erased(entry));
+      } else if (!entry.hasBody() || isAside) {
         missed.add(Shortfalls.single(entry, false));
       } else {
         selected.add(entry);

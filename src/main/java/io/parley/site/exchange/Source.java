@@ -9,6 +9,12 @@ import java.util.List;
  * @param skew how far its clock is ahead
  * @param isSite whether the limits of a restricted user apply, it may send no copies, and what it
  *     does not deliver is counted
+ * @param corrects whether it may send corrections
  */
 public record Source(
-    String name, List<String> patterns, long skew, long bytesPerDay, boolean isSite) {}
+    String name,
+    List<String> patterns,
+    long skew,
+    long bytesPerDay,
+    boolean isSite,
+    boolean corrects) {}

@@ -6,6 +6,7 @@ import io.parley.node.transfer.Host;
 import io.parley.site.LinkException;
 import io.parley.site.Secret;
 import io.parley.site.Wire;
+import io.parley.site.proto.DownRequest;
 import io.parley.site.proto.UpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ final class Company {
 
   /** May change a request upwards. */
   UnaryOperator<UpRequest> tamper = request -> request;
+
+  /** May change a request downwards. */
+  UnaryOperator<DownRequest> tamperDown = request -> request;
 
   Company(int nodes) {
     hq = new LinkedCluster("hq", LinkedCluster.START, 1).with(nodes);
@@ -59,7 +63,11 @@ final class Company {
                   ? tamper
                       .apply(Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES))
                       .toByteArray()
-                  : body);
+                  : route.equals("down")
+                      ? tamperDown
+                          .apply(Wire.decode(DownRequest.parser(), body, Wire.MAX_BYTES))
+                          .toByteArray()
+                      : body);
         };
     shops.add(shop.with(1));
     // Joining has taken time.
