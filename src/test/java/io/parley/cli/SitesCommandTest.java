@@ -209,10 +209,15 @@ class SitesCommandTest extends ScriptedFixture {
   }
 
   @Test
-  void aSitesErasuresCanBeForbidden() {
+  void aSiteCanBeAllowedToCorrect() {
     cluster.next(SITE, json(200, INVITED), recorded(json(200, INVITED)));
     parley("sites define berlin --up sales --corrections").expect(0);
     assertEquals(fields("{'streams':['sales'],'corrections':true}"), lastBody().object("up"));
+  }
+
+  @Test
+  void aSitesErasuresCanBeForbidden() {
+    cluster.next(SITE, json(200, INVITED), recorded(json(200, INVITED)));
     parley("sites define berlin --up sales --no-erasures").expect(0);
     assertEquals(fields("{'streams':['sales'],'erasures':false}"), lastBody().object("up"));
   }

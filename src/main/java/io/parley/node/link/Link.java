@@ -15,6 +15,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
+import io.parley.site.Original;
 import io.parley.site.Position;
 import io.parley.site.Secret;
 import io.parley.site.exchange.ErasedContents;
@@ -368,7 +369,7 @@ public final class Link {
     String cause = null;
     if (rules == null) {
       cause = "this site has yet to get its rules from headquarters";
-    } else if (event.attributes().from() != null) {
+    } else if (Original.writer(Provenance.HQ).equals(event.attributes().writer())) {
       cause = "the event came from headquarters. Correct it there";
     } else if (!event.hasBody()
         && Patterns.anyCovers(

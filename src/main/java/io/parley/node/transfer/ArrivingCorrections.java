@@ -97,7 +97,7 @@ final class ArrivingCorrections {
               NO_BODY,
               new EntryAttributes(null, identity, null))
           .at(
-              new Stamp(Origin.parse(one.getOrigin()), 1, one.getTimestamp()),
+              new Stamp(Origin.parse(one.getOrigin()), one.getSequence() + 1, one.getTimestamp()),
               one.getSequence(),
               new byte[Entry.SALT_BYTES]);
     } catch (IllegalArgumentException e) {
