@@ -4,7 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.internal.Corrections;
-import io.parley.replica.internal.EveryCopy;
+import io.parley.replica.internal.FeedOptions;
 import io.parley.replica.internal.IdentityIndex;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,9 +75,7 @@ final class FeedDuplicates {
       return Verdict.UNKNOWN;
     }
     caughtUp.add(after);
-    // The corrections of an event share an identity, and each of them changes the event anew.
-    if (lost instanceof EveryCopy
-        || Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
+    if (lost instanceof FeedOptions options && options.everyCopy()) {
       return Verdict.NEW;
     }
     Verdict verdict = Verdict.NEW;
@@ -87,7 +85,15 @@ final class FeedDuplicates {
           || OtherProducers.areApart(entry, copy)) {
         continue;
       }
-      if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
+      if (Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
+        // An event's corrections share an identity, so only their bodies show a repeat.
+        if (entry.hasBody()
+            && copy.hasBody()
+            && sameContent(entry, copy)
+            && precedes(copy, entry, after, passed)) {
+          return Verdict.DUPLICATE;
+        }
+      } else if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
         verdict = Verdict.CONFLICT;
       } else if (precedes(copy, entry, after, passed)) {
         return Verdict.DUPLICATE;
