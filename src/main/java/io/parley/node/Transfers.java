@@ -53,6 +53,7 @@ public final class Transfers {
                     : erasures.describing(entry, isSent(entry.stream())));
     if (link != null) {
       host.data().registers().guardWith(link::requireOwn);
+      host.data().corrections().guardWith(link::requireCorrectable);
     }
   }
 

@@ -19,9 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param corrects the event's own entry, in the cluster that has written the correction
  * @param replaces the entry that was current there: that one, or an earlier correction
  * @param replacement null for a void
+ * @param site where the event came from; null if this cluster has appended it
  */
 public record CorrectionBody(
-    String reason, String by, Place corrects, Place replaces, @Nullable Replacement replacement) {
+    String reason,
+    String by,
+    Place corrects,
+    Place replaces,
+    @Nullable Replacement replacement,
+    @Nullable String site) {
+
+  /** For an event that this cluster has appended. */
+  public CorrectionBody(
+      String reason, String by, Place corrects, Place replaces, @Nullable Replacement replacement) {
+    this(reason, by, corrects, replaces, replacement, null);
+  }
+
   /** Where an entry is. */
   public record Place(String origin, long sequence) {
     public static Place of(Entry entry) {
@@ -57,6 +70,9 @@ public record CorrectionBody(
             .add("by", by)
             .add("corrects", corrects.json())
             .add("replaces", replaces.json());
+    if (site != null) {
+      json.add("site", site);
+    }
     if (replacement != null) {
       json.add("mediaType", replacement.mediaType());
       // A string keeps the bytes of JSON too, and with them the decimal places of its numbers.
@@ -93,7 +109,8 @@ public record CorrectionBody(
               text(all, "by"),
               Place.parse(all.get("corrects")),
               Place.parse(all.get("replaces")),
-              replacement));
+              replacement,
+              all.containsKey("site") ? text(all, "site") : null));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.parley.view;
 
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.text.EncodingException;
@@ -188,7 +189,13 @@ public final class EntryReader {
   /** The site that an entry came from; null for the cluster's own entries. */
   public static @Nullable String site(Entry entry) {
     Provenance from = entry.attributes().from();
-    return from == null ? null : from.site();
+    if (from != null) {
+      return from.site();
+    }
+    // A sale stays with its site when headquarters replaces it.
+    return Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())
+        ? CorrectionBody.in(entry).map(CorrectionBody::site).orElse(null)
+        : null;
   }
 
   /** An entry that was written again, or came from a site, counts at the time of its original. */

@@ -109,6 +109,25 @@ final class ArrivingCorrections {
     return Correction.in(entry).isPresent();
   }
 
+  static boolean isCorrection(NewEntry copy) {
+    return Corrections.isCorrection(copy.mediaType(), copy.attributes().writer());
+  }
+
+  /** Divides the copies into runs of events, and single corrections. */
+  static List<List<NewEntry>> apart(List<Arrival> arrivals) {
+    List<List<NewEntry>> runs = new ArrayList<>();
+    boolean open = false;
+    for (Arrival one : arrivals) {
+      boolean isEvent = !isCorrection(one.copy());
+      if (!open || !isEvent) {
+        runs.add(new ArrayList<>());
+      }
+      runs.get(runs.size() - 1).add(one.copy());
+      open = isEvent;
+    }
+    return runs;
+  }
+
   private Hash identityOfCopy(Entry original) {
     return Originals.identity(source.name(), Originals.subject(original)).hash(original.stream());
   }

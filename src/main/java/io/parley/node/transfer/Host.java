@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.node.config.Settings;
+import io.parley.node.correction.CorrectionService;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.group.GroupService;
 import io.parley.node.retention.RetentionService;
@@ -70,7 +71,8 @@ public record Host(
       WholeLog wholeLog,
       RegisterService registers,
       GroupService groups,
-      RetentionService retention) {}
+      RetentionService retention,
+      CorrectionService corrections) {}
 
   private static final int WEIGHT = 2000;
 

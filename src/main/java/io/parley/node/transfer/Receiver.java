@@ -269,13 +269,24 @@ public final class Receiver {
   private EventLog.Copied append(WriteBatch batch, Source source, List<Arrival> arrivals) {
     Set<NewEntry> first = Collections.newSetFromMap(new IdentityHashMap<>());
     arrivals.stream().filter(Arrival::first).forEach(one -> first.add(one.copy()));
-    return host.data()
-        .log()
-        .copy(
-            batch,
-            arrivals.stream().map(Arrival::copy).toList(),
-            first::contains,
-            source.isSite() ? Original.writer(source.name()) : null);
+    String tenant = source.isSite() ? Original.writer(source.name()) : null;
+    EventLog log = host.data().log();
+    int entries = 0;
+    int conflicts = 0;
+    for (List<NewEntry> run : ArrivingCorrections.apart(arrivals)) {
+      EventLog.Copied copied = log.copy(batch, run, first::contains, tenant);
+      if (ArrivingCorrections.isCorrection(run.get(0))) {
+        // An event's corrections share an identity, and their repeats are left out already.
+        if (copied.entries() == 0) {
+          log.stageCorrection(batch, run.get(0));
+        }
+        entries++;
+      } else {
+        entries += copied.entries();
+        conflicts += copied.conflicts();
+      }
+    }
+    return new EventLog.Copied(entries, conflicts);
   }
 
   /** The first entry that is refused in the same way by itself. The refusal undoes these tries. */

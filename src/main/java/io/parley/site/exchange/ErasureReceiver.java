@@ -23,6 +23,7 @@ import io.parley.site.proto.KeyErasure;
 import io.parley.site.proto.Progress;
 import io.parley.site.proto.Ref;
 import io.parley.site.proto.Relayed;
+import io.parley.view.EntryReader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -104,6 +105,7 @@ public record ErasureReceiver(ExchangeHost host) {
     int spared = 0;
     if (source.isSite()) {
       found.addAll(copiesWithKeys(sentBy(source.name()), erasures.getKeysList(), patterns, search));
+      found.addAll(correctionsWithKeys(source, erasures.getKeysList(), patterns, search));
     } else {
       erasures.getEntriesList().forEach(one -> original(one, search).ifPresent(found::add));
       found.addAll(equalToOriginals(source, erasures.getEntriesList(), search));
@@ -261,6 +263,20 @@ public record ErasureReceiver(ExchangeHost host) {
       }
     }
     return found;
+  }
+
+  /** What this cluster has written in place of a site's entries belongs to that site too. */
+  private List<Entry> correctionsWithKeys(
+      Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
+    List<ErasureCell> probes =
+        erasures.stream().map(one -> probe(one, one.getTime() - source.skew())).toList();
+    return search.withKeys(probes.stream().map(ErasureCell::target).toList(), patterns).stream()
+        .flatMap(ref -> search.withBody(ref).stream())
+        .filter(
+            entry ->
+                entry.attributes().from() == null && source.name().equals(EntryReader.site(entry)))
+        .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)))
+        .toList();
   }
 
   /** Returns how many entries a lock has kept. */
