@@ -15,6 +15,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import io.parley.site.LinkException;
+import io.parley.site.Original;
 import io.parley.site.Position;
 import io.parley.site.Secret;
 import io.parley.site.exchange.ErasedContents;
@@ -358,6 +359,28 @@ public final class Link {
       throw new ForbiddenException(
           "register: got \"%s\", which comes from headquarters. Change it there"
               .formatted(register));
+    }
+  }
+
+  /** Refuses the correction of an event unless headquarters would end with the same result. */
+  public void requireCorrectable(Entry event) {
+    String stream = event.stream();
+    Rules rules = records.rules().orElse(null);
+    String cause = null;
+    if (rules == null) {
+      cause = "this site has yet to get its rules from headquarters";
+    } else if (Original.writer(Provenance.HQ).equals(event.attributes().writer())) {
+      cause = "the event came from headquarters. Correct it there";
+    } else if (!event.hasBody()
+        && Patterns.anyCovers(
+            Received.from(host.records(), Provenance.HQ).position().patterns(), stream)) {
+      cause = "the event's body is gone, and it may have come from headquarters";
+    } else if (Patterns.anyCovers(rules.getUpList(), stream) && !rules.getCorrections()) {
+      cause = "it goes to headquarters, and this site's rules there lack up.corrections";
+    }
+    if (cause != null) {
+      throw new ForbiddenException(
+          "stream \"%s\": the correction is refused, because %s".formatted(stream, cause));
     }
   }
 
