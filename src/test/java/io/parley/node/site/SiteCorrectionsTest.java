@@ -1,12 +1,18 @@
 package io.parley.node.site;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.ForbiddenException;
+import io.parley.node.correction.Change;
+import io.parley.node.correction.EventName;
 import io.parley.node.site.LinkedCluster.Member;
+import io.parley.node.state.PartRefusedException;
+import io.parley.node.state.Value;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -36,12 +42,21 @@ class SiteCorrectionsTest {
     return at.node.append(stream, "ann", id, "{\"n\":" + amount + "}");
   }
 
+  /** Corrects as a user does. A null amount voids. */
   private static Entry correct(Member at, Entry event, String key, Integer amount) {
-    return at.node.correct(
-        Correction.of(event, IdWindow.EMPTY),
-        event,
-        key,
-        amount == null ? null : "{'n':" + amount + "}");
+    Change change =
+        new Change(
+            new EventName.ByPlace(event.origin(), event.sequence()),
+            "typo",
+            false,
+            key,
+            amount == null
+                ? null
+                : type -> new Value(type, ("{\"n\":" + amount + "}").getBytes(UTF_8)));
+    return at.node
+        .write(at.node.data.corrections().correcting(event.stream(), List.of(change), "ann", 0))
+        .get(0)
+        .entry();
   }
 
   /** The amounts that count, in a view that is built from the log as it is now. */
@@ -68,10 +83,9 @@ class SiteCorrectionsTest {
   }
 
   private static String refusal(Member at, Entry event) {
-    return assertThrows(
-            ForbiddenException.class,
-            () -> at.transfers.link().orElseThrow().requireCorrectable(event))
-        .getMessage();
+    Throwable cause =
+        assertThrows(PartRefusedException.class, () -> correct(at, event, "ann", 9)).getCause();
+    return assertInstanceOf(ForbiddenException.class, cause).getMessage();
   }
 
   @Test
@@ -80,8 +94,6 @@ class SiteCorrectionsTest {
     Entry plain = sell(berlin, "shared", null, 2);
     sell(paris, "shared", "a", 3);
     company.run(8);
-    berlin.transfers.link().orElseThrow().requireCorrectable(named);
-    // The first and the last are equal, and the last is no repeat.
     for (int amount : List.of(10, 20, 10)) {
       correct(berlin, named, "ann", amount);
       company.run(3);
@@ -115,13 +127,15 @@ class SiteCorrectionsTest {
     company.run(8);
     assertTrue(refusal(paris, sale).contains("up.corrections"));
     assertTrue(refusal(berlin, copyAt(berlin, "catalog")).contains("came from headquarters"));
-    paris.transfers.link().orElseThrow().requireCorrectable(sell(paris, "local", "a", 1));
+    correct(paris, sell(paris, "local", "a", 5), "ann", 6);
   }
 
   @Test
   void headquartersRefusesACorrectionUntilTheSiteHasTheRight() {
     Entry sale = sell(paris, "sales.paris", "a", 1);
-    company.run(8);
+    hq.define("paris", ALLOWED);
+    company.run(20);
+    hq.define("paris", Company.RULES);
     Entry correction = correct(paris, sale, "ann", 2);
     company.run(8);
     String message = company.status("paris").report().getFailure().getMessage();
@@ -152,12 +166,14 @@ class SiteCorrectionsTest {
     Entry covered = sell(berlin, "shared", "b", 2);
     Entry sent = sell(berlin, "shared", "c", 3);
     Entry again = sell(berlin, "shared", "d", 4);
+    company.run(8);
     Entry copied = correct(berlin, sent, "ann", 30);
     company.run(8);
     company.offline.add("berlin");
     berlin.erase(correct(berlin, unsent, "ann", 10));
-    berlin.erase(correct(berlin, again, "ann", 40));
+    Entry replaced = correct(berlin, again, "ann", 40);
     correct(berlin, again, "ann", 41);
+    berlin.erase(replaced);
     berlin.erase(copied);
     correct(berlin, covered, "bob", 20);
     company.run(2);
