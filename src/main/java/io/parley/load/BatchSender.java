@@ -26,6 +26,9 @@ final class BatchSender {
   private static final int MAX_CHARS = 512 << 10;
   private static final int DEFAULT_LINES = 1000;
 
+  /** Keeps a row from being taken for a site's event with the same identity. */
+  static final String OWN = "\"site\":null,";
+
   private final Target target;
   private final @Nullable Resumption resumption;
   private final LoadOptions options;
@@ -97,9 +100,10 @@ final class BatchSender {
   private String event(Line line, long sequence) {
     String id = line.id();
     if (id == null) {
-      return sequence == 0 ? "" : numbering + sequence;
+      return sequence == 0 ? "" : OWN + numbering + sequence;
     }
-    return "\"id\":"
+    return OWN
+        + "\"id\":"
         + JsonText.quote(id)
         + (events && line.fields().get("source") instanceof String source
             ? ",\"source\":" + JsonText.quote(source)

@@ -178,7 +178,8 @@ final class Load {
   void forEachEvent(String source, Consumer<String> events) {
     for (long sequence = first; sequence <= last; sequence++) {
       events.accept(
-          "\"source\":%s,\"sourceSequence\":%s".formatted(JsonText.quote(source), sequence));
+          BatchSender.OWN
+              + "\"source\":%s,\"sourceSequence\":%s".formatted(JsonText.quote(source), sequence));
     }
     ranges.forEach(
         (origin, ends) -> {

@@ -8,6 +8,7 @@ import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,9 +124,12 @@ final class Undo {
     var unused = post(due, false);
   }
 
-  /** An erased entry is left as it is, so that it is never taken for one that may come back. */
+  /**
+   * An erased entry is left as it is, so that it is never taken for one that may come back. An
+   * unknown one may be in the archive, where a dry run does not search.
+   */
   private static boolean isDue(JsonObject answer) {
-    return answer.getString("outcome", "").equals("voided")
+    return Set.of("voided", "unknown").contains(answer.getString("outcome", ""))
         && !answer.getString("was", "").equals("erased");
   }
 
@@ -139,7 +143,7 @@ final class Undo {
       removed++;
     } else {
       refused++;
-      obstacle = answer.getString("detail", "this node does not have them");
+      obstacle = answer.getString("detail", "");
     }
   }
 

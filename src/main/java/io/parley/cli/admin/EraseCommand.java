@@ -83,6 +83,9 @@ public final class EraseCommand extends NodeCommand {
       progress();
     }
     Fields result = erase();
+    if (key != null) {
+      KeySpellings.warnings(api(), key, stream).forEach(terminal()::error);
+    }
     if (!wantsJson()) {
       showErased(result);
     }

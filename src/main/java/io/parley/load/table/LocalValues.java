@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -89,6 +90,9 @@ final class LocalValues {
   private final List<Column> columns = new ArrayList<>();
   private final List<Row> sample;
 
+  /** Columns of dates with words, such as a zone's name. Released commands took them for text. */
+  private final List<Column> wordyDates = new ArrayList<>();
+
   /** For each column, so that a file full of dates tries the patterns once. */
   private final Map<Column, Map<String, String>> patterns = new HashMap<>();
 
@@ -102,6 +106,9 @@ final class LocalValues {
         // Spreadsheets write semicolons where the comma is the decimal mark.
         boolean unclear = separator == ';' && cells.stream().noneMatch(LocalValues::isFraction);
         columns.add(new Column(index, names.cell(index), unclear));
+      } else if (!named.contains(names.cell(index))
+          && cells.stream().allMatch(LocalValues::isDate)) {
+        wordyDates.add(new Column(index, names.cell(index), false));
       }
     }
   }
@@ -110,9 +117,13 @@ final class LocalValues {
     return FRACTION.matcher(cell).matches() && !THOUSANDS_OR_FRACTION.matcher(cell).matches();
   }
 
-  /** Points out the columns whose numbers are probably a spreadsheet's dates. */
-  List<Problem> serialDates() {
+  /** Points out the columns that probably have dates, but may be loaded as they are. */
+  List<Problem> possibleDates() {
     List<Problem> found = new ArrayList<>();
+    for (Column column : wordyDates) {
+      Row row = sample.stream().filter(one -> one.has(column.index)).findFirst().orElseThrow();
+      found.add(orVerbatim(column, Objects.requireNonNull(doubt(column, row))));
+    }
     for (Column column : columns) {
       List<Row> rows = sample.stream().filter(row -> row.has(column.index)).toList();
       if (!rows.isEmpty() && rows.stream().allMatch(row -> isSerialDate(column, row))) {
@@ -149,13 +160,16 @@ final class LocalValues {
     for (Column column : columns) {
       Problem doubt = USUAL.matcher(row.cell(column.index)).matches() ? null : doubt(column, row);
       if (doubt != null) {
-        faults.add(
-            doubt.in(column.name).or("Keep it as it is", Option.VERBATIM, List.of(column.name)));
+        faults.add(orVerbatim(column, doubt));
       }
     }
     if (!faults.isEmpty()) {
       throw new CsvException(row, faults);
     }
+  }
+
+  private static Problem orVerbatim(Column column, Problem doubt) {
+    return doubt.in(column.name).or("Keep it as it is", Option.VERBATIM, List.of(column.name));
   }
 
   /** Null if the cell leaves no doubt. */

@@ -29,7 +29,7 @@ final class Table {
     this.localValues =
         new LocalValues(
             header.names(), options.bind(header.columns(), warnings), separator, sample);
-    localValues.serialDates().forEach(warnings);
+    localValues.possibleDates().forEach(warnings);
     this.fillDown = new FillDown(options.given, header.columns(), warnings);
     this.warnings = warnings;
   }
