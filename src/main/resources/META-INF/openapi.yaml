@@ -223,6 +223,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       - name: order
         in: query
         description: '`desc` pages backwards from the newest entry; default: `asc`'
@@ -417,6 +418,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
       responses:
@@ -472,6 +474,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
       requestBody:
@@ -643,6 +646,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       responses:
         '200':
           description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out.
@@ -695,6 +699,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       responses:
         '200':
           description: What follows a cursor of the feed
@@ -738,6 +743,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -797,6 +803,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/corrections'
       responses:
         '200':
           description: The latest entries of all origins that are here
@@ -1554,6 +1561,37 @@ paths:
         '507':
           $ref: '#/components/responses/LimitReached'
   /api/v1/streams/{stream}/corrections:
+    get:
+      operationId: listCorrections
+      tags:
+      - streams
+      summary: List who has changed what, the newest first
+      description: A replacement's item has the new payload. A long search ends the page early, so a page may be empty and still have `next`.
+      parameters:
+      - {name: stream, in: path, required: true, description: A stream or a pattern, schema: {type: string}}
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/EntryPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
     post:
       operationId: correctEvents
       tags:
@@ -1991,6 +2029,7 @@ paths:
       - $ref: '#/components/parameters/member'
       - $ref: '#/components/parameters/limit'
       - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`. Cut to 25 s, and to a third of the lease', schema: {type: string}}
+      - $ref: '#/components/parameters/corrections'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       requestBody:
@@ -7959,6 +7998,12 @@ components:
           properties:
             origin: {type: string}
             sequence: {type: integer, format: int64}
+        replaces:
+          type: object
+          description: The entry that was current before
+          properties:
+            origin: {type: string}
+            sequence: {type: integer, format: int64}
         detail: {type: string, description: Why it is refused}
     AppendResult:
       oneOf:
@@ -7979,6 +8024,7 @@ components:
         duplicate:
           type: boolean
           description: Whether this entry existed already
+        erased: {type: boolean, description: 'True if that entry was erased, so that the event counts nowhere; otherwise absent'}
         warning:
           type: string
           description: Says that `ce-` headers were not stored
@@ -8011,6 +8057,7 @@ components:
           type: integer
           format: int64
           description: Known lines, which `count` leaves out
+        erased: {type: integer, format: int64, description: Those of the duplicates whose first entry was erased; absent if there are none}
         warning:
           type: string
           description: Says that `ce-` headers were not stored
@@ -8129,6 +8176,7 @@ components:
         archive: {$ref: '#/components/schemas/RetentionLimits'}
         archived: {$ref: '#/components/schemas/ArchivedTotals'}
         erasable: {type: boolean}
+        correctable: {type: boolean, description: False if it or a pattern forbids corrections; otherwise absent}
         heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
         policyFrom: {type: string, description: The pattern whose policy applies; absent if the stream has its own, example: audit.*}
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
@@ -8165,6 +8213,7 @@ components:
         hardLimit: {$ref: '#/components/schemas/RetentionLimitsChange'}
         archive: {$ref: '#/components/schemas/RetentionLimitsChange'}
         erasable: {type: boolean, description: False is permanent}
+        correctable: {type: boolean, description: False forbids corrections. True is refused while a wider pattern forbids them}
         inherit: {type: boolean, description: 'True drops the own limits, so that a pattern applies. False keeps the present limits, whatever the patterns say'}
     RetentionHold:
       type: object
@@ -8350,6 +8399,7 @@ components:
           type: integer
           format: int64
           description: Known events
+        erased: {type: integer, format: int64, description: Those of the duplicates whose first entry was erased; absent if there are none}
         warning:
           type: string
           description: Says that `ce-` headers were not stored
@@ -8383,6 +8433,7 @@ components:
         more:
           type: boolean
           description: Whether older entries exist
+        before: {type: string, description: Present if the page has ended early among many corrections. Pass it as `before` to go on}
     FeedPage:
       type: object
       properties:
@@ -9726,6 +9777,7 @@ components:
         hardLimit: {$ref: '#/components/schemas/RetentionLimits'}
         archive: {$ref: '#/components/schemas/RetentionLimits'}
         erasable: {type: boolean}
+        correctable: {type: boolean, description: False if it or a pattern forbids corrections; otherwise absent}
         policyFrom: {type: string, description: The wider pattern whose limits apply}
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
@@ -10783,6 +10835,11 @@ components:
           schema:
             type: integer
   parameters:
+    corrections:
+      name: corrections
+      in: query
+      description: Whether to include the entries that void or replace events
+      schema: {type: boolean, default: false}
     limit:
       name: limit
       in: query

@@ -10,7 +10,11 @@ import {changePolicy, editPolicy, hasOwnLimits, limitsText, policySource} from '
 /** @import {Policy} from './retention.js' */
 
 /** @param {Policy} policy */
-export const erasureText = ({erasable, lockedBy}) => (erasable ? 'Allowed' : ['Forbidden', lockedBy && hint(`by ${lockedBy}`)]);
+export const erasureText = ({erasable, lockedBy, correctable}) => [
+  erasable ? 'Allowed' : 'Forbidden',
+  lockedBy && hint(`by ${lockedBy}`),
+  correctable === false && hint('Corrections are forbidden'),
+];
 
 /** @type {(view: View, patterns: Policy[], onChanged: () => void) => HTMLElement} */
 export function patternPanel(view, patterns, onChanged) {

@@ -15,6 +15,7 @@ export const ROLES = {
   'parley-auditor': 'Read signed logs, no payloads',
   'parley-reader': 'Read all data',
   'parley-writer': 'Read and write data',
+  'parley-corrector': 'Read and write data, correct events',
   'parley-admin': 'Full access',
 };
 

@@ -68,6 +68,7 @@ public record DataServices(
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
     EventLog log = new EventLog(appends, index, keys, limits);
+    CorrectionService corrections = new CorrectionService(writer, store, whole, log);
     return new DataServices(
         settings,
         log,
@@ -82,7 +83,7 @@ public record DataServices(
         new PollService(writer, store, whole.index()),
         new GroupLag(writer, whole),
         new Overruns(store),
-        new RetentionService(writer, store, whole, time),
-        new CorrectionService(writer, store, whole, log));
+        new RetentionService(writer, store, whole, corrections, time),
+        corrections);
   }
 }

@@ -101,6 +101,11 @@ final class NodeGauges {
         "Appends that were refused because their identity was known with other content",
         counts,
         AppendCounts::conflicts);
+    metrics.count(
+        "parley.corrections",
+        "Corrections that voided or replaced an event here",
+        counts,
+        AppendCounts::corrections);
     metrics.gauge(
         "parley.log.streams",
         "Streams with entries",

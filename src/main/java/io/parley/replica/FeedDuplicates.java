@@ -68,7 +68,9 @@ final class FeedDuplicates {
    */
   Verdict check(Entry entry, VersionVector after, Map<Origin, Long> passed) {
     Hash identity = entry.header().identity();
-    if (identity == null) {
+    // An event's corrections share an identity, and a consumer needs the last one.
+    if (identity == null
+        || Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
       return Verdict.NEW;
     }
     if (!caughtUp.contains(after) && !(hasAllOf(after) && knowsCuts())) {
@@ -85,15 +87,7 @@ final class FeedDuplicates {
           || OtherProducers.areApart(entry, copy)) {
         continue;
       }
-      if (Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
-        // An event's corrections share an identity, so only their bodies show a repeat.
-        if (entry.hasBody()
-            && copy.hasBody()
-            && sameContent(entry, copy)
-            && precedes(copy, entry, after, passed)) {
-          return Verdict.DUPLICATE;
-        }
-      } else if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
+      if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
         verdict = Verdict.CONFLICT;
       } else if (precedes(copy, entry, after, passed)) {
         return Verdict.DUPLICATE;

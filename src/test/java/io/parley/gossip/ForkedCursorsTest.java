@@ -143,7 +143,14 @@ class ForkedCursorsTest {
     RequestException problem =
         assertThrows(
             RequestException.class,
-            () -> FeedPages.lag(keeper.data(), ofGivenUp, EntryFilter.ALL, () -> 0, 0));
+            () ->
+                FeedPages.lag(
+                    keeper.data().wholeLog(),
+                    keeper.data().feed(),
+                    ofGivenUp,
+                    EntryFilter.ALL,
+                    () -> 0,
+                    0));
     assertEquals("CURSOR_FORKED", problem.kind().name());
   }
 

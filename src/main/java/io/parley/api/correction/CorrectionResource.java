@@ -4,17 +4,24 @@ import io.parley.api.body.BatchBudget;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.persistence.query.LogReader;
+import io.parley.persistence.query.LogSieve;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.ReplicaState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -35,6 +42,29 @@ public class CorrectionResource {
   @Inject private Service<DataServices> services;
   @Inject private AsyncResponses responses;
   @Inject private BatchBudget budget;
+  @Inject private PageBudget pages;
+  @Inject private NodeStatus node;
+  @Inject private Service<LogReader> logReader;
+
+  /** Who has changed what in a stream, or in those that match a pattern. */
+  @GET
+  public Response list(
+      @PathParam("stream") String stream,
+      @QueryParam("key") @Nullable String key,
+      @QueryParam("from") @Nullable String from,
+      @QueryParam("to") @Nullable String to,
+      @QueryParam("limit") @Nullable String limit,
+      @QueryParam("after") @Nullable String after,
+      @Context HttpServletRequest request) {
+    EntryFilter filter =
+        CorrectionList.filter(RequestContext.of(request).caller(), stream, key, from, to);
+    ReplicaState state = node.state();
+    LogSieve.Source newest =
+        (before, max) -> logReader.get().latest(state, filter, before, max, PageBudget.PAGE_BYTES);
+    return pages.page(
+        request,
+        () -> CorrectionList.page(services.get().wholeLog(), filter, newest, limit, after));
+  }
 
   /** Voids or replaces one event, or one for each line. */
   @POST

@@ -164,6 +164,9 @@ public final class CorrectionWrites {
     if (outcome.corrects() != null) {
       json.add("corrects", outcome.corrects().json());
     }
+    if (outcome.replaces() != null) {
+      json.add("replaces", outcome.replaces().json());
+    }
     if (outcome.kind() == Outcome.Kind.REFUSED && outcome.refusal() != null) {
       json.add("detail", Problems.of(outcome.refusal()).detail());
     }

@@ -8,6 +8,7 @@ import io.parley.api.log.EntryJson;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.FeedCursor;
+import io.parley.api.stream.FilterQuery;
 import io.parley.api.text.Json;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
@@ -40,11 +41,14 @@ public final class PollPages {
       GroupFields.Body body) {
     Supplier<Group> group = () -> GroupRights.writable(data.groups(), rights, name);
     var unused = group.get();
-    return data.polls().open(group, request(member, query, body), time);
+    return data.polls()
+        .withCorrections(FilterQuery.wantsCorrections(query.corrections()))
+        .open(group, request(member, query, body), time);
   }
 
-  /** The parameters {@code limit} and {@code wait}. */
-  public record Query(@Nullable String limit, @Nullable String maxWait) {}
+  /** The parameters {@code limit}, {@code wait} and {@code corrections}. */
+  public record Query(
+      @Nullable String limit, @Nullable String maxWait, @Nullable String corrections) {}
 
   private static PollService.Request request(String member, Query query, GroupFields.Body body) {
     JsonFields fields = body.read(List.of("epoch", "cursors", "replay"));

@@ -45,6 +45,7 @@ public class PollResource {
       @PathParam("member") String member,
       @QueryParam("limit") @Nullable String limit,
       @QueryParam("wait") @Nullable String wait,
+      @QueryParam("corrections") @Nullable String corrections,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
@@ -57,7 +58,7 @@ public class PollResource {
             caller.rights(),
             group,
             member,
-            new PollPages.Query(limit, wait),
+            new PollPages.Query(limit, wait, corrections),
             GroupFields.body(body, headers));
     try {
       Response first = page(call, poll);

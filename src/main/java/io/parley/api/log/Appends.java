@@ -41,12 +41,14 @@ public final class Appends {
   }
 
   public static JsonObjectBuilder one(String stream, Appended appended) {
-    return Json.object()
-        .add("origin", appended.origin().toString())
-        .add("sequence", appended.sequence())
-        .add("timestamp", Times.rfc3339(appended.timestamp()))
-        .add("stream", stream)
-        .add("duplicate", appended.duplicate());
+    JsonObjectBuilder json =
+        Json.object()
+            .add("origin", appended.origin().toString())
+            .add("sequence", appended.sequence())
+            .add("timestamp", Times.rfc3339(appended.timestamp()))
+            .add("stream", stream)
+            .add("duplicate", appended.duplicate());
+    return appended.erased() ? json.add("erased", true) : json;
   }
 
   /** The range of the new entries. If there are none, it names the entry of the first line. */
@@ -60,7 +62,15 @@ public final class Appends {
         .add("count", count)
         .add("stream", stream)
         .add("duplicate", first.duplicate())
-        .add("duplicates", all.size() - count);
+        .addAll(duplicates(all));
+  }
+
+  /** The counts of the known entries, and of the erased ones among them if there are any. */
+  public static JsonObjectBuilder duplicates(List<Appended> all) {
+    JsonObjectBuilder json =
+        Json.object().add("duplicates", all.stream().filter(Appended::duplicate).count());
+    long erased = all.stream().filter(Appended::erased).count();
+    return erased > 0 ? json.add("erased", erased) : json;
   }
 
   /**

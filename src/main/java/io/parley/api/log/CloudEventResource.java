@@ -103,6 +103,6 @@ public class CloudEventResource {
     return Json.object()
         .add("items", Json.array(all, one -> Appends.one(stream, one)))
         .add("count", all.size() - duplicates)
-        .add("duplicates", duplicates);
+        .addAll(Appends.duplicates(all));
   }
 }

@@ -23,6 +23,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -174,19 +175,32 @@ public final class EntryJson {
    * @param archived whether the list leaves out archived entries
    */
   public static byte[] list(LogPage page, boolean archived) {
+    return list(page, archived, entry -> of(entry, false));
+  }
+
+  /** The same, with another form of its items. */
+  public static byte[] list(LogPage page, boolean archived, Function<Entry, byte[]> item) {
     JsonObjectBuilder next = listFields(archived);
     if (page.more()) {
-      next.add("next", cursor(page.entries().get(page.entries().size() - 1)));
+      next.add(
+          "next",
+          cursor(
+              Objects.requireNonNullElseGet(
+                  page.passed(),
+                  () -> LogPosition.of(page.entries().get(page.entries().size() - 1)))));
     }
-    return page(page.entries(), entry -> of(entry, false), next);
+    return page(page.entries(), item, next);
   }
 
   /** A page of the latest entries, with the feed's cursor at the end of the log. */
   public static byte[] latest(LogPage page, VersionVector end, boolean archived) {
-    return page(
-        page.entries(),
-        entry -> of(entry, false),
-        listFields(archived).add("feed", FeedCursor.encode(end)).add("more", page.more()));
+    JsonObjectBuilder fields =
+        listFields(archived).add("feed", FeedCursor.encode(end)).add("more", page.more());
+    LogPosition passed = page.passed();
+    if (passed != null) {
+      fields.add("before", passed.origin() + "/" + passed.sequence());
+    }
+    return page(page.entries(), entry -> of(entry, false), fields);
   }
 
   private static JsonObjectBuilder listFields(boolean archived) {
@@ -214,7 +228,7 @@ public final class EntryJson {
   }
 
   /** The position after an entry in log order. */
-  private static String cursor(Entry entry) {
+  private static String cursor(LogPosition entry) {
     return Cursor.encode(
         LIST, "%s %s %s".formatted(entry.timestamp(), entry.sequence(), entry.origin()));
   }

@@ -18,6 +18,7 @@ import io.parley.node.state.WholeLog;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
+import io.parley.persistence.query.LogSieve;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Lists of the log, and single entries. Unlike the feed, they show every stored copy. */
 @Path("log")
@@ -64,6 +66,7 @@ public class EntryResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
     boolean descending = Paging.isDescending(order);
@@ -78,9 +81,15 @@ public class EntryResource {
         () ->
             EntryJson.list(
                 resolved(
-                    descending
-                        ? backwards(state, filter, one, start, max)
-                        : forwards(state, filter, one, start, max)),
+                    LogSieve.page(
+                        (at, count) ->
+                            descending
+                                ? backwards(state, filter, one, at, count)
+                                : forwards(state, filter, one, at, count),
+                        start,
+                        max,
+                        PageBudget.PAGE_BYTES,
+                        FilterQuery.listed(corrections))),
                 omitsArchived(state, filter, one)));
   }
 
@@ -146,6 +155,7 @@ public class EntryResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
     EntryFilter filter =
@@ -161,7 +171,13 @@ public class EntryResource {
                   .filter(id -> !id.isEmpty())
                   .map(id -> LogPosition.of(readable(find(state, id), request)));
           return EntryJson.latest(
-              resolved(backwards(state, filter, Optional.empty(), end, max)),
+              resolved(
+                  LogSieve.page(
+                      (at, count) -> backwards(state, filter, Optional.empty(), at, count),
+                      end,
+                      max,
+                      PageBudget.PAGE_BYTES,
+                      FilterQuery.listed(corrections))),
               state.version(),
               omitsArchived(state, filter, Optional.empty()));
         });

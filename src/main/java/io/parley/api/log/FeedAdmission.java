@@ -33,6 +33,7 @@ public class FeedAdmission implements ContainerRequestFilter {
   @Override
   public void filter(ContainerRequestContext request) {
     var query = request.getUriInfo().getQueryParameters();
+    FilterQuery.wantsCorrections(query.getFirst("corrections"));
     FeedPages.requireUncut(
         data.get().feed(),
         FeedCursor.position(

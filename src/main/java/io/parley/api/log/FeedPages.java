@@ -6,10 +6,10 @@ import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
-import io.parley.node.DataServices;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
+import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
@@ -71,18 +71,23 @@ public final class FeedPages {
    * @param count counts the selected local entries after its corrected cursor
    */
   public static byte[] lag(
-      DataServices data, VersionVector cursor, EntryFilter filter, LongSupplier count, long now) {
-    requireUncut(data.feed(), cursor, filter);
-    VersionVector after = data.feed().corrected(cursor);
-    Optional<Entry> next = data.feed().oldest(after, filter);
+      WholeLog log,
+      FeedService feed,
+      VersionVector cursor,
+      EntryFilter filter,
+      LongSupplier count,
+      long now) {
+    requireUncut(feed, cursor, filter);
+    VersionVector after = feed.corrected(cursor);
+    Optional<Entry> next = feed.oldest(after, filter);
     long local = next.isEmpty() ? 0 : count.getAsLong();
-    ArchivedCounts.Estimate archived = data.wholeLog().counts().after(after, filter);
+    ArchivedCounts.Estimate archived = log.counts().after(after, filter);
     long oldest = Math.min(archived.oldest(), next.map(Entry::timestamp).orElse(now));
     JsonObjectBuilder json =
         Json.object()
             .add("entries", local + archived.entries())
             .add("age", Times.duration(Math.max(0, now - oldest)));
-    addLoss(json, data.feed(), after);
+    addLoss(json, feed, after);
     return Json.bytes(archived.entries() > 0 ? json.add("estimated", true) : json);
   }
 

@@ -22,6 +22,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
@@ -78,18 +79,20 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
+    FeedService feed = feedService(corrections);
     Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator, raw);
     if (csv.isPresent()
         && call.accept().prefers(CsvRequest.MEDIA_TYPE, CloudEventFeed.MEDIA_TYPE)) {
       FeedCsv table =
           new FeedCsv(
-              data.get().feed(),
+              feed,
               FeedCursor.decode(after),
               node.state().version(),
               filter,
@@ -98,7 +101,7 @@ public class FeedResource {
       return null;
     }
     try {
-      return feedPage(call, after, filter, max);
+      return feedPage(feed, call, after, filter, max);
     } catch (RequestException e) {
       if (e.kind() != ProblemKind.BEHIND) {
         throw e;
@@ -109,7 +112,7 @@ public class FeedResource {
         request,
         waited -> {
           try {
-            return feedPage(call, after, filter, max);
+            return feedPage(feed, call, after, filter, max);
           } finally {
             // This method has returned long ago, so nothing else would release the page's budget.
             call.onEnd(call::returned);
@@ -118,14 +121,17 @@ public class FeedResource {
     return null;
   }
 
+  private FeedService feedService(@Nullable String corrections) {
+    return data.get().feed().withCorrections(FilterQuery.wantsCorrections(corrections));
+  }
+
   private Response feedPage(
-      RequestContext call, @Nullable String after, EntryFilter filter, int max) {
-    Supplier<Feed> read =
-        () -> FeedPages.read(data.get().feed(), FeedCursor.decode(after), filter, max);
+      FeedService feed, RequestContext call, @Nullable String after, EntryFilter filter, int max) {
+    Supplier<Feed> read = () -> FeedPages.read(feed, FeedCursor.decode(after), filter, max);
     Response page =
         call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)
             ? cloudEvents(call, after, read)
-            : page(call, after, () -> FeedPages.json(data.get().feed(), read.get()));
+            : page(call, after, () -> FeedPages.json(feed, read.get()));
     page.getHeaders().add(HttpHeaders.VARY, HttpHeaders.ACCEPT);
     return page;
   }
@@ -154,6 +160,7 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @Context HttpServletRequest request) {
     EntryFilter filter =
         new FilterQuery(stream, key, from, to).readableBy(RequestContext.of(request).caller());
@@ -163,7 +170,8 @@ public class FeedResource {
         () -> {
           VersionVector cursor = FeedCursor.decode(after);
           return FeedPages.lag(
-              data.get(),
+              data.get().wholeLog(),
+              feedService(corrections),
               cursor,
               filter,
               () ->
@@ -184,12 +192,14 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
-    return feed(limit, cursor(body, headers), stream, key, from, to, separator, raw, request);
+    return feed(
+        limit, cursor(body, headers), stream, key, from, to, corrections, separator, raw, request);
   }
 
   /** As {@link #lag}, for a cursor that is too long for a URL. */
@@ -201,10 +211,11 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
-    return lag(cursor(body, headers), stream, key, from, to, request);
+    return lag(cursor(body, headers), stream, key, from, to, corrections, request);
   }
 
   /** A cursor takes memory for each of its origins, even for those that are unknown here. */
@@ -236,6 +247,7 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
       @Context SseEventSink sink,
       @Context Sse sse,
@@ -245,7 +257,7 @@ public class FeedResource {
     streams.openLog(
         sink,
         sse,
-        new LogEvents(data.get().feed(), FeedCursor.position(after, lastEventId), filter),
+        new LogEvents(feedService(corrections), FeedCursor.position(after, lastEventId), filter),
         request);
   }
 
@@ -260,9 +272,11 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("corrections") @Nullable String corrections,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
     FeedCursor.position(after, lastEventId);
     new FilterQuery(stream, key, from, to).parse();
+    FilterQuery.wantsCorrections(corrections);
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();
   }
 }

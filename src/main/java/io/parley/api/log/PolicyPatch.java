@@ -24,7 +24,8 @@ record PolicyPatch(
     SortedMap<String, Long> hardLimit,
     SortedMap<String, Long> archive,
     Optional<Boolean> erasable,
-    Optional<Boolean> inherit) {
+    Optional<Boolean> inherit,
+    Optional<Boolean> correctable) {
   private static final List<String> LIMITS = List.of("age", "entries", "bytes");
   private static final Duration MAX_AGE = Duration.ofDays(365_000);
 
@@ -38,7 +39,8 @@ record PolicyPatch(
             limits(fields, "hardLimit"),
             limits(fields, "archive"),
             fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"),
-            fields.isNull("inherit") ? Optional.of(true) : fields.flag("inherit"));
+            fields.isNull("inherit") ? Optional.of(true) : fields.flag("inherit"),
+            fields.isNull("correctable") ? Optional.of(true) : fields.flag("correctable"));
     if (patch.inherit.orElse(false) && patch.hasLimits()) {
       throw RequestException.invalid(
           "inherit: got true together with limits, want either the patterns' limits or these");
@@ -94,7 +96,8 @@ record PolicyPatch(
         inherit
             .map(inherits -> inherits ? Limits.INHERITED : Limits.PINNED)
             .orElse(hasLimits() ? Limits.OWN : Limits.UNCHANGED),
-        this::applyTo);
+        this::applyTo,
+        correctable.orElse(null));
   }
 
   private StreamPolicy applyTo(StreamPolicy policy) {
@@ -122,6 +125,7 @@ record PolicyPatch(
         + archive
         + " "
         + erasable.map(String::valueOf).orElse("")
-        + inherit.map(inherits -> " inherit=" + inherits).orElse("");
+        + inherit.map(inherits -> " inherit=" + inherits).orElse("")
+        + correctable.map(allowed -> " correctable=" + allowed).orElse("");
   }
 }

@@ -50,6 +50,9 @@ public final class RetentionJson {
     limits(policy.hardLimit()).ifPresent(limits -> json.add("hardLimit", limits));
     limits(policy.archive()).ifPresent(limits -> json.add("archive", limits));
     json.add("erasable", policy.erasable());
+    if (applied.correctionLock() != null) {
+      json.add("correctable", false);
+    }
     Optional.ofNullable(applied.inheritedFrom()).ifPresent(from -> json.add("policyFrom", from));
     if (!applied.hasOwnLock()) {
       Optional.ofNullable(applied.lockFrom()).ifPresent(from -> json.add("lockedBy", from));

@@ -9,6 +9,7 @@ import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.config.ArchiveSettings;
+import io.parley.node.error.MergeConflictException;
 import io.parley.node.retention.AppliedPolicy;
 import io.parley.node.retention.PolicyChange;
 import io.parley.node.retention.PolicyService;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RetentionWrites {
   public static final List<String> POLICY_FIELDS =
-      List.of("retention", "hardLimit", "archive", "erasable", "inherit");
+      List.of("retention", "hardLimit", "archive", "erasable", "inherit", "correctable");
 
   private static final int LISTED_STREAMS = 20;
 
@@ -73,6 +74,11 @@ public final class RetentionWrites {
 
   private static void requireOwnLimits(AppliedPolicy present) {
     if (!present.hasOwnLimits()) {
+      if (present.hasOwnCorrectionLock()) {
+        throw new MergeConflictException(
+            "Pattern \"%s\" has no limits to remove. To allow corrections again, patch it with {\"correctable\": true}."
+                .formatted(present.name()));
+      }
       throw present.hasOwnLock()
           ? new RequestException(
               ProblemKind.ERASURE_FORBIDDEN,

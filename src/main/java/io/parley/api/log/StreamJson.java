@@ -10,6 +10,7 @@ import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.retention.AppliedPolicy;
+import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.StreamService;
 import io.parley.replica.EntryAttributes;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +53,14 @@ public final class StreamJson {
     int max = Paging.limit(limit);
     String last = after == null ? "" : Cursor.decode(LIST, after);
     Policies<RetentionCell, RetentionLimits> policies = data.retention().policies().all();
+    CorrectionLocks locks = data.retention().policies().correctionLocks();
     Map<Boolean, List<String>> withPolicy =
-        policies.names().stream().collect(Collectors.partitioningBy(Patterns::hasWildcard));
+        Stream.concat(policies.names().stream(), locks.names().stream())
+            .distinct()
+            .collect(Collectors.partitioningBy(Patterns::hasWildcard));
     NavigableSet<String> names = new TreeSet<>(data.streams().names());
     withPolicy.getOrDefault(false, List.of()).stream()
-        .filter(name -> hasEffect(policies, name))
+        .filter(name -> hasEffect(policies, locks, name))
         .forEach(names::add);
     ArchivedCounts archived = data.wholeLog().counts();
     names.addAll(archived.streams());
@@ -70,20 +75,23 @@ public final class StreamJson {
                 .filter(filter::matchesStream)
                 .limit(max + 1L)
                 .toList(),
-            name -> of(data, archived, cleaner, rights, AppliedPolicy.of(policies, name)),
+            name -> of(data, archived, cleaner, rights, AppliedPolicy.of(policies, locks, name)),
             name -> Cursor.encode(LIST, name))
         .add(
             "policies",
-            Json.array(shown, one -> RetentionJson.pattern(AppliedPolicy.of(policies, one))));
+            Json.array(
+                shown, one -> RetentionJson.pattern(AppliedPolicy.of(policies, locks, one))));
   }
 
   /** Removing the last limit leaves an exemption, which shows once a pattern matches. */
-  private static boolean hasEffect(Policies<?, RetentionLimits> policies, String stream) {
-    AppliedPolicy policy = AppliedPolicy.of(policies, stream);
-    return policy.isSet()
-        && (!policy.isExempt()
-            || policy.lockFrom() != null
-            || policies.ruleIf(stream, stream, null) != null);
+  private static boolean hasEffect(
+      Policies<?, RetentionLimits> policies, CorrectionLocks locks, String stream) {
+    AppliedPolicy policy = AppliedPolicy.of(policies, locks, stream);
+    return policy.hasOwnCorrectionLock()
+        || (policy.isSet()
+            && (!policy.isExempt()
+                || policy.lockFrom() != null
+                || policies.ruleIf(stream, stream, null) != null));
   }
 
   /** Whether a stream can match the pattern, and one pattern of each list. */
@@ -108,14 +116,15 @@ public final class StreamJson {
     }
     rights.requireReadStream(name);
     Policies<?, RetentionLimits> policies = data.retention().policies().around(name);
+    CorrectionLocks locks = data.retention().policies().correctionLocks();
     ArchivedCounts archived = data.wholeLog().counts();
     if (!data.streams().exists(name)
         && !archived.streams().contains(name)
-        && !hasEffect(policies, name)) {
+        && !hasEffect(policies, locks, name)) {
       throw new UnknownNameException(
           "stream: got %s, of which this node has no entry".formatted(Quoted.of(name)));
     }
-    return of(data, archived, cleaner, rights, AppliedPolicy.of(policies, name));
+    return of(data, archived, cleaner, rights, AppliedPolicy.of(policies, locks, name));
   }
 
   private static JsonObjectBuilder pattern(DataServices data, Rights rights, String pattern) {
@@ -124,7 +133,7 @@ public final class StreamJson {
       rights.requireReadStream(pattern);
     }
     AppliedPolicy policy = data.retention().policies().of(pattern);
-    if (!policy.hasOwnLimits() && !policy.hasOwnLock()) {
+    if (!policy.hasOwnLimits() && !policy.hasOwnLock() && !policy.hasOwnCorrectionLock()) {
       throw unknownPattern(pattern);
     }
     return RetentionJson.pattern(policy);

@@ -46,6 +46,11 @@ final class StreamRemoval {
           ProblemKind.ERASURE_FORBIDDEN,
           "Stream \"%s\" forbids erasure, so it cannot be removed.".formatted(stream));
     }
+    if (policy.hasOwnCorrectionLock()) {
+      throw new MergeConflictException(
+          "Stream \"%s\" forbids corrections. To remove it, patch it with {\"correctable\": true} first."
+              .formatted(stream));
+    }
     if (hasEntries(data, stream, batch)) {
       throw new MergeConflictException(
           "Stream \"%s\" still has entries. Let them expire with a retention, or erase them."

@@ -1,14 +1,18 @@
 package io.parley.api.stream;
 
 import io.parley.access.Caller;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Rfc3339;
 import io.parley.api.text.Times;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Corrections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The query parameters that select entries. A missing one selects all. */
@@ -49,6 +53,18 @@ public record FilterQuery(
   /** As {@link #parse}, narrowed to the streams that the caller may read. */
   public EntryFilter readableBy(Caller caller) {
     return caller.rights().narrow(parse());
+  }
+
+  /** Tests which entries a list shows, given the value of {@code ?corrections=}. */
+  public static Predicate<Entry> listed(@Nullable String corrections) {
+    boolean all = wantsCorrections(corrections);
+    return entry ->
+        all || !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer());
+  }
+
+  /** Parses the value of {@code ?corrections=}. */
+  public static boolean wantsCorrections(@Nullable String corrections) {
+    return QueryFlag.of("corrections", corrections);
   }
 
   private static long micros(String name, String text) {

@@ -15,7 +15,7 @@ final class AccessOptions {
       names = {"--role", "--roles"},
       split = ",",
       paramLabel = "ROLE",
-      description = "monitor, auditor, reader, writer or admin.")
+      description = "monitor, auditor, reader, writer, corrector or admin.")
   List<String> roles = new ArrayList<>();
 
   @Option(

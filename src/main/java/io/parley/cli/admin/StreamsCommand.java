@@ -109,6 +109,13 @@ public final class StreamsCommand extends NodeCommand {
     @Nullable Boolean inherit;
 
     @Option(
+        names = "--correctable",
+        negatable = true,
+        description =
+            "Allow corrections of its events, which is the default. --no-correctable forbids them.")
+    @Nullable Boolean correctable;
+
+    @Option(
         names = {"-y", "--yes"},
         description = "Do not ask before dropping entries.")
     boolean yes;
@@ -128,8 +135,12 @@ public final class StreamsCommand extends NodeCommand {
       if (inherit != null) {
         patch.addProperty("inherit", inherit);
       }
+      if (correctable != null) {
+        patch.addProperty("correctable", correctable);
+      }
       if (patch.isEmpty()) {
-        throw CommandException.usage("give --archive, --retention, --hard-limit or --inherit");
+        throw CommandException.usage(
+            "give --archive, --retention, --hard-limit, --inherit or --correctable");
       }
       Fields stream =
           confirming(terminal(), name, yes, path -> api().change("PATCH", path, new Fields(patch)));
@@ -292,6 +303,9 @@ public final class StreamsCommand extends NodeCommand {
     facts.row("retention", Limits.show(stream.object("retention")));
     facts.row("hard limit", Limits.show(stream.object("hardLimit")));
     facts.row("erasable", isErasable(stream) ? "yes" : "no");
+    if (stream.has("correctable")) {
+      facts.row("correctable", "no");
+    }
     if (stream.has("policyFrom")) {
       facts.row("policy from", stream.text("policyFrom"));
     }

@@ -105,7 +105,8 @@ public final class UsersCommand extends UserList {
     protected Exit run() {
       Fields user = access.change();
       if (!user.has("roles")) {
-        throw CommandException.usage("give --role: monitor, auditor, reader, writer or admin");
+        throw CommandException.usage(
+            "give --role: monitor, auditor, reader, writer, corrector or admin");
       }
       if (api().find(path()).isPresent()) {
         throw new CommandException(

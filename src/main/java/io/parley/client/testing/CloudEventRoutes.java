@@ -48,7 +48,7 @@ final class CloudEventRoutes {
                 ? Json.object()
                     .add("items", Json.array(all, one -> Appends.one(stream, one)))
                     .add("count", all.size() - duplicates)
-                    .add("duplicates", duplicates)
+                    .addAll(Appends.duplicates(all))
                 : Appends.one(stream, all.get(0)))
         .withStatus(duplicates == all.size() ? 200 : 201);
   }

@@ -1,14 +1,33 @@
 package io.parley.client.testing;
 
+import io.parley.api.correction.CorrectionList;
 import io.parley.api.correction.CorrectionWrites;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.text.Json;
 import io.parley.node.config.LimitSettings;
+import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObject;
 
-/** Corrects events. */
+/** Corrects events, and lists the corrections. */
 final class CorrectionRoutes {
   private CorrectionRoutes() {}
+
+  static Reply list(MemoryNode node, Call call) {
+    EntryFilter filter =
+        CorrectionList.filter(
+            Routes.CALLER,
+            call.segment(1),
+            call.parameter("key"),
+            call.parameter("from"),
+            call.parameter("to"));
+    return Reply.json(
+        CorrectionList.page(
+            node.data().wholeLog(),
+            filter,
+            LogRoutes.source(node, filter, true),
+            call.parameter("limit"),
+            call.parameter("after")));
+  }
 
   static Reply correct(MemoryNode node, Call call) {
     CorrectionWrites writes =

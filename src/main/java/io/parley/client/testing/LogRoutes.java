@@ -16,6 +16,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
+import io.parley.persistence.query.LogSieve;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
@@ -31,8 +32,14 @@ final class LogRoutes {
 
   static Reply feed(MemoryNode node, Call call) {
     int max = Paging.limit(call.parameter("limit"));
-    FeedService feed = node.data().feed();
+    FeedService feed = feedService(node, call);
     return Reply.json(FeedPages.json(feed, FeedPages.read(feed, cursor(call), filter(call), max)));
+  }
+
+  private static FeedService feedService(MemoryNode node, Call call) {
+    return node.data()
+        .feed()
+        .withCorrections(FilterQuery.wantsCorrections(call.parameter("corrections")));
   }
 
   static Reply lag(MemoryNode node, Call call) {
@@ -40,7 +47,12 @@ final class LogRoutes {
     EntryFilter filter = filter(call);
     return Reply.json(
         FeedPages.lag(
-            node.data(), cursor, filter, () -> stored(node, cursor, filter).count(), node.time()));
+            node.data().wholeLog(),
+            feedService(node, call),
+            cursor,
+            filter,
+            () -> stored(node, cursor, filter).count(),
+            node.time()));
   }
 
   static Reply latest(MemoryNode node, Call call) {
@@ -56,10 +68,28 @@ final class LogRoutes {
     int max = Paging.limit(call.parameter("limit"));
     Optional<LogPosition> after =
         Optional.ofNullable(call.parameter("after")).map(EntryJson::position);
+    return LogSieve.page(
+        source(node, filter(call), descending),
+        after,
+        max,
+        Long.MAX_VALUE,
+        FilterQuery.listed(call.parameter("corrections")));
+  }
+
+  static LogSieve.Source source(MemoryNode node, EntryFilter filter, boolean descending) {
+    return (after, max) -> page(node, filter, descending, after, max);
+  }
+
+  private static LogPage page(
+      MemoryNode node,
+      EntryFilter filter,
+      boolean descending,
+      Optional<LogPosition> after,
+      int max) {
     Comparator<LogPosition> order =
         descending ? Comparator.reverseOrder() : Comparator.naturalOrder();
     List<Entry> rest =
-        stored(node, VersionVector.EMPTY, filter(call))
+        stored(node, VersionVector.EMPTY, filter)
             .filter(
                 entry -> after.isEmpty() || order.compare(LogPosition.of(entry), after.get()) > 0)
             .sorted(Comparator.comparing(LogPosition::of, order))

@@ -17,7 +17,8 @@ final class PollRoutes {
             Rights.ALL,
             call.segment(1),
             call.segment(3),
-            new PollPages.Query(call.parameter("limit"), call.parameter("wait")),
+            new PollPages.Query(
+                call.parameter("limit"), call.parameter("wait"), call.parameter("corrections")),
             GroupFields.body(call.body()));
     Reply first = page(poll);
     return poll.shouldWait() ? first.waitingFor(poll) : first;

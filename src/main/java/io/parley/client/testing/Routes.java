@@ -38,6 +38,7 @@ final class Routes {
     routes.put("GET streams/*", LogRoutes::stream);
     routes.put("POST streams/*/events", CloudEventRoutes::append);
     routes.put("POST streams/*/corrections", CorrectionRoutes::correct);
+    routes.put("GET streams/*/corrections", CorrectionRoutes::list);
     routes.put("GET sources/*", LogRoutes::source);
     routes.put("PATCH streams/*", RetentionRoutes::policy);
     routes.put("DELETE log/entries/*/*/payload", RetentionRoutes::eraseEntry);

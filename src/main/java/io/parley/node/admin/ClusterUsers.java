@@ -11,6 +11,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.StoreException;
 import io.parley.replica.UserCell;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The replicated users, cached because every request needs one. Thread-safe. */
 public final class ClusterUsers implements Users {
@@ -53,7 +55,15 @@ public final class ClusterUsers implements Users {
   }
 
   void put(User user) {
-    List<String> roles = user.roles().stream().map(Role::label).sorted().toList();
+    // An older node ignores a role that it does not know, and must still let a corrector write.
+    List<String> roles =
+        user.roles().stream()
+            .flatMap(
+                role -> role == Role.CORRECTOR ? Stream.of(role, Role.WRITER) : Stream.of(role))
+            .map(Role::label)
+            .distinct()
+            .sorted()
+            .toList();
     writer.write(
         user.name(),
         stamp ->
@@ -117,7 +127,13 @@ public final class ClusterUsers implements Users {
 
   private static Optional<User> user(UserCell cell) {
     Set<Role> roles =
-        cell.roles().stream().map(Role::of).flatMap(Optional::stream).collect(Collectors.toSet());
+        cell.roles().stream()
+            .map(Role::of)
+            .flatMap(Optional::stream)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (roles.contains(Role.CORRECTOR)) {
+      roles.remove(Role.WRITER);
+    }
     try {
       return Optional.ofNullable(cell.passwordHash())
           .map(

@@ -1,5 +1,11 @@
 package io.parley.node.correction;
 
+import io.parley.access.ForbiddenException;
+import io.parley.archive.ArchiveException;
+import io.parley.merkle.Hash;
+import io.parley.node.correction.Outcome.State;
+import io.parley.node.retention.CorrectionLocks;
+import io.parley.node.retention.EventCorrections;
 import io.parley.node.site.Sites;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
@@ -12,12 +18,14 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Store;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
+import io.parley.retention.internal.Originals;
 import io.parley.view.ViewDefinition;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
-public final class CorrectionService {
+public final class CorrectionService implements EventCorrections.Finder {
   private static final int LINE_BYTES = 2000;
 
   private final Writes writer;
@@ -34,8 +42,8 @@ public final class CorrectionService {
   }
 
   /**
-   * Sets what throws an {@link io.parley.access.ForbiddenException} for an event that this cluster
-   * may not correct. It gets the event's entry, or a correction if that is gone.
+   * Sets what throws an {@link ForbiddenException} for an event that this cluster may not correct.
+   * It gets the event's entry, or a correction if that is gone.
    */
   public void guardWith(Consumer<Entry> check) {
     guard = check;
@@ -51,24 +59,44 @@ public final class CorrectionService {
       String stream, List<Change> changes, String by, int bytes) {
     Plan plan = plan(stream, changes, by, true);
     return new Write<>(
-        batch -> plan.stage(batch, log, () -> {}), bytes + LINE_BYTES * changes.size());
+        batch -> plan.stage(batch, log, permission(stream, CorrectionLocks.read(batch::named))),
+        bytes + LINE_BYTES * changes.size());
   }
 
   /**
    * What each change would do. New rows are common here, so the archive is not searched for ids.
    */
   public List<Outcome> dryRun(String stream, List<Change> changes, String by) {
-    return plan(stream, changes, by, false).dryRun(() -> {});
+    return plan(stream, changes, by, false)
+        .dryRun(permission(stream, CorrectionLocks.read(store::named)));
   }
 
-  /** The headers of the corrections of an event's entry; none for an entry that is a correction. */
-  public List<Entry> correctionsOf(Entry header) {
+  private static Runnable permission(String stream, CorrectionLocks locks) {
+    String lock = locks.lock(stream);
+    return () -> {
+      if (lock != null) {
+        throw new ForbiddenException("The policy of \"%s\" forbids corrections.".formatted(lock));
+      }
+    };
+  }
+
+  @Override
+  public List<EventCorrections.Found> correctionsOf(Entry header, boolean thorough) {
     KnownEntries known = new KnownEntries(whole, header.stream(), entry -> {});
-    return new EventFinder(store, whole, writer.state(), header.stream(), known)
-        .of(header).stream()
-            .flatMap(event -> event.corrections().stream())
-            .map(Version::header)
-            .toList();
+    try {
+      return new EventFinder(store, whole, writer.state(), header.stream(), known)
+          .correctionsOf(header, thorough).stream()
+              .filter(one -> one.state() == State.REPLACED || one.state() == State.VOIDED)
+              .map(one -> new EventCorrections.Found(one.header(), one.state() == State.REPLACED))
+              .toList();
+    } catch (ArchiveException e) {
+      // The erasure of an entry that has no known correction need not wait for the archive.
+      Hash identity = Version.correctionsOf(Originals.subject(header), header.stream());
+      if (thorough && whole.local().locate(Set.of(identity)).isEmpty()) {
+        return List.of();
+      }
+      throw e;
+    }
   }
 
   private Plan plan(String stream, List<Change> changes, String by, boolean thorough) {

@@ -68,15 +68,16 @@ final class EventFinder {
               ? versions(byIdentity, sites)
               : placed.get(found.size()).stream().toList());
     }
-    readRelated(found.stream().flatMap(List::stream).toList());
+    readRelated(found.stream().flatMap(List::stream).toList(), true);
     return found.stream().map(this::events).toList();
   }
 
-  /** The event of an entry, which may be a correction. */
-  Optional<Event> of(Entry header) {
-    List<Version> named = Stream.ofNullable(known.read(header)).toList();
-    readRelated(named);
-    return events(named).stream().findFirst();
+  /** The corrections of an event's entry; none for an entry that is a correction. */
+  List<Version> correctionsOf(Entry header, boolean thorough) {
+    List<Version> named =
+        Stream.ofNullable(known.read(header)).filter(one -> !one.isCorrection()).toList();
+    readRelated(named, thorough);
+    return events(named).stream().flatMap(event -> event.corrections().stream()).toList();
   }
 
   private Optional<Version> at(EventName name) {
@@ -121,7 +122,7 @@ final class EventFinder {
   }
 
   /** Reads the other copies of these entries' events, and all their corrections. */
-  private void readRelated(List<Version> named) {
+  private void readRelated(List<Version> named, boolean thorough) {
     Set<Hash> subjects = new HashSet<>();
     for (Version version : named) {
       subjects.add(version.event().subject());
@@ -141,7 +142,11 @@ final class EventFinder {
     // The node forgets the identities of cut entries in the order of the log.
     related.stream()
         .map(Version::header)
-        .filter(header -> EntryRef.of(header).isCoveredBy(state.cuts()) && !known.isListed(header))
+        .filter(
+            header ->
+                thorough
+                    && EntryRef.of(header).isCoveredBy(state.cuts())
+                    && !known.isListed(header))
         .mapToLong(Entry::timestamp)
         .min()
         .ifPresent(from -> complete &= known.scan(corrections, from, state.cuts()));

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param was the event's state before; null if no single event was found
  * @param reason of the correction that was current before
  * @param corrects the event's own entry
+ * @param replaces the entry that was current before; null if a dry run would have written it
  * @param entry the header of the entry that is current now; null if a dry run would write it
  * @param refusal why a dry run's change would fail
  */
@@ -18,6 +19,7 @@ public record Outcome(
     @Nullable State was,
     @Nullable String reason,
     @Nullable Place corrects,
+    @Nullable Place replaces,
     @Nullable Entry entry,
     @Nullable RuntimeException refusal) {
   /** Only a dry run has the last two. */

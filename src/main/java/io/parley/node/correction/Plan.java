@@ -93,12 +93,15 @@ record Plan(
     List<Event> found = events.get(index);
     if (found.size() != 1) {
       return found.isEmpty()
-          ? new Outcome(Kind.UNKNOWN, null, null, null, null, unknown(changes.get(index).event()))
-          : new Outcome(Kind.REFUSED, null, null, null, null, several(found));
+          ? new Outcome(
+              Kind.UNKNOWN, null, null, null, null, null, unknown(changes.get(index).event()))
+          : new Outcome(Kind.REFUSED, null, null, null, null, null, several(found));
     }
     Event event = found.get(0).with(known.with(found.get(0).correctionIdentities())).with(recent);
     Version current = event.current();
     CorrectionBody.Place original = placeOf(event);
+    CorrectionBody.Place before =
+        isStored(current) ? CorrectionBody.Place.of(current.header()) : null;
     NewEntry entry;
     try {
       entry = correction(changes.get(index), event);
@@ -107,7 +110,8 @@ record Plan(
         requireCorrectable(event, entry);
       }
     } catch (RuntimeException e) {
-      return new Outcome(Kind.REFUSED, current.state(), current.reason(), original, null, e);
+      return new Outcome(
+          Kind.REFUSED, current.state(), current.reason(), original, before, null, e);
     }
     Version now = entry == null ? current : Version.of(append.apply(entry), IdWindow.EMPTY);
     Kind kind = Kind.UNCHANGED;
@@ -115,8 +119,12 @@ record Plan(
       recent.add(now);
       kind = now.state() == State.VOIDED ? Kind.VOIDED : Kind.REPLACED;
     }
-    Entry header = now.header().origin().equals(NOWHERE) ? null : now.header();
-    return new Outcome(kind, current.state(), current.reason(), original, header, null);
+    Entry header = isStored(now) ? now.header() : null;
+    return new Outcome(kind, current.state(), current.reason(), original, before, header, null);
+  }
+
+  private static boolean isStored(Version version) {
+    return !version.header().origin().equals(NOWHERE);
   }
 
   private static CorrectionBody.Place placeOf(Event event) {

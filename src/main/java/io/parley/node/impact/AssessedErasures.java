@@ -14,6 +14,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import io.parley.view.index.ViewRow;
@@ -46,15 +47,17 @@ public record AssessedErasures(
   /** An erasure that is ready for the writer. */
   public record Assessed(Write<Erasures.Result> write, Impact impact) {}
 
-  /** The erasure of an entry and its equal copies. */
+  /** The erasure of an entry, its equal copies and its corrections. */
   public Assessed ofEntry(Target target, String reason, @Nullable String by) {
     Search search = new Search(TO_REPORT);
     List<Entry> entries = target.entries();
     Set<EntryRef> refs = refs(entries.stream());
+    boolean corrected =
+        entries.stream().anyMatch(one -> Corrections.isCorrection(one.mediaType(), null));
     Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
     for (View view : views.all()) {
       if (view.hasPeriods() && entries.stream().anyMatch(one -> reads(view, one.stream()))) {
-        search.attempt(view, () -> unbilled.putAll(unbilled(view, search, refs)));
+        search.attempt(view, () -> unbilled.putAll(unbilled(view, search, refs, corrected)));
       }
     }
     return new Assessed(
@@ -62,8 +65,13 @@ public record AssessedErasures(
         new Impact(unbilled, Map.of(), search.incomplete, entries.isEmpty()));
   }
 
-  private Map<ViewPeriod, Long> unbilled(View view, Search search, Set<EntryRef> copies) {
+  private Map<ViewPeriod, Long> unbilled(
+      View view, Search search, Set<EntryRef> copies, boolean corrected) {
     UnbilledRows rows = new UnbilledRows(view, search, row -> copies.contains(row.ref()));
+    if (corrected) {
+      search.revised(view, rows::see);
+      return rows.count(statements.books(view).chain(), Set.of(), List.of());
+    }
     log.entry(copies.iterator().next(), EntryFilter.ALL)
         .map(entry -> entry.attributes().key())
         .ifPresent(key -> search.counted(view, Search.byKey(key), rows::see));
@@ -87,7 +95,7 @@ public record AssessedErasures(
     List<Target> targets =
         mentions.chosen.stream()
             .filter(one -> !mentions.afterKey.contains(one))
-            .map(retention::target)
+            .map(one -> retention.mention(one, mentions.voided.contains(one)))
             .toList();
 
     Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
@@ -117,7 +125,7 @@ public record AssessedErasures(
         retention.erasingKey(request.key(), request.stream(), targets, reason, by);
     List<Write<Erasures.Result>> later =
         mentions.afterKey.stream()
-            .map(line -> retention.erasing(retention.target(line), reason, by))
+            .map(line -> retention.erasing(retention.mention(line, false), reason, by))
             .toList();
     return new Assessed(
         later.isEmpty() ? write : followed(write, later),

@@ -46,6 +46,9 @@ final class Mentions {
    */
   final Set<EntryRef> afterKey = new HashSet<>();
 
+  /** The rows among all that were found that a correction has voided. */
+  final Set<EntryRef> voided = new HashSet<>();
+
   final Map<Place, Long> remaining = new LinkedHashMap<>();
 
   private final KeyRequest request;
@@ -75,7 +78,8 @@ final class Mentions {
   /**
    * Searches a view's entries.
    *
-   * @param counted is shown each counted row that has the name, after it may have been chosen
+   * @param counted is shown each counted row that has the name, and each row that a correction
+   *     concerns, after it may have been chosen
    */
   void findIn(View view, Consumer<ViewRow> counted) {
     String name = request.key();
@@ -97,14 +101,24 @@ final class Mentions {
             counted.accept(row);
           });
     }
-    search.rejected(
+    search.rejected(view, row -> examine(view, row));
+    search.revised(
         view,
         row -> {
-          if (name.equals(row.reading().key())) {
-            found(view, row, null);
+          if (row.status() == ViewRow.Status.VOIDED) {
+            examine(view, row);
           }
-          fieldsWithName(fields, row.reading().fields()).forEach(field -> found(view, row, field));
+          counted.accept(row);
         });
+  }
+
+  /** For a row that no search by key or field finds. */
+  private void examine(View view, ViewRow row) {
+    if (request.key().equals(row.reading().key())) {
+      found(view, row, null);
+    }
+    fieldsWithName(view.definition().fields(), row.reading().fields())
+        .forEach(field -> found(view, row, field));
   }
 
   private List<String> fieldsWithName(
@@ -120,6 +134,9 @@ final class Mentions {
 
   private void found(View view, ViewRow row, @Nullable String field) {
     if (!(request.key().equals(row.entryKey()) && reaches(row.stream()))) {
+      if (!row.voidedBy().isEmpty()) {
+        voided.add(row.ref());
+      }
       Place place = new Place(view.name(), Holder.ENTRIES, field, isErasable(row.stream()));
       found(row.ref(), row.stream(), place);
     }

@@ -75,6 +75,11 @@ final class Search {
     pages(view, (reader, after) -> reader.rejected(Selection.ALL, after, PAGE), action);
   }
 
+  /** Passes on the rows of corrections, and those that they have voided. */
+  void revised(View view, Consumer<ViewRow> action) {
+    pages(view, (reader, after) -> reader.revised(after, PAGE), action);
+  }
+
   private void pages(
       View view,
       BiFunction<ViewReader, @Nullable String, ResultPage<ViewRow>> query,

@@ -1,5 +1,6 @@
 package io.parley.node.impact;
 
+import io.parley.crdt.VersionVector;
 import io.parley.node.impact.Impact.ViewPeriod;
 import io.parley.node.view.View;
 import io.parley.replica.EntryRef;
@@ -20,7 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the rows that an erasure takes from one view before a statement has billed them. */
+/**
+ * Counts the rows that an erasure takes from one view before a statement has billed or credited
+ * them.
+ */
 final class UnbilledRows {
   /** A view cannot look a row up by its entry, so this many pages are read to find the rest. */
   private static final int MAX_PAGES = 100;
@@ -29,8 +33,11 @@ final class UnbilledRows {
   private final Search search;
   private final Predicate<ViewRow> taken;
 
-  /** The events' times of the rows that are taken. */
+  /** The events' times of the counted rows that are taken. */
   private final Map<EntryRef, Long> found = new HashMap<>();
+
+  /** The other rows that are taken, which corrections concern. */
+  private final Map<EntryRef, ViewRow> revised = new HashMap<>();
 
   UnbilledRows(View view, Search search, Predicate<ViewRow> taken) {
     this.view = view;
@@ -38,15 +45,17 @@ final class UnbilledRows {
     this.taken = taken;
   }
 
-  /** Takes any counted row of the view. */
+  /** Takes any row of the view that counts, or that a correction concerns. */
   void see(ViewRow row) {
-    if (taken.test(row)) {
+    if (taken.test(row) && row.status() == ViewRow.Status.COUNTED) {
       found.put(row.ref(), row.reading().time());
+    } else if (taken.test(row)) {
+      revised.put(row.ref(), row);
     }
   }
 
   boolean isEmpty() {
-    return found.isEmpty();
+    return found.isEmpty() && revised.isEmpty();
   }
 
   /**
@@ -66,12 +75,26 @@ final class UnbilledRows {
             counts.merge(new ViewPeriod(view.name(), period.name()), 1L, Long::sum);
           }
         });
+    for (ViewRow row : revised.values()) {
+      if (row.status() == ViewRow.Status.VOIDED && row.reading().rejection() == null) {
+        Period period = view.definition().periodAt(row.reading().time());
+        if (awaitsCredit(row, chain.cursor(period))) {
+          counts.merge(new ViewPeriod(view.name(), period.name()), 1L, Long::sum);
+        }
+      }
+    }
     return counts;
+  }
+
+  /** The next statement needs the row's values, to take them back. */
+  private static boolean awaitsCredit(ViewRow row, VersionVector billed) {
+    return row.ref().isCoveredBy(billed) && !row.isVoidedAt(billed);
   }
 
   /** Reads the newest rows first, and skips the periods that have billed all that is missing. */
   private void scan(Chain chain, Set<EntryRef> missing, Collection<EntryRef> unknown) {
     missing.removeAll(found.keySet());
+    missing.removeAll(revised.keySet());
     long before = EventTime.MAX;
     String after = null;
     for (int pages = 0; !missing.isEmpty() || !unknown.isEmpty(); pages++) {

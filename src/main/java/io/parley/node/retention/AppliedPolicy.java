@@ -14,18 +14,25 @@ import org.jspecify.annotations.Nullable;
  * @param limitsFrom the stream or pattern whose limits apply; null if there are none
  * @param lockFrom the stream or pattern that forbids erasure
  * @param conflict whether it has no limits only because of {@link Policies#isConflict}
+ * @param correctionLock the stream or pattern that forbids corrections
  */
 public record AppliedPolicy(
-    StreamPolicy policy, @Nullable String limitsFrom, @Nullable String lockFrom, boolean conflict) {
+    StreamPolicy policy,
+    @Nullable String limitsFrom,
+    @Nullable String lockFrom,
+    boolean conflict,
+    @Nullable String correctionLock) {
 
-  public static AppliedPolicy of(Policies<?, RetentionLimits> policies, String name) {
+  public static AppliedPolicy of(
+      Policies<?, RetentionLimits> policies, CorrectionLocks corrections, String name) {
     PolicyRule<RetentionLimits> rule = policies.rule(name);
     String lock = policies.lock(name);
     return new AppliedPolicy(
         policy(name, rule, lock == null),
         rule == null ? null : rule.name(),
         lock,
-        rule != null && policies.isConflict(rule.name()));
+        rule != null && policies.isConflict(rule.name()),
+        corrections.lock(name));
   }
 
   static StreamPolicy policy(
@@ -50,6 +57,10 @@ public record AppliedPolicy(
 
   public boolean hasOwnLock() {
     return name().equals(lockFrom);
+  }
+
+  public boolean hasOwnCorrectionLock() {
+    return name().equals(correctionLock);
   }
 
   /** Whether its own policy is to have no limits. */

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * A change of the policy of a stream or a pattern.
  *
  * @param patch gets the policy that applies now, so whatever it leaves alone stays as it is
+ * @param correctable null leaves it unchanged
  */
-public record PolicyChange(String name, Limits limits, UnaryOperator<StreamPolicy> patch) {
+public record PolicyChange(
+    String name, Limits limits, UnaryOperator<StreamPolicy> patch, @Nullable Boolean correctable) {
   /** Whose limits apply afterwards. */
   public enum Limits {
     UNCHANGED,
@@ -21,6 +23,11 @@ public record PolicyChange(String name, Limits limits, UnaryOperator<StreamPolic
     PINNED,
     /** Those of the patterns. */
     INHERITED
+  }
+
+  /** A change that neither forbids nor allows corrections. */
+  public PolicyChange(String name, Limits limits, UnaryOperator<StreamPolicy> patch) {
+    this(name, limits, patch, null);
   }
 
   /** Drops the limits of a stream or a pattern. */

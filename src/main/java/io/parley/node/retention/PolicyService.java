@@ -72,14 +72,19 @@ public final class PolicyService {
     return CellKinds.policies(store::named, name);
   }
 
+  public CorrectionLocks correctionLocks() {
+    return CorrectionLocks.read(store::named);
+  }
+
   /** For a valid stream or pattern. */
   public AppliedPolicy of(String name) {
-    return AppliedPolicy.of(around(name), name);
+    return AppliedPolicy.of(around(name), correctionLocks(), name);
   }
 
   /** The same, including staged writes. */
   public static AppliedPolicy of(WriteBatch batch, String name) {
-    return AppliedPolicy.of(CellKinds.policies(batch::named, name), name);
+    return AppliedPolicy.of(
+        CellKinds.policies(batch::named, name), CorrectionLocks.read(batch::named), name);
   }
 
   /** The pattern that would lower a stream's limits if it had none of its own. */
@@ -262,6 +267,9 @@ public final class PolicyService {
 
   private static void stage(WriteBatch batch, PolicyChange change, AppliedPolicy present) {
     String name = change.name();
+    if (change.correctable() != null) {
+      CorrectionLocks.stage(batch, name, !change.correctable());
+    }
     StreamPolicy next = change.patch().apply(present.policy());
     boolean erasable = next.erasable();
     if (erasable && !present.policy().erasable()) {

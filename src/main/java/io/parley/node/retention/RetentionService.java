@@ -27,6 +27,7 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -55,11 +56,18 @@ public final class RetentionService {
   private final StoredHeaders headers;
   private final EqualCopies copies;
   private final ExpiredRows rows;
+  private final EventCorrections corrections;
   private final DroppedBodies dropped = new DroppedBodies();
   private volatile Function<Entry, Consumer<WriteBatch>> describer = entry -> batch -> {};
 
   /** {@code time} gives the node's time in microseconds. */
-  public RetentionService(Writes writer, Store store, WholeLog whole, LongSupplier time) {
+  public RetentionService(
+      Writes writer,
+      Store store,
+      WholeLog whole,
+      EventCorrections.Finder finder,
+      LongSupplier time) {
+    this.corrections = new EventCorrections(store, finder);
     this.writer = writer;
     this.store = store;
     this.whole = whole;
@@ -87,7 +95,7 @@ public final class RetentionService {
     return policies;
   }
 
-  /** An entry and its equal copies, as they were read before their erasure. */
+  /** An entry, its equal copies and its corrections, as they were read before their erasure. */
   public static final class Target {
     private final List<Found> found;
     private final Supplier<Found> missing;
@@ -117,24 +125,33 @@ public final class RetentionService {
   }
 
   /**
-   * Finds an entry and its equal copies. This call may read the archive.
+   * Finds an entry, its equal copies and its corrections. This call may read the archive.
    *
    * @param absent the refusal if the log does not have the entry
    */
   public Target target(
       Origin origin, long sequence, Function<ReplicaState, RuntimeException> absent) {
-    return target(origin, sequence, absent, this::withCopies);
+    return target(origin, sequence, absent, this::withCorrections);
   }
 
   /** The same, for an entry that this node has had. */
   public Target target(EntryRef entry) {
+    return target(entry, this::withCorrections);
+  }
+
+  /**
+   * The same, for an entry that mentions an erased key. Its replacements stay, because they may be
+   * events of somebody else. Those that mention the key too are found by themselves.
+   *
+   * @param voided whether a correction has voided it
+   */
+  public Target mention(EntryRef entry, boolean voided) {
+    return target(entry, voided ? this::withVoids : this::withCopies);
+  }
+
+  private Target target(EntryRef entry, Function<Entry, List<Found>> read) {
     return new Target(
-        whole
-            .index()
-            .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
-            .stream()
-            .flatMap(header -> withCopies(header).stream())
-            .toList(),
+        header(entry).stream().flatMap(header -> read.apply(header).stream()).toList(),
         () -> {
           throw new ReplicationException("An entry was cut during its erasure; try again");
         });
@@ -158,8 +175,35 @@ public final class RetentionService {
         });
   }
 
+  private Optional<Entry> header(EntryRef entry) {
+    return whole
+        .index()
+        .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
+        .stream()
+        .findFirst();
+  }
+
   private Found alone(Entry header) {
     return new Found(header, describer.apply(header));
+  }
+
+  private List<Found> withCorrections(Entry header) {
+    return Stream.concat(
+            withCopies(header).stream(), corrections.of(header, true).stream().map(this::alone))
+        .toList();
+  }
+
+  private List<Found> withVoids(Entry header) {
+    Stream<Found> events =
+        withCopies(header).stream()
+            .map(
+                one ->
+                    new Found(
+                        one.header(),
+                        one.notes()
+                            .andThen(
+                                batch -> EventCorrections.keepReplacements(batch, one.header()))));
+    return Stream.concat(events, corrections.of(header, false).stream().map(this::alone)).toList();
   }
 
   private List<Found> withCopies(Entry header) {
@@ -228,7 +272,7 @@ public final class RetentionService {
         });
   }
 
-  /** The copies are in the entry's stream, so only the first can be refused. */
+  /** The others are in the entry's stream, so only the first can be refused. */
   private Erasures.Result erase(
       WriteBatch batch, Target target, String reason, @Nullable String by) {
     List<Found> all = target.found.isEmpty() ? List.of(target.missing.get()) : target.found;
@@ -262,7 +306,8 @@ public final class RetentionService {
 
   /**
    * Erases the equal copies that have arrived since an entry's erasure, and those that had expired
-   * before it. It may read the archive and the tables, and waits for its commit.
+   * before it, and likewise its corrections. It may read the archive and the tables, and waits for
+   * its commit.
    *
    * @param stable the writes that were stable before this call
    * @return whether no such copy is left, nor can come
@@ -270,15 +315,21 @@ public final class RetentionService {
   public boolean eraseLateCopies(ErasureCell erasure, VersionVector stable) {
     EntryRef entry = erasure.entry();
     EqualCopies.Trace trace = entry == null ? null : copies.stored(entry).orElse(null);
-    if (entry == null || trace == null) {
+    if (entry == null || erasure.scope() != null) {
       return true;
+    }
+    boolean allArrived = erasure.version() <= stable.get(erasure.origin());
+    if (allArrived && !eraseLateCorrections(erasure, entry)) {
+      return false;
+    }
+    if (trace == null) {
+      return allArrived;
     }
     long time = erasure.absence().time();
     List<Found> late = copies.of(trace, time).stream().map(this::traced).toList();
     // The tables come second, because a copy may expire meanwhile.
     boolean last =
-        erasure.version() <= stable.get(erasure.origin())
-            && rows.erase(List.of(trace.query(time)), erasure.reason(), erasure.by(), time);
+        allArrived && rows.erase(List.of(trace.query(time)), erasure.reason(), erasure.by(), time);
     if (late.isEmpty() && !last) {
       return false;
     }
@@ -293,6 +344,31 @@ public final class RetentionService {
               }
               return last;
             });
+    return submit(write);
+  }
+
+  /** Returns whether none is left. */
+  private boolean eraseLateCorrections(ErasureCell erasure, EntryRef entry) {
+    List<Found> late =
+        Stream.of(entry)
+            .filter(ref -> ref.isCoveredBy(writer.state().version()))
+            .flatMap(ref -> header(ref).stream())
+            .filter(erasure::coversHeader)
+            .flatMap(header -> corrections.late(header, erasure.absence().time()).stream())
+            .map(this::alone)
+            .toList();
+    return late.isEmpty()
+        || submit(
+            writing(
+                batch -> {
+                  late.forEach(
+                      one -> EqualCopies.eraseLate(batch, one.header(), one.notes(), erasure));
+                  errors.removeErased(batch);
+                  return true;
+                }));
+  }
+
+  private boolean submit(Write<Boolean> write) {
     try {
       return writer.submit(write.operation(), write.bytes()).join();
     } catch (CompletionException e) {

@@ -1,6 +1,7 @@
 package io.parley.node.state;
 
 import io.parley.replica.Changes;
+import io.parley.replica.internal.Corrections;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What became of the entries that callers sent to this node since its start. Thread-safe. */
@@ -8,11 +9,22 @@ public final class AppendCounts {
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicLong duplicates = new AtomicLong();
   private final AtomicLong conflicts = new AtomicLong();
+  private final AtomicLong corrections = new AtomicLong();
 
   /** Counts this node's own entries in a commit. */
   public void committed(Changes changes) {
     accepted.addAndGet(
         changes.entries().stream().filter(e -> e.origin().equals(changes.current())).count());
+    corrections.addAndGet(
+        changes.entries().stream()
+            .filter(e -> e.origin().equals(changes.current()) && e.attributes().from() == null)
+            .filter(e -> Corrections.isCorrection(e.mediaType(), e.attributes().writer()))
+            .count());
+  }
+
+  /** Corrections that were made here, and not copied from another cluster. */
+  public long corrections() {
+    return corrections.get();
   }
 
   void addIfDuplicate(Appended result) {

@@ -11,8 +11,11 @@ import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
+import io.parley.replica.Absence;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
@@ -164,7 +167,8 @@ public final class EventLog {
     List<Optional<Appended>> known = new ArrayList<>();
     long bytes = 0;
     for (NewEntry entry : entries) {
-      Optional<Appended> first = deduplicator.find(batch, entry).map(found -> result(entry, found));
+      Optional<Appended> first =
+          deduplicator.find(batch, entry).map(found -> result(batch, entry, found));
       known.add(first);
       bytes += first.isEmpty() ? weight(entry) : 0;
     }
@@ -249,7 +253,7 @@ public final class EventLog {
 
   /** The entry may still repeat an earlier one of the same request. */
   private Appended stageOne(WriteBatch batch, NewEntry entry) {
-    return result(entry, stageUnlessKnown(batch, entry));
+    return result(batch, entry, stageUnlessKnown(batch, entry));
   }
 
   private Deduplicator.Result stageUnlessKnown(WriteBatch batch, NewEntry entry) {
@@ -264,9 +268,32 @@ public final class EventLog {
     }
   }
 
-  private Appended result(NewEntry entry, Deduplicator.Result result) {
+  /** An archived or cut entry does not show its erasure, so the records must be asked. */
+  private static boolean isErased(WriteBatch batch, NewEntry repeat, Entry first) {
+    if (first.hasBody()) {
+      return false;
+    }
+    Absence absence = first.absence();
+    if (absence != null && !first.isArchived()) {
+      return absence.cause() == Absence.Cause.ERASED;
+    }
+    String key = repeat.attributes().key();
+    return batch.named(ErasureCell.KIND, EntryRef.of(first).toString()).stream()
+            .anyMatch(one -> one.scope() == null)
+        || (key != null
+            && batch
+                .named(ErasureCell.KIND, ErasureCell.nameOf(first.header().partition()))
+                .stream()
+                .anyMatch(
+                    one ->
+                        one.target().equals(ErasureCell.hashOf(key)) && one.coversHeader(first)));
+  }
+
+  private Appended result(WriteBatch batch, NewEntry entry, Deduplicator.Result result) {
     if (result.status() != Deduplicator.Status.CONFLICT) {
-      return Appended.of(result.entry(), result.status() == Deduplicator.Status.DUPLICATE);
+      boolean duplicate = result.status() == Deduplicator.Status.DUPLICATE;
+      return Appended.of(
+          result.entry(), duplicate, duplicate && isErased(batch, entry, result.entry()));
     }
     counts.addConflict();
     // The caller may have no right to the other entry, so the message says nothing about it.

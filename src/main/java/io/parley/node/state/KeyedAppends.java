@@ -16,6 +16,8 @@ import java.util.stream.LongStream;
 
 /** How an append's request and results are stored under an idempotency key. */
 final class KeyedAppends {
+  private static final String ERASED = "erased";
+
   private KeyedAppends() {}
 
   /** Hashes a request, except for its writer. Plain entries hash as in earlier releases. */
@@ -80,7 +82,8 @@ final class KeyedAppends {
   }
 
   private static String line(Appended one) {
-    return one.sequence() + " " + one.timestamp() + " " + one.duplicate() + " " + one.origin();
+    String status = one.erased() ? ERASED : Boolean.toString(one.duplicate());
+    return one.sequence() + " " + one.timestamp() + " " + status + " " + one.origin();
   }
 
   private static Appended parse(String line) {
@@ -89,6 +92,7 @@ final class KeyedAppends {
         Origin.parse(fields[3]),
         Long.parseLong(fields[0]),
         Long.parseLong(fields[1]),
-        Boolean.parseBoolean(fields[2]));
+        !fields[2].equals("false"),
+        fields[2].equals(ERASED));
   }
 }

@@ -112,6 +112,6 @@ public final class WholeLog {
       resolved.add(entry);
       left -= entry.hasBody() ? entry.header().size() : 0;
     }
-    return new LogPage(resolved, page.more());
+    return new LogPage(resolved, page.more(), page.passed());
   }
 }

@@ -102,6 +102,11 @@ public final class ViewReader {
     return page(selection, Match.of(List.of(Keys.LISTED)), false, row -> true, after, limit);
   }
 
+  /** The rows of corrections and those that they have voided, newest first. */
+  public ResultPage<ViewRow> revised(@Nullable String after, int limit) {
+    return page(Selection.ALL, Match.of(List.of(Keys.REVISED)), false, row -> true, after, limit);
+  }
+
   /**
    * Counts the rejected entries and conflicts that totals may lack. Only streams and times select
    * them, and a rejected entry without a readable time may be of any time. If there are too many to

@@ -79,7 +79,8 @@ class ArchivedReadsTest {
   private JsonObject lag(VersionVector cursor, EntryFilter filter) {
     return parse(
             FeedPages.lag(
-                node.data,
+                node.data.wholeLog(),
+                node.data.feed(),
                 cursor,
                 filter,
                 () ->
@@ -108,7 +109,7 @@ class ArchivedReadsTest {
                     Rights.ALL,
                     "g",
                     "m",
-                    new PollPages.Query("100", null),
+                    new PollPages.Query("100", null, null),
                     GroupFields.body(bytes(body)))))
         .asJsonObject();
   }

@@ -198,7 +198,7 @@ class PrunedReadsTest {
             Rights.ALL,
             "g",
             "m",
-            new PollPages.Query(null, null),
+            new PollPages.Query(null, null, null),
             GroupFields.body(bytes(body)));
     return parse(PollPages.read(poll)).asJsonObject();
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes that a server shares with the in-memory cluster. JSON has single quotes. */
 class CorrectionRoutesTest {
@@ -108,6 +109,7 @@ class CorrectionRoutesTest {
     assertEquals("unchanged replaced", outcome(again));
     assertEquals(place(replaced), place(again));
     assertEquals("typo", again.getString("reason"));
+    assertEquals(place(replaced), place(again.getJsonObject("replaces")));
 
     assertEquals("voided replaced", outcome(correct(201, place(replaced))));
     assertEquals("10.00", total());
@@ -207,5 +209,92 @@ class CorrectionRoutesTest {
     assertEquals(0, get("log/lag?after=" + cursor).getInt("entries"));
     assertEquals(2, items(get("log/feed")).size());
     assertFalse(get("log/feed?after=" + cursor).getBoolean("more"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log/feed", "log/entries", "log/latest"})
+  void aReaderGetsCorrectionsOnlyOnRequest(String path) {
+    correct(201, "'id':'1','json':{'n':1}");
+    correct(201, "'id':'1'");
+    assertEquals(
+        2,
+        items(get(path + "?limit=2")).stream()
+            .filter(one -> !one.containsKey("correction"))
+            .count());
+    List<JsonObject> all = items(get(path + "?corrections=true"));
+    assertEquals(2, all.stream().filter(one -> one.containsKey("correction")).count());
+    assertFalse(all.stream().anyMatch(one -> one.containsKey("conflict")));
+    is(400, call("GET", path + "?corrections=yes", ""));
+  }
+
+  @Test
+  void aGroupGetsCorrectionsOnlyOnRequest() {
+    is(201, call("PUT", "groups/g", "{'streams':['sales'],'partitions':1}"));
+    assertTrue(call("PUT", "groups/g/members/m", "{}").statusCode() < 300);
+    correct(201, "'id':'1'");
+    String poll = "groups/g/members/m/poll";
+    assertEquals(2, items(is(200, call("POST", poll, ""))).size());
+    assertEquals(3, items(is(200, call("POST", poll + "?corrections=true", ""))).size());
+    assertEquals(
+        2,
+        nodes
+            .node("n1")
+            .data()
+            .groupLag()
+            .of(nodes.node("n1").data().groups().get("g"))
+            .total()
+            .entries());
+  }
+
+  @Test
+  void theListShowsWhoChangedWhatNewestFirst() {
+    JsonObject replaced = correct(201, "'id':'1','json':{'n':19.00}");
+    append("'json':{'n':5}");
+    JsonObject voided = correct(201, "'source':'till','sourceSequence':1");
+    JsonObject page = get("streams/*/corrections?limit=1");
+    assertEquals(place(voided), place(items(page).get(0)));
+    JsonObject item = items(get(PATH + "?limit=1&after=" + page.getString("next"))).get(0);
+    assertEquals(place(replaced), place(item));
+    assertEquals("{\"n\":19.00}", item.get("json").toString());
+    assertEquals(place(first), place(item.getJsonObject("correction").getJsonObject("corrects")));
+    assertEquals(List.of(item), items(get(PATH + "?key=acme")));
+    assertEquals(List.of(), items(get("streams/other/corrections")));
+  }
+
+  @Test
+  void aPolicyForbidsCorrectionsUntilItIsLifted() {
+    assertFalse(
+        is(200, call("PATCH", "streams/*", "{'correctable':false}")).getBoolean("correctable"));
+    assertFalse(get("streams/sales").getBoolean("correctable"));
+    assertEquals(1, get("streams").getJsonArray("policies").size());
+    correct(403, "'id':'1'");
+    assertEquals(
+        List.of("unchanged original", "refused original"),
+        outcomes(
+            lines(
+                "?dryRun=true",
+                "{'id':'1','reason':'a','json':{'n':91.00}}",
+                "{'id':'1','reason':'a'}")));
+    is(409, call("PATCH", "streams/sales", "{'correctable':true}"));
+    is(200, call("PATCH", "streams/*", "{'correctable':true}"));
+    assertFalse(get("streams/sales").containsKey("correctable"));
+    correct(201, "'id':'1'");
+  }
+
+  @Test
+  void aRepeatOfAnErasedEntrySaysSo() {
+    String sale = "'id':'1','entryKey':'acme','json':{'n':91.00}";
+    String events =
+        "[{'specversion':'1.0','id':'e','source':'s','type':'t','partitionkey':'acme'}]";
+    String[] headers = {"Content-Type", "application/cloudevents-batch+json"};
+    is(201, call("POST", "streams/sales/events", events, headers));
+    assertFalse(append(sale).containsKey("erased"));
+    is(200, call("POST", "log/erasures", "{'key':'acme','reason':'asked'}"));
+    for (int i = 0; i < 2; i++) {
+      JsonObject repeat = append(sale + ",'key':'retry'");
+      assertTrue(repeat.getBoolean("duplicate") && repeat.getBoolean("erased"));
+    }
+    assertEquals(
+        1, is(200, call("POST", "streams/sales/events", events, headers)).getInt("erased"));
   }
 }

@@ -80,6 +80,34 @@ class StreamAppendIT extends ApiTest {
   }
 
   @Test
+  void anEventIsCorrectedListedAndErased() {
+    String corrections = "/streams/" + name + "/corrections";
+    JsonObject event = api.post(path, JSON, "91", ID, "a").is(201).json();
+    String replace = "{\"id\":\"a\",\"reason\":\"typo\",\"json\":19.00}";
+    Answer dryRun =
+        api.post(corrections + "?dryRun=true", "application/x-ndjson", replace + "\n" + replace);
+    assertEquals(List.of("replaced", "unchanged"), texts(dryRun.is(200).json(), "outcome"));
+    Answer replaced = api.post(corrections, JSON, replace, "Parley-Nodes", "1").is(201);
+    assertEquals(read("/status").getString("node"), replaced.header("Parley-Nodes"));
+    assertEquals("typo", api.post(corrections, JSON, replace).is(200).json().getString("reason"));
+    assertNull(
+        fault(api.post(corrections, JSON, replace.replace("\"a\"", "\"b\"")), 404, "unknown-name"));
+    assertEquals("19.00", items(read(corrections)).get(0).get("json").toString());
+    for (String list : List.of("/log/feed", "/log/entries", "/log/latest")) {
+      assertEquals(1, items(read(list + "?stream=" + name)).size(), list);
+      assertEquals(2, items(read(list + "?corrections=true&stream=" + name)).size(), list);
+    }
+    assertTrue(api.get("/metrics").is(200).text().contains("parley_corrections_total "));
+
+    api.delete(
+            "/log/entries/%s/%s/payload?reason=asked"
+                .formatted(event.getString("origin"), event.get("sequence")))
+        .is(200);
+    assertTrue(items(read(corrections)).get(0).containsKey("erased"));
+    assertTrue(api.post(path, JSON, "91", ID, "a").is(200).json().getBoolean("erased"));
+  }
+
+  @Test
   void concurrentRetriesMakeOneEntryAndAnIdempotencyKeyKeepsItsResponse() {
     long before = entries();
     someAtOnce(

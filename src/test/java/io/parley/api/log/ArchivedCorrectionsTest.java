@@ -1,0 +1,108 @@
+package io.parley.api.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.access.Caller;
+import io.parley.access.Role;
+import io.parley.api.correction.CorrectionWrites;
+import io.parley.archive.MemoryObjects;
+import io.parley.node.state.Appended;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Corrections of events that have moved to the archive. JSON has single quotes. */
+class ArchivedCorrectionsTest {
+  private static final Caller ANN = new Caller("ann", Set.of(Role.CORRECTOR), () -> true);
+
+  private final ArchivingNode node = new ArchivingNode("a", new MemoryObjects());
+
+  private Appended append(String id, String key) {
+    EntryAttributes attributes = new EntryAttributes(key, Identity.of(id), null);
+    NewEntry entry = new NewEntry("s", "application/json", "7".getBytes(UTF_8), attributes);
+    return node.data.log().append(List.of(entry), null).toCompletableFuture().join().get(0);
+  }
+
+  private void archive(boolean forgetIds) {
+    node.append("s", 1000);
+    node.patch("{'archive':{'entries':1}}", null);
+    node.run(60);
+    assertTrue(node.store.firstSequence(node.state().current()) > 0);
+    if (forgetIds) {
+      node.skip(ArchivingNode.ID_RETENTION.multipliedBy(2));
+      node.run(120);
+    }
+  }
+
+  private JsonObject send(boolean dryRun, String fields) {
+    byte[] body = "{'reason':'typo',%s}".formatted(fields).replace('\'', '"').getBytes(UTF_8);
+    return new CorrectionWrites(node.data, ANN, "s", "application/json", dryRun)
+        .write(body, null)
+        .toCompletableFuture()
+        .join()
+        .get()
+        .build();
+  }
+
+  private String correct(String fields) {
+    JsonObject result = send(false, fields);
+    return result.getString("outcome") + " " + result.getString("was");
+  }
+
+  private void erase(Appended entry) {
+    String sequence = Long.toString(entry.sequence());
+    node.commit(node.erasures().eraseEntry(entry.origin().toString(), sequence, "asked", null));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theEventAndItsCurrentCorrectionAreFound(boolean forgetIds) {
+    append("1", null);
+    Appended second = append("2", null);
+    correct("'id':'2','json':8");
+    archive(forgetIds);
+    assertEquals(
+        forgetIds ? "unknown" : "unchanged", send(true, "'id':'1','json':7").getString("outcome"));
+    assertEquals("unchanged original", correct("'id':'1','json':7"));
+    assertEquals("voided original", correct("'id':'1'"));
+    assertEquals("unchanged voided", correct("'id':'1'"));
+    assertEquals("unchanged replaced", correct("'id':'2','json':8"));
+    String place = "'origin':'%s','sequence':%d".formatted(second.origin(), second.sequence());
+    assertEquals("replaced replaced", correct(place + ",'json':7"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasureTakesAnArchivedCorrection(boolean forgetIds) {
+    Appended event = append("1", null);
+    long correction = send(false, "'id':'1','json':8").getInt("sequence");
+    archive(forgetIds);
+    erase(event);
+    WholeLog log = node.data.wholeLog();
+    assertFalse(log.resolve(log.cutHeader(event.origin(), correction).orElseThrow()).hasBody());
+  }
+
+  @Test
+  void aRepeatOfAnErasedEntrySaysSoAlthoughThatIsCut() {
+    Appended first = append("1", null);
+    append("2", "bob");
+    append("3", "acme");
+    archive(false);
+    erase(first);
+    node.turn(node.data.retention().erasingKey("bob", null, "asked", null).operation());
+    assertTrue(append("1", null).erased());
+    assertTrue(append("2", "bob").erased());
+    Appended kept = append("3", "acme");
+    assertTrue(kept.duplicate() && !kept.erased());
+  }
+}
