@@ -235,15 +235,7 @@ class CorrectionRoutesTest {
     String poll = "groups/g/members/m/poll";
     assertEquals(2, items(is(200, call("POST", poll, ""))).size());
     assertEquals(3, items(is(200, call("POST", poll + "?corrections=true", ""))).size());
-    assertEquals(
-        2,
-        nodes
-            .node("n1")
-            .data()
-            .groupLag()
-            .of(nodes.node("n1").data().groups().get("g"))
-            .total()
-            .entries());
+    assertEquals(2, get("groups/g").getJsonObject("lag").getInt("entries"));
   }
 
   @Test
