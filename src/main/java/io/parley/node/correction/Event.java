@@ -79,6 +79,11 @@ record Event(List<Version> copies, List<Version> corrections) {
     return all().map(Version::mediaType).filter(Objects::nonNull).findFirst().orElse(null);
   }
 
+  /** Null for an event of this cluster. */
+  @Nullable String site() {
+    return all().map(Version::site).filter(Objects::nonNull).findFirst().orElse(null);
+  }
+
   /** The identities under which further corrections of it may be stored. */
   Set<Hash> correctionIdentities() {
     Set<Hash> identities = new HashSet<>();

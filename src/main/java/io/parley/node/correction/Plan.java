@@ -159,7 +159,8 @@ record Plan(
                 CorrectionBody.Place.of(current.header()),
                 value == null
                     ? null
-                    : new CorrectionBody.Replacement(value.mediaType(), value.bytes())));
+                    : new CorrectionBody.Replacement(value.mediaType(), value.bytes()),
+                event.site()));
   }
 
   private void requireCorrectable(Event event, NewEntry correction) {

@@ -11,6 +11,7 @@ import io.parley.retention.internal.Originals;
 import io.parley.view.Correction;
 import io.parley.view.CorrectionBody;
 import io.parley.view.CorrectionBody.Place;
+import io.parley.view.EntryReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * a thousand large ones.
  *
  * @param event describes the event, as its corrections do
+ * @param site where the event was appended; null for this cluster, or if it is not known
  * @param mediaType of the event or the replacement; null if it is not known
  * @param content a hash of that payload; null if there is none
  * @param corrects the event's own entry
@@ -32,6 +34,7 @@ record Version(
     boolean isCorrection,
     Correction event,
     State state,
+    @Nullable String site,
     @Nullable String key,
     @Nullable String mediaType,
     @Nullable Hash content,
@@ -53,6 +56,7 @@ record Version(
           false,
           Correction.of(entry, window),
           entry.hasBody() ? State.ORIGINAL : gone(entry),
+          EntryReader.site(entry),
           entry.attributes().key(),
           entry.mediaType(),
           entry.hasBody() ? Hash.sha256(entry.payload()) : null,
@@ -68,6 +72,7 @@ record Version(
         true,
         correction,
         entry.hasBody() ? whole : gone(entry),
+        EntryReader.site(entry),
         entry.attributes().key(),
         payload == null ? null : payload.mediaType(),
         payload == null ? null : Hash.sha256(payload.payload()),

@@ -39,8 +39,8 @@ public final class NodeErasures {
    * What it needs from the rest of the node.
    *
    * @param views whether no view has a row that an erasure covers
-   * @param repeats erases an entry's late copies, given the stable writes, and says whether it is
-   *     done
+   * @param repeats erases an entry's late copies and corrections, given the stable writes, and says
+   *     whether it is done
    * @param postgres whether the database's files need {@code wipe.sql}
    * @param minNodes the number of nodes to assume while no peer is known
    */
@@ -108,7 +108,7 @@ public final class NodeErasures {
                 one -> parts.store().erasable(one, 1).isEmpty()),
             ErasureStep.each(
                 "repeats",
-                "The node waits for equal copies of an erased entry that other nodes may have.",
+                "The node waits for equal copies and corrections of an erased entry that other nodes may have.",
                 one -> parts.repeats().test(one, stable)),
             errors,
             ErasureStep.until("views", "The node is removing the rows of views.", parts.views()),

@@ -36,7 +36,7 @@ class ArchivedCorrectionsTest {
   private void archive(boolean forgetIds) {
     node.append("s", 1000);
     node.patch("{'archive':{'entries':1}}", null);
-    node.run(60);
+    node.run(130);
     assertTrue(node.store.firstSequence(node.state().current()) > 0);
     if (forgetIds) {
       node.skip(ArchivingNode.ID_RETENTION.multipliedBy(2));

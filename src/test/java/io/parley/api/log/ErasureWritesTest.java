@@ -12,8 +12,10 @@ import io.parley.local.LocalNetwork;
 import io.parley.local.MemoryTiles;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.ViewNode;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.NamedCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
@@ -139,8 +141,8 @@ class ErasureWritesTest {
     assertTrue(b.data.retention().eraseLateCopies(erasure, b.state().version()));
     network.settle();
     assertEquals(List.of("2"), payloads(a));
-    assertTrue(
-        a.data.retention().eraseLateCopies(erasure, VersionVector.EMPTY), "no trace is left");
+    NamedCell trace = a.store.named(CellKinds.records().kind(), "trace/" + erasure.entry()).get(0);
+    assertEquals(0, CellKinds.records().value(trace).length, "no trace is left");
   }
 
   @Test

@@ -71,8 +71,13 @@ class RepeatsTest {
   }
 
   private static void assertKnown(ArchivingNode at, Identity identity, Appended first) {
+    assertKnown(at, identity, first, false);
+  }
+
+  private static void assertKnown(
+      ArchivingNode at, Identity identity, Appended first, boolean erased) {
     assertEquals(
-        new Appended(first.origin(), first.sequence(), first.timestamp(), true),
+        new Appended(first.origin(), first.sequence(), first.timestamp(), true, erased),
         append(at, sale(identity, "tea")));
     assertConflict(at, sale(identity, "coffee"));
     assertConflict(at, sale(identity, "bob", "text/plain", "tea"));
@@ -102,7 +107,7 @@ class RepeatsTest {
     node.turn(batch -> Erasures.key(batch, node.store, "ann", null, "request", "root"));
     node.run(10);
     for (ArchivingNode at : List.of(node, node.join())) {
-      assertKnown(at, NUMBER, number);
+      assertKnown(at, NUMBER, number, true);
       assertEquals(1, at.data.streams().progress("till").highWater());
     }
   }

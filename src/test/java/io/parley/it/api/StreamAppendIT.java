@@ -99,8 +99,11 @@ class StreamAppendIT extends ApiTest {
     }
     assertTrue(api.get("/metrics").is(200).text().contains("parley_corrections_total "));
 
-    api.call("DELETE", "/log/entries/%s/%s/payload?reason=asked"
-                .formatted(event.getString("origin"), event.get("sequence")), null)
+    api.call(
+            "DELETE",
+            "/log/entries/%s/%s/payload?reason=asked"
+                .formatted(event.getString("origin"), event.get("sequence")),
+            null)
         .is(200);
     assertTrue(items(read(corrections)).get(0).containsKey("erased"));
     assertTrue(api.post(path, JSON, "91", ID, "a").is(200).json().getBoolean("erased"));

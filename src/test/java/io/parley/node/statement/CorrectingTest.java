@@ -137,8 +137,10 @@ class CorrectingTest extends SalesFixture {
 
   @Test
   void aConflictIsSettledEvenByTheContentThatCounts() {
+    StatementNode b = join("b");
     sale("1", "2027-01-05", 7);
-    sale("1", "2027-01-05", 8);
+    sale(b, "use.a", "acme", "1", "2027-01-05", 8);
+    pass(Duration.ZERO);
     assertEquals("replaced original", correct("'id':'1'" + payload("acme", 7)));
     assertEquals("unchanged replaced", correct("'id':'1'" + payload("acme", 7)));
     assertEquals("8", total(a));
