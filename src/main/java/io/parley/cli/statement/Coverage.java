@@ -5,8 +5,10 @@ import io.parley.cli.support.Units;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
+import io.parley.statement.Heading;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
+import io.parley.view.Correction;
 import io.parley.view.index.ViewRow;
 import io.parley.view.rows.Key;
 import java.util.EnumMap;
@@ -31,6 +33,8 @@ final class Coverage {
   private final Map<Key, Integer> goneIdentities = new HashMap<>();
   private long billable;
   private long billableUnseen;
+  private long creditable;
+  private long newCorrections;
 
   /**
    * @param earlier the period's statements before it
@@ -52,18 +56,37 @@ final class Coverage {
     return row.ref().isCoveredBy(upTo);
   }
 
+  boolean isVoided(ViewRow row) {
+    return row.isVoidedAt(upTo);
+  }
+
+  /** Whether an earlier statement of the period has read an entry. */
+  boolean isEarlier(ViewRow row) {
+    return row.ref().isCoveredBy(base);
+  }
+
+  /** Whether this is the first statement of the period to read an entry. */
+  boolean isNew(ViewRow row) {
+    return covers(row) && !isEarlier(row);
+  }
+
   /** The root vouches for a size, but a version decides what is billed. They must agree. */
   void header(Entry entry) {
     Summary.Log log = read.get(entry.origin());
     if (log != null && (entry.sequence() < log.size()) != (entry.version() <= log.version())) {
       misplaced.add(entry.origin());
     }
+    if (Correction.in(entry).isPresent()
+        && summary.heading().definition().filter().matchesStream(entry.stream())
+        && isNew(ViewRow.ofCorrection(entry))) {
+      newCorrections++;
+    }
   }
 
   /** Counts an entry of which nobody can tell any more whether the statement should bill it. */
   void unknown(ViewRow row, Gap why) {
     long time = row.stamp().timestamp();
-    if (!covers(row) || row.ref().isCoveredBy(base) || isBeforePeriod(time)) {
+    if (!isNew(row) || isBeforePeriod(time)) {
       return;
     }
     gaps.merge(why, 1L, Long::sum);
@@ -75,6 +98,14 @@ final class Coverage {
       if (identity != null) {
         goneIdentities.merge(identity, 1, Integer::sum);
       }
+    }
+  }
+
+  /** Counts an earlier entry of which nobody can tell whether the statement should credit it. */
+  void unknownCredit(ViewRow row, Gap why) {
+    if (isEarlier(row) && !isBeforePeriod(row.stamp().timestamp())) {
+      gaps.merge(why, 1L, Long::sum);
+      creditable++;
     }
   }
 
@@ -99,6 +130,20 @@ final class Coverage {
     return unseen;
   }
 
+  /** Whether it has read an entry that has no header here, and that may be later than a row. */
+  boolean hasUnseenAfter(ViewRow row, LoggedRows rows) {
+    for (Summary.Log log : summary.logs()) {
+      Cut cut = rows.cut(log.origin());
+      if (signedSize(log.origin()) < log.size()
+          || (cut.size() > 0
+              && !log.origin().equals(row.stamp().origin())
+              && cut.latest() > row.stamp().timestamp())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Call it once, after all rows. */
   void check(LoggedStatements statements, LoggedRows rows, Findings findings) {
     for (Summary.Log log : summary.logs()) {
@@ -109,6 +154,7 @@ final class Coverage {
       }
       countUnseen(log, rows.cut(log.origin()), findings);
     }
+    countUnseenCredits(rows, findings);
     misplaced.forEach(
         origin ->
             findings.differs(
@@ -152,6 +198,32 @@ final class Coverage {
           "it has read %s of log %s, but the source has a signed head for only %s"
               .formatted(Units.entries(log.size()), log.origin(), Units.number(signed)));
     }
+  }
+
+  /** Each new correction may void an entry of an earlier statement that has no header here. */
+  private void countUnseenCredits(LoggedRows rows, Findings findings) {
+    long earlier = 0;
+    for (Summary.Log log : readBefore.values()) {
+      Cut cut = rows.cut(log.origin());
+      earlier += isBeforePeriod(cut.latest()) ? 0 : Math.min(log.size(), cut.size());
+      earlier += Math.max(0, log.size() - signedSize(log.origin()));
+    }
+    long corrections = newCorrections;
+    if (summary.heading().rules() >= Heading.CORRECTION_RULES) {
+      corrections += gaps.getOrDefault(Gap.CUT, 0L) + gaps.getOrDefault(Gap.UNSIGNED, 0L);
+    }
+    long possible = Math.min(earlier, corrections);
+    if (possible > 0) {
+      creditable += possible;
+      findings.unchecked(
+          "it may have to credit up to %s of earlier statements that this source lacks"
+              .formatted(Units.entries(possible)));
+    }
+  }
+
+  /** At most so many of the entries that the statement credits could not be checked. */
+  long creditable() {
+    return creditable;
   }
 
   /** At most so many of the entries that the statement bills could not be checked. */

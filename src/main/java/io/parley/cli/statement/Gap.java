@@ -13,7 +13,8 @@ public enum Gap {
   /** An earlier body of its stream is there. */
   NOT_ARCHIVED("not archived yet, or lost from the archive"),
   UNSIGNED("beyond the signed logs of this source"),
-  REPEAT("possibly repeating an entry that is gone");
+  REPEAT("possibly repeating an entry that is gone"),
+  CORRECTION("in a correction whose other entries are gone");
 
   final String text;
 

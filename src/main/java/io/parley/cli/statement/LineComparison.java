@@ -5,6 +5,7 @@ import io.parley.statement.Heading;
 import io.parley.statement.Line;
 import io.parley.statement.Summary;
 import io.parley.view.Measure;
+import io.parley.view.index.Cell;
 import io.parley.view.index.Sums;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -15,6 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,29 +47,18 @@ final class LineComparison {
     this.findings = findings;
   }
 
-  void compare(SortedMap<String, Line> found, Sums total) {
-    List<String> shortfalls = new ArrayList<>();
-    long lacking = 0;
-    for (Map.Entry<String, Line> one : stored.lines.entrySet()) {
-      Line signed = one.getValue();
-      Line line = found.get(one.getKey());
-      long entries = line == null ? 0 : line.entries();
-      if (entries < signed.entries()) {
-        lacking += signed.entries() - entries;
-        shortfalls.add(counts(signed, entries));
-      }
-      if (line != null) {
-        compare(signed, line);
-      } else if (signed.entries() <= 0) {
-        findings.differs(counts(signed, 0));
-      }
-    }
-    if (lacking > coverage.billable()) {
-      shortfalls.forEach(findings::differs);
-    } else if (lacking > 0) {
-      findings.unchecked(
-          "the totals of %s of its keys were not added up again".formatted(shortfalls.size()));
-    }
+  void compare(SortedMap<String, Line> found, Sums billed, Sums credited) {
+    long lacking = compareCounts(Side.BILLED, found);
+    long lackingCredits = compareCounts(Side.CREDITED, found);
+    stored.lines.forEach(
+        (key, signed) -> {
+          Line line = found.get(key);
+          if (line != null) {
+            compare(signed, line);
+          } else if (signed.entries() <= 0 && signed.credited() <= 0) {
+            findings.differs(counts(Side.BILLED, signed, 0));
+          }
+        });
     List<Line> missing =
         found.entrySet().stream()
             .filter(one -> !stored.lines.containsKey(one.getKey()))
@@ -76,9 +69,12 @@ final class LineComparison {
           line ->
               findings.differs(
                   "%s is missing: it has no line, but the log has %s"
-                      .formatted(name(line), Units.entries(line.entries()))));
+                      .formatted(name(line), contents(line))));
     }
-    compareSummary(total, lacking);
+    boolean fits = compareSummary(Side.BILLED, billed.count(), lacking);
+    if (compareSummary(Side.CREDITED, credited.count(), lackingCredits) && fits) {
+      compareSummaryValues(billed, credited);
+    }
     if (!uncheckedValues.isEmpty()) {
       findings.unchecked(
           "%s could not be checked, because entries of earlier statements are gone"
@@ -90,21 +86,56 @@ final class LineComparison {
     return "key " + Values.quoted(line.key());
   }
 
-  private static String counts(Line signed, long found) {
+  private static String contents(Line line) {
+    return Stream.of(Side.values())
+        .filter(side -> side.count(line) > 0)
+        .map(side -> side.text(side.count(line)))
+        .collect(Collectors.joining(" and "));
+  }
+
+  private static String counts(Side side, Line signed, long found) {
     return "%s %s: its line has %s, but the log has %s"
         .formatted(
             name(signed),
-            found == 0 ? "is extra" : "differs",
-            Units.entries(signed.entries()),
+            found == 0 && side == Side.BILLED ? "is extra" : "differs",
+            side.text(side.count(signed)),
             found == 0 ? "none" : Units.number(found));
   }
 
+  /** Returns how many entries of the remaining lines were not found. */
+  private long compareCounts(Side side, SortedMap<String, Line> found) {
+    List<String> shortfalls = new ArrayList<>();
+    long lacking = 0;
+    for (Map.Entry<String, Line> one : stored.lines.entrySet()) {
+      Line signed = one.getValue();
+      Line line = found.get(one.getKey());
+      long count = line == null ? 0 : side.count(line);
+      if (count < side.count(signed)) {
+        lacking += side.count(signed) - count;
+        shortfalls.add(counts(side, signed, count));
+      } else if (count > side.count(signed)) {
+        findings.differs(counts(side, signed, count));
+      }
+    }
+    if (lacking > unchecked(side)) {
+      shortfalls.forEach(findings::differs);
+    } else if (lacking > 0) {
+      findings.unchecked(
+          "the %s of %s of its keys were not added up again"
+              .formatted(side == Side.BILLED ? "totals" : "credits", shortfalls.size()));
+    }
+    return lacking;
+  }
+
+  private long unchecked(Side side) {
+    return side == Side.BILLED ? coverage.billable() : coverage.creditable();
+  }
+
   private void compare(Line signed, Line found) {
-    if (found.entries() > signed.entries()) {
-      findings.differs(counts(signed, found.entries()));
+    if (found.entries() > signed.entries() || found.credited() > signed.credited()) {
       return;
     }
-    boolean whole = found.entries() == signed.entries();
+    boolean whole = found.entries() == signed.entries() && found.credited() == signed.credited();
     boolean same = true;
     for (int i = 0; i < measures.size(); i++) {
       Measure measure = measures.get(i);
@@ -132,19 +163,30 @@ final class LineComparison {
                     got));
       }
     }
-    if (whole
-        && same
-        && (signed.detail() != found.detail() || !groups(signed).equals(groups(found)))) {
-      findings.differs(
-          name(signed) + " differs: its line splits the totals wrongly by stream, site and fields");
+    for (Side side : Side.values()) {
+      if (same && !hasGroupsOf(side, signed, found, whole)) {
+        same = false;
+        findings.differs(
+            "%s differs: its line splits the %s wrongly by stream, site and fields"
+                .formatted(name(signed), side == Side.BILLED ? "totals" : "credits"));
+      }
     }
+  }
+
+  /** Entries that are gone may have made the line less detailed. */
+  private boolean hasGroupsOf(Side side, Line signed, Line found, boolean whole) {
+    if (signed.detail() != found.detail()) {
+      return !whole;
+    }
+    return side.count(signed) != side.count(found)
+        || groups(side, signed).equals(groups(side, found));
   }
 
   /** Whether further entries can turn what some entries give into what a line says. */
   private static boolean admits(
       Measure measure, Line signed, @Nullable String said, @Nullable String got) {
     if (measure.kind() == Measure.Kind.COUNT) {
-      return Long.toString(signed.entries()).equals(said);
+      return Long.toString(signed.entries() - signed.credited()).equals(said);
     }
     if (got == null || said == null) {
       return got == null || measure.kind() == Measure.Kind.UNIQUE;
@@ -160,11 +202,15 @@ final class LineComparison {
     }
   }
 
-  private List<Map<String, JsonValue>> groups(Line line) {
+  private List<Map<String, JsonValue>> groups(Side side, Line line) {
     List<Map<String, JsonValue>> groups = new ArrayList<>();
-    for (JsonValue json : line.json(heading.definition()).build().getJsonArray("groups")) {
+    for (JsonValue json :
+        line.json(heading.definition())
+            .build()
+            .getOrDefault(side.groups, JsonValue.EMPTY_JSON_ARRAY)
+            .asJsonArray()) {
       Map<String, JsonValue> group = new HashMap<>(json.asJsonObject());
-      if (coverage.billsUnseen()) {
+      if (side == Side.BILLED ? coverage.billsUnseen() : coverage.creditable() > 0) {
         // It names the entry with the latest value, of which only a repeat may be left.
         group.remove("order");
       }
@@ -174,45 +220,57 @@ final class LineComparison {
   }
 
   /**
+   * Returns whether the summary's count is possible.
+   *
    * @param lacking how many entries of the remaining lines were not found
    */
-  private void compareSummary(Sums found, long lacking) {
+  private boolean compareSummary(Side side, long found, long lacking) {
     Summary.Figures figures = stored.statement.summary().figures();
-    long inLines = stored.lines.values().stream().mapToLong(Line::entries).sum();
-    long notFound = figures.entries() - found.count();
-    if (notFound < 0 || notFound > coverage.billable()) {
+    long said = side == Side.BILLED ? figures.entries() : figures.credited();
+    long inLines = stored.lines.values().stream().mapToLong(side::count).sum();
+    long notFound = said - found;
+    if (notFound < 0 || notFound > unchecked(side)) {
       findings.differs(
-          "the summary has %s, but the log has %s"
-                  .formatted(Units.entries(figures.entries()), Units.number(found.count()))
-              + (notFound > 0 && coverage.billable() > 0
+          "the summary has %s, but the log has %s".formatted(side.text(said), Units.number(found))
+              + (notFound > 0 && unchecked(side) > 0
                   ? ", and at most %s more can be among those that could not be checked"
-                      .formatted(Units.number(coverage.billable()))
+                      .formatted(Units.number(unchecked(side)))
                   : ""));
-    } else if (notFound < lacking || (stored.goneLines() == 0 && inLines != figures.entries())) {
+      return false;
+    }
+    if (notFound < lacking || (stored.goneLines() == 0 && inLines != said)) {
       findings.differs(
           "the summary has %s, which does not fit the %s of its lines"
-              .formatted(Units.entries(figures.entries()), Units.number(inLines)));
-    } else if (notFound == 0) {
-      compareValues(figures, found, "entries");
+              .formatted(side.text(said), Units.number(inLines)));
+      return false;
+    }
+    return true;
+  }
+
+  private void compareSummaryValues(Sums billed, Sums credited) {
+    Summary.Figures figures = stored.statement.summary().figures();
+    if (figures.entries() == billed.count() && figures.credited() == credited.count()) {
+      compareValues(figures, Sums.net(measures, billed, credited), "entries");
     } else if (stored.goneLines() == 0
         && stored.lines.values().stream().noneMatch(line -> line.detail() == Line.Detail.NONE)) {
-      Sums signed = new Sums(measures);
-      stored
-          .lines
-          .values()
-          .forEach(line -> line.groups().forEach(group -> signed.add(group.sums())));
-      compareValues(figures, signed, "lines");
+      compareValues(figures, Sums.net(measures, sum(Line::groups), sum(Line::credits)), "lines");
     } else {
       findings.unchecked("the summary's values could not be checked");
     }
   }
 
-  private void compareValues(Summary.Figures figures, Sums sums, String source) {
+  private Sums sum(Function<Line, List<Cell>> groups) {
+    Sums all = new Sums(measures);
+    stored.lines.values().forEach(line -> groups.apply(line).forEach(one -> all.add(one.sums())));
+    return all;
+  }
+
+  private void compareValues(Summary.Figures figures, List<@Nullable String> found, String source) {
     for (int i = 0; i < measures.size(); i++) {
-      if (!Objects.equals(figures.values().get(i), sums.text(i))) {
+      if (!Objects.equals(figures.values().get(i), found.get(i))) {
         findings.differs(
             "the summary has %s = %s, but the %s give %s"
-                .formatted(measures.get(i).name(), figures.values().get(i), source, sums.text(i)));
+                .formatted(measures.get(i).name(), figures.values().get(i), source, found.get(i)));
       }
     }
   }

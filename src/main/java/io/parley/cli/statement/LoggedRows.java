@@ -4,33 +4,36 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.statement.IdentitySet;
+import io.parley.view.Correction;
 import io.parley.view.EntryReader;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Revision;
 import io.parley.view.index.ViewRow;
 import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a view makes of some signed logs. The headers tell which identities repeat, so only the rows
- * of those are kept in memory.
+ * What a view makes of some signed logs. The headers tell which identities repeat and which events
+ * are corrected, so only the rows of those are kept in memory.
  */
 final class LoggedRows {
-  /**
-   * The entries of the view's streams that have one identity. Both lists are empty for a row that
-   * has no other copy.
-   *
-   * @param gone those without a body, whose readings are empty
-   */
-  record Copies(List<ViewRow> present, List<ViewRow> gone) {
-    static final Copies NONE = new Copies(List.of(), List.of());
+  /** Takes an entry without a body, whose reading is empty. */
+  @FunctionalInterface
+  interface Gone {
+    void accept(ViewRow row, Copies copies, Gap why);
   }
+
+  /** The rows of one {@link ViewRow#event}. */
+  private record Held(List<ViewRow> rows, Map<ViewRow, Gap> gone) {}
 
   /**
    * The first entries of a log, of which not even headers are left.
@@ -45,6 +48,7 @@ final class LoggedRows {
   private final ViewDefinition view;
   private final EntryReader reader;
   private final IdentitySet repeated = new IdentitySet();
+  private final IdentitySet corrected = new IdentitySet();
   private final Map<Origin, Cut> cuts = new HashMap<>();
 
   /** Reads the headers of all streams, and shows them to an observer. */
@@ -60,13 +64,20 @@ final class LoggedRows {
               header -> {
                 observer.accept(header);
                 cuts.putIfAbsent(log.origin(), new Cut(header.sequence(), header.timestamp()));
-                Key identity =
-                    filter.matchesStream(header.stream()) ? ViewRow.identityOf(header) : null;
-                if (identity != null) {
-                  (seen.has(identity) ? repeated : seen).add(identity);
+                if (filter.matchesStream(header.stream())) {
+                  note(header, seen);
                 }
               });
       noteCut(log, cut);
+    }
+  }
+
+  private void note(Entry header, IdentitySet seen) {
+    Key identity = ViewRow.identityOf(header);
+    if (identity != null) {
+      (seen.has(identity) ? repeated : seen).add(identity);
+    } else if (Correction.in(header).isPresent()) {
+      corrected.add(ViewRow.ofCorrection(header).event());
     }
   }
 
@@ -86,37 +97,65 @@ final class LoggedRows {
     return cuts.getOrDefault(origin, Cut.NONE);
   }
 
-  /** Reads the bodies. The rows come in any order. */
-  void forEach(BiConsumer<ViewRow, Copies> present, BiConsumer<ViewRow, Gap> gone) {
-    Map<Key, Copies> held = new HashMap<>();
+  /** Reads the bodies, and applies the corrections. The rows come in any order. */
+  void forEach(BiConsumer<ViewRow, Copies> present, Gone gone) {
+    Map<Key, Held> held = new HashMap<>();
     Consumer<SignedLog.Item> action =
         item -> {
-          Entry entry = item.entry();
           Gap gap = item.gap();
-          ViewRow row =
-              gap != null
-                  ? unread(entry)
-                  : reader
-                      .read(entry)
-                      .map(reading -> ViewRow.of(view, entry, reading))
-                      .orElse(null);
+          ViewRow row = gap == null ? read(item.entry()) : unread(item.entry());
           if (row == null) {
             return;
           }
-          if (gap != null) {
-            gone.accept(row, gap);
-          }
-          Key identity = row.identity();
-          if (identity != null && repeated.has(identity)) {
-            Copies copies =
+          if (hasCompany(row)) {
+            hold(
                 held.computeIfAbsent(
-                    identity, first -> new Copies(new ArrayList<>(), new ArrayList<>()));
-            (gap == null ? copies.present() : copies.gone()).add(row);
+                    row.event(), first -> new Held(new ArrayList<>(), new LinkedHashMap<>())),
+                row,
+                item);
           } else if (gap == null) {
             present.accept(row, Copies.NONE);
+          } else {
+            gone.accept(row, Copies.NONE, gap);
           }
         };
     logs.forEach(log -> noteCut(log, log.read(view.streams(), 0, log.size(), action)));
-    held.values().forEach(copies -> copies.present().forEach(row -> present.accept(row, copies)));
+    for (Held event : held.values()) {
+      List<ViewRow> revised = Revision.apply(event.rows());
+      Copies copies = Copies.of(revised, List.copyOf(event.gone().keySet()));
+      revised.stream()
+          .filter(row -> row.status() != ViewRow.Status.CORRECTION)
+          .forEach(row -> present.accept(row, copies));
+      event.gone().forEach((row, gap) -> gone.accept(row, copies, gap));
+    }
+  }
+
+  /** Null for an entry that means nothing to the view. */
+  private @Nullable ViewRow read(Entry entry) {
+    return reader
+        .read(entry)
+        .map(reading -> ViewRow.of(view, entry, reading))
+        .or(() -> Correction.in(entry).map(any -> ViewRow.ofCorrection(entry)))
+        .orElse(null);
+  }
+
+  private boolean hasCompany(ViewRow row) {
+    Key identity = row.identity();
+    return row.correction() != null
+        || (identity != null && repeated.has(identity))
+        || (corrected.size() > 0 && corrected.has(row.event()));
+  }
+
+  private static void hold(Held event, ViewRow row, SignedLog.Item item) {
+    Gap gap = item.gap();
+    if (gap == null) {
+      event.rows().add(row);
+      return;
+    }
+    event.gone().put(row, gap);
+    if (row.correction() != null) {
+      // Its header still voids.
+      event.rows().add(ViewRow.ofCorrection(item.entry()));
+    }
   }
 }

@@ -1,13 +1,14 @@
 package io.parley.cli.statement;
 
-import io.parley.cli.statement.LoggedRows.Copies;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.statement.Billing;
+import io.parley.statement.Chain;
 import io.parley.statement.Heading;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
@@ -32,6 +33,7 @@ public final class Recomputation {
   private final LoggedStatements statements;
   private final List<Recount> recounts = new ArrayList<>();
   private long unbilled;
+  private long uncredited;
 
   /** Finds the statements of a view. */
   public Recomputation(List<SignedLog> logs, String view, Terminal terminal) {
@@ -56,7 +58,7 @@ public final class Recomputation {
     if (recounts.size() > 1
         && heading.definition().values().stream()
             .anyMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
-      rows.forEach((row, copies) -> addEarlier(row, copies, rows), (row, gap) -> {});
+      rows.forEach((row, copies) -> addEarlier(row, copies, rows), (row, copies, gap) -> {});
     }
     terminal.print("definition: " + heading.definition().json());
     Exit exit = Exit.OK;
@@ -70,6 +72,11 @@ public final class Recomputation {
       terminal.print(
           "note: no statement here has %s of %s, which the last one had not read"
               .formatted(Units.entries(unbilled), period));
+    }
+    if (uncredited > 0) {
+      terminal.print(
+          "note: no statement here credits %s of %s that corrections have voided since the last one"
+              .formatted(Units.entries(uncredited), period));
     }
     return exit;
   }
@@ -139,7 +146,18 @@ public final class Recomputation {
 
   /** With the bounds of all closed periods, whatever rules this machine has for the zone. */
   private ViewDefinition definition(Heading heading) {
-    return heading.definition().with(statements.chain().bounds(heading.definition()));
+    Chain chain = statements.chain();
+    try {
+      // A copy in another period is a rival only if the definition of that period reads it.
+      ViewDefinition all = chain.definition().orElseThrow();
+      all = all.with(chain.bounds(all));
+      if (!all.earlier().isEmpty() && all.at(heading.period()).hasMeaningOf(heading.definition())) {
+        return all;
+      }
+    } catch (InvalidInputException e) {
+      // The definitions do not follow each other, so only the period's own can be used.
+    }
+    return heading.definition().with(chain.bounds(heading.definition()));
   }
 
   /** Also counts what lies beyond the last cursor, since a short one leaves entries out too. */
@@ -158,15 +176,25 @@ public final class Recomputation {
             statements, statements.chain(), definition(heading), VersionVector.of(ends));
     rows.forEach(
         (row, copies) -> {
-          recounts.forEach(recount -> recount.add(row, copies, rows));
-          if (heading.period().has(row.reading().time())
-              && next.isNew(row)
-              && next.judge(row, copies.present()).status() == ViewRow.Status.COUNTED) {
-            unbilled++;
+          Recount.Verdict verdict = Recount.Verdict.NOT_BILLED;
+          for (Recount recount : recounts) {
+            verdict = recount.add(row, copies, rows, verdict);
+          }
+          if (heading.period().has(row.reading().time())) {
+            countPending(row, copies, next);
           }
         },
-        (row, gap) -> recounts.forEach(recount -> recount.addGone(row, gap)));
+        (row, copies, gap) -> recounts.forEach(one -> one.addGone(row, copies, gap, rows)));
     return rows;
+  }
+
+  private void countPending(ViewRow row, Copies copies, Billing next) {
+    if (next.isNew(row) && next.judge(row, copies.present()).status() == ViewRow.Status.COUNTED) {
+      unbilled++;
+    } else if (next.isNewlyVoided(row)
+        && next.statusWhenRead(row, copies.present()) == ViewRow.Status.COUNTED) {
+      uncredited++;
+    }
   }
 
   private void addEarlier(ViewRow row, Copies copies, LoggedRows rows) {
@@ -184,7 +212,7 @@ public final class Recomputation {
     Statement statement = recount.stored.statement;
     Summary summary = statement.summary();
     Findings findings = new Findings();
-    long found = recount.check(rows, findings);
+    String extent = recount.check(rows, findings);
     if (!statement.isSealed()) {
       findings.note("this source has no seal for it, so another statement may still supersede it");
     }
@@ -196,7 +224,7 @@ public final class Recomputation {
           "its bounds differ from this machine's rules for the zone %s, so times without an offset may read differently"
               .formatted(statement.heading().definition().zone()));
     }
-    if (statement.heading().rules() == Heading.REUSE_RULES) {
+    if (recount.billsReusedId()) {
       findings.note(
           "it bills ids that were reused for other events. No log proves that the nodes had forgotten them");
     }
@@ -219,9 +247,6 @@ public final class Recomputation {
               .formatted(Units.entries(summary.figures().rejected())));
     }
     return findings.print(
-        terminal,
-        "%s (%s)".formatted(statement.heading(), statement.id()),
-        "recomputed %s of its %s"
-            .formatted(Units.number(found), Units.entries(summary.figures().entries())));
+        terminal, "%s (%s)".formatted(statement.heading(), statement.id()), extent);
   }
 }

@@ -1,6 +1,5 @@
 package io.parley.cli.statement;
 
-import io.parley.cli.statement.LoggedRows.Copies;
 import io.parley.cli.support.Units;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.internal.IdWindow;
@@ -21,7 +20,8 @@ import java.util.TreeMap;
 
 /** Bills the rows of a period again, as one of its statements should have. */
 final class Recount {
-  private enum Verdict {
+  /** What a statement should have made of a row. */
+  enum Verdict {
     BILLED,
     NOT_BILLED,
 
@@ -29,7 +29,14 @@ final class Recount {
     COPY_IS_GONE,
 
     /** The statement does not list it, which an entry or a statement that is gone can explain. */
-    MAY_REPEAT_UNSEEN
+    MAY_REPEAT_UNSEEN,
+
+    /** See {@link CorrectionDoubts}. */
+    MAY_BE_CORRECTED;
+
+    private Gap gap() {
+      return this == MAY_BE_CORRECTED ? Gap.CORRECTION : Gap.REPEAT;
+    }
   }
 
   final StoredStatement stored;
@@ -38,6 +45,7 @@ final class Recount {
   private final Heading heading;
   private final LoggedStatements statements;
   private final Billing billing;
+  private final CorrectionDoubts doubts;
 
   /** A tally for each key, because one for all would drop keys and need the logs again. */
   private final SortedMap<String, Tally> tallies = new TreeMap<>();
@@ -49,6 +57,7 @@ final class Recount {
   private long rejectedAtLeast;
   private long rejectedAtMost;
   private long earlierEntries;
+  private boolean billsReusedId;
 
   Recount(
       StoredStatement stored, ViewDefinition view, Coverage coverage, LoggedStatements statements) {
@@ -57,6 +66,7 @@ final class Recount {
     this.summary = stored.statement.summary();
     this.heading = summary.heading();
     this.statements = statements;
+    this.doubts = new CorrectionDoubts(stored, coverage);
     this.billing =
         billing(statements, statements.chain().before(stored.statement), view, summary.cursor());
   }
@@ -69,7 +79,7 @@ final class Recount {
   /** No log says how long a node remembered ids, so the statement tells a reuse from a conflict. */
   private boolean counts(ViewRow row, Copies copies) {
     if (heading.rules() == Heading.FIRST_RULES) {
-      return billing.countsByFirstRules(row, copies.present());
+      return !coverage.isVoided(row) && billing.countsByFirstRules(row, copies.present());
     }
     boolean listed = row.identity() != null && stored.lists(row);
     return billing.judge(listed ? row.within(IdWindow.EMPTY) : row, copies.present()).status()
@@ -77,17 +87,24 @@ final class Recount {
   }
 
   private Verdict judge(ViewRow row, Copies copies, LoggedRows rows) {
-    if (!heading.period().has(row.reading().time())
-        || !billing.isNew(row)
-        || !counts(row, copies)) {
+    if (!heading.period().has(row.reading().time()) || !billing.isNew(row)) {
       return Verdict.NOT_BILLED;
     }
-    Key identity = row.identity();
-    if (identity == null) {
+    if (!counts(row, copies)) {
+      return coverage.isVoided(row) && doubts.mayOutliveCorrections(row, copies)
+          ? Verdict.MAY_BE_CORRECTED
+          : Verdict.NOT_BILLED;
+    }
+    boolean listed = row.identity() != null && stored.lists(row);
+    if (!listed
+        && (doubts.mayBeVoided(row, copies, rows) || doubts.mayLackCredit(row, copies, rows))) {
+      return Verdict.MAY_BE_CORRECTED;
+    }
+    if (row.identity() == null) {
       return Verdict.BILLED;
     }
-    boolean listed = stored.lists(row);
     if (copies.gone().stream()
+        .filter(copy -> copy.identity() != null)
         .filter(coverage::covers)
         .anyMatch(copy -> !listed || copy.stamp().timestamp() <= row.stamp().timestamp())) {
       return Verdict.COPY_IS_GONE;
@@ -101,38 +118,80 @@ final class Recount {
     return judge(row, copies, rows) == Verdict.BILLED;
   }
 
-  /** Takes each row of the view, whatever its period. */
-  void add(ViewRow row, Copies copies, LoggedRows rows) {
+  /**
+   * Takes each row of the view, whatever its period.
+   *
+   * @param before what the period's earlier statements have made of the row
+   * @return the same for the next statement
+   */
+  Verdict add(ViewRow row, Copies copies, LoggedRows rows, Verdict before) {
     if (row.reading().rejection() != null && heading.period().has(row.reading().time())) {
       rejectedAtMost++;
       boolean alone =
-          row.identity() == null || (copies.equals(Copies.NONE) && coverage.unseen(rows) == 0);
+          copies.equals(Copies.NONE)
+              && !doubts.mayBeVoidedUnseen(row, rows)
+              && (row.identity() == null || coverage.unseen(rows) == 0);
       rejectedAtLeast += alone && coverage.covers(row) ? 1 : 0;
+    }
+    if (before != Verdict.NOT_BILLED) {
+      return credit(row, copies, rows, before);
     }
     Verdict verdict = judge(row, copies, rows);
     if (verdict == Verdict.BILLED) {
-      bill(row);
+      bill(row, copies);
     } else if (verdict != Verdict.NOT_BILLED) {
       repeatsOfUnseen += verdict == Verdict.MAY_REPEAT_UNSEEN ? 1 : 0;
-      coverage.unknown(row, Gap.REPEAT);
+      coverage.unknown(row, verdict.gap());
     }
+    return verdict;
   }
 
-  private void bill(ViewRow row) {
-    tallies
-        .computeIfAbsent(Tally.keyOf(row), key -> new Tally(heading.definition(), null, 1))
-        .add(row);
+  private Verdict credit(ViewRow row, Copies copies, LoggedRows rows, Verdict before) {
+    if (billing.isNewlyVoided(row)) {
+      if (before == Verdict.BILLED) {
+        tally(row).credit(row);
+      } else {
+        coverage.unknownCredit(row, before.gap());
+      }
+      return Verdict.NOT_BILLED;
+    }
+    // A row that was voided before is here only if the node may have forgotten that.
+    if (coverage.isVoided(row) || doubts.mayBeVoided(row, copies, rows)) {
+      coverage.unknownCredit(row, Gap.CORRECTION);
+      return Verdict.MAY_BE_CORRECTED;
+    }
+    return before;
+  }
+
+  private Tally tally(ViewRow row) {
+    return tallies.computeIfAbsent(
+        Tally.keyOf(row), key -> new Tally(heading.definition(), null, 1));
+  }
+
+  private void bill(ViewRow row, Copies copies) {
+    tally(row).add(row);
     earliest = Math.min(earliest, row.stamp().timestamp());
     Key identity = row.identity();
     if (identity != null) {
       identities++;
       unlisted += stored.lists(row) ? 0 : 1;
+      billsReusedId |=
+          stored.listed(identity) > 1 || !billing.countsByFirstRules(row, copies.present());
     }
   }
 
-  void addGone(ViewRow row, Gap why) {
+  void addGone(ViewRow row, Copies copies, Gap why, LoggedRows rows) {
     rejectedAtMost++;
     coverage.unknown(row, why);
+    if (copies.corrections().stream().anyMatch(coverage::isNew)
+        || doubts.mayBeVoidedUnseen(row, rows)) {
+      coverage.unknownCredit(row, why);
+    }
+  }
+
+  /** Call it after {@link #check}. If entries are gone, the rules that it names tell. */
+  boolean billsReusedId() {
+    return billsReusedId || (heading.rules() == Heading.REUSE_RULES && coverage.billable() > 0);
   }
 
   /** As {@link Tally#addEarlier}. */
@@ -144,30 +203,37 @@ final class Recount {
     }
   }
 
-  /** Compares the statement with the rows, and returns how many of its entries were found. */
-  long check(LoggedRows rows, Findings findings) {
+  /** Compares the statement with the rows, and says how many of its entries were found. */
+  String check(LoggedRows rows, Findings findings) {
     stored.check(findings);
     coverage.check(statements, rows, findings);
     SortedMap<String, Line> lines = new TreeMap<>();
     Sums total = new Sums(heading.definition().values());
+    Sums credits = new Sums(heading.definition().values());
     tallies.forEach(
         (key, tally) -> {
           lines.put(key, tally.lines(same -> 0).findFirst().orElseThrow());
-          tally.addTo(total, new Sums(heading.definition().values()));
+          tally.addTo(total, credits);
         });
     long billedBefore =
         statements.chain().before(stored.statement).of(heading.period()).stream()
             .mapToLong(one -> one.summary().figures().entries())
             .sum();
     new LineComparison(stored, coverage, earlierEntries == billedBefore, findings)
-        .compare(lines, total);
+        .compare(lines, total, credits);
     checkIdentities(rows, findings);
     checkFigures(rows, findings);
     if (findings.hasDifferences() && coverage.billsUnseen() && identities > 0) {
       findings.note(
           "an entry that this source lacks can explain a difference if its id was used again with other content; recompute from a source that has all entries");
     }
-    return total.count();
+    Summary.Figures figures = summary.figures();
+    return "recomputed %s of its %s"
+            .formatted(Units.number(total.count()), Units.entries(figures.entries()))
+        + (figures.credited() == 0
+            ? ""
+            : " and %s of its %s"
+                .formatted(Units.number(credits.count()), Side.CREDITED.text(figures.credited())));
   }
 
   private void checkIdentities(LoggedRows rows, Findings findings) {

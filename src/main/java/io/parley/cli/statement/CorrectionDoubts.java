@@ -1,0 +1,81 @@
+package io.parley.cli.statement;
+
+import io.parley.statement.Billing;
+import io.parley.statement.Heading;
+import io.parley.statement.Summary;
+import io.parley.view.Correction;
+import io.parley.view.Fate;
+import io.parley.view.Fates;
+import io.parley.view.index.Revision;
+import io.parley.view.index.ViewRow;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells where entries that the source lacks may have changed what corrections did to a row. {@link
+ * Revision#apply} and {@link Billing} decide for all other rows.
+ */
+@NullMarked
+final class CorrectionDoubts {
+  private final StoredStatement stored;
+  private final Summary summary;
+  private final Fates fates;
+  private final Coverage coverage;
+
+  CorrectionDoubts(StoredStatement stored, Coverage coverage) {
+    this.stored = stored;
+    this.summary = stored.statement.summary();
+    this.fates = summary.account().total();
+    this.coverage = coverage;
+  }
+
+  /** Whether the statement may have seen the row voided, although this source does not. */
+  boolean mayBeVoided(ViewRow row, Copies copies, LoggedRows rows) {
+    // A correction of one copy reaches the other copies, and their corrections, through its body.
+    return mayBeVoidedUnseen(row, rows)
+        || (mayHave(Fate.VOIDED)
+            && mayLackOriginal(copies, rows)
+            && copies.corrections().stream()
+                .anyMatch(one -> coverage.covers(one) && isBefore(row, one)));
+  }
+
+  /** Whether a correction that has no header here may have voided a row. */
+  boolean mayBeVoidedUnseen(ViewRow row, LoggedRows rows) {
+    return mayHave(Fate.VOIDED) && coverage.hasUnseenAfter(row, rows);
+  }
+
+  /** Whether it may have left out a replacement because it could not credit the original. */
+  boolean mayLackCredit(ViewRow row, Copies copies, LoggedRows rows) {
+    Correction correction = row.correction();
+    return correction != null
+        && correction.first()
+        && !Objects.requireNonNull(row.revision()).matched()
+        && summary.previous() != null
+        && mayHave(Fate.CONFLICT)
+        && mayLackOriginal(copies, rows);
+  }
+
+  /** Whether it lists a voided row that may have arrived after its corrections had expired. */
+  boolean mayOutliveCorrections(ViewRow row, Copies copies) {
+    return row.identity() != null
+        && stored.lists(row)
+        && copies.corrections().stream()
+            .filter(coverage::covers)
+            .allMatch(
+                one ->
+                    isBefore(one, row)
+                        && copies.gone().stream().anyMatch(gone -> gone.ref().equals(one.ref())));
+  }
+
+  private boolean mayLackOriginal(Copies copies, LoggedRows rows) {
+    return copies.lacksOriginal() || coverage.unseen(rows) > 0;
+  }
+
+  private boolean mayHave(Fate fate) {
+    return summary.heading().rules() >= Heading.CORRECTION_RULES && fates.mayHave(fate);
+  }
+
+  private static boolean isBefore(ViewRow one, ViewRow other) {
+    return one.stamp().timestamp() < other.stamp().timestamp();
+  }
+}
