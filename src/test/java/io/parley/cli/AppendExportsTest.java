@@ -36,7 +36,7 @@ class AppendExportsTest extends ExportsFixture {
   @Test
   void rowIdsCountEachRealRowOnceInEitherOrderAndAnyLayout() throws IOException {
     Path early = write("a.csv", "item,n\ntea,1\ntea,1\nbun,2\n");
-    Path late = write("b.csv", "ITEM;N\npie;3\nbun;2\ntea;1\ntea;1\ntea;1\n");
+    Path late = write("b.csv", "N;ITEM\n3;pie\n2;bun\n1;tea\n1;tea\n1;tea\n");
     parley("append one --row-ids", early, late).expect(0, "Appended 2 entries to one; skipped 3");
     parley("append two --row-ids", late, early).expect(0, "Appended 0 entries to two; skipped 3");
     assertEquals(10, payloads().lines().count());
@@ -125,7 +125,7 @@ class AppendExportsTest extends ExportsFixture {
   void keysWithAZeroFractionArePointedOutByTheLoadAndTheErasure() throws IOException {
     Path file = export("retail.csv");
     parley("append s --key-field CustomerID", file)
-        .expect(0, "the key is 501.0", "--plain-keys", "3 more rows");
+        .expect(0, "the key is 501.0", "--plain-keys", "applies to 4 rows");
     parley("erase --key 501 --reason asked").expect(0, "Erased 0", "repeat this with --key 501.0");
     parley("append t --key-field CustomerID --plain-keys", file).expect(0);
     assertFalse(

@@ -37,7 +37,8 @@ class WorkbookTest extends InputFixture {
             + "{'Day':'2026-03-03','At':'2026-03-03T00:00:00','Time':'26:30:00','Item':'Zoë',"
             + "'Customer':'1234567890123','Post':'','Price':'-1234.5','Paid':'false','Twice':'-2469','Note':'#N/A'}",
         read(TILL, options("{'summaryRows':'skip'}")));
-    assertEquals(List.of(3L, 7L), warnings.stream().map(Problem::line).toList());
+    assertEquals(List.of(0L, 3L, 7L), warnings.stream().map(Problem::line).toList());
+    assertTrue(warnings.get(0).message().contains("only \"Sales\" has a table"));
   }
 
   @Test

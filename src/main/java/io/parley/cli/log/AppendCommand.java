@@ -351,8 +351,8 @@ public final class AppendCommand extends NodeCommand {
       if (warning.number("count") > 1) {
         warn(
             path,
-            "%s more rows are like line %s"
-                .formatted(Units.number(warning.number("count") - 1), warning.text("line")));
+            "the warning for line %s applies to %s rows"
+                .formatted(warning.text("line"), Units.number(warning.number("count"))));
       }
     }
     print(result, label(path) + LoadText.loaded(report, stream));

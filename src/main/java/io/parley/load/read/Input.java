@@ -98,6 +98,7 @@ public final class Input implements Closeable {
       }
       this.format = new LineFormat(options, new TableOptions(Workbook.forLines(options)));
       this.workbook = new Workbook(file, options.text(Option.SHEET), limits);
+      this.aboutFormat = workbook.warning();
     } else if (options.namesTable() || isCsvByName()) {
       this.format = new LineFormat(options, new TableOptions(options));
     }
@@ -290,10 +291,6 @@ public final class Input implements Closeable {
       }
       throw text == null ? e : e.skippable();
     }
-  }
-
-  private boolean mayBeWrapped() {
-    return rows <= 1 && !format.isTable() && !options.namesOtherFormat();
   }
 
   /**

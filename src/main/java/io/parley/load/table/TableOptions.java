@@ -34,6 +34,7 @@ public final class TableOptions {
 
   private Collection<String> known = List.of();
   private Map<String, String> spellings = Map.of();
+  private List<String> order = List.of();
 
   /** Throws a {@link LoadException} if a separator, a pattern or a zone is wrong. */
   public TableOptions(LoadOptions given) {
@@ -111,6 +112,8 @@ public final class TableOptions {
     }
     bound = found;
     spellings = columns.isEmpty() ? ColumnNames.respelled(all, known, warnings) : Map.of();
+    List<String> names = all.stream().map(name -> spellings.getOrDefault(name, name)).toList();
+    order = given.has(Option.ROW_IDS) ? known.stream().filter(names::contains).toList() : List.of();
     return found.keySet();
   }
 
@@ -148,15 +151,19 @@ public final class TableOptions {
     known = List.copyOf(names);
   }
 
-  /** The record with the names of {@link #spellAs}. */
+  /**
+   * The record with the names of {@link #spellAs}. With {@code --row-ids} it also has their order,
+   * so that a row which comes again in another layout is not taken for a changed one.
+   */
   public Map<String, String> respelled(Map<String, String> record) {
     Map<String, String> spelled = new LinkedHashMap<>();
+    order.forEach(name -> spelled.put(name, ""));
     record.forEach((name, cell) -> spelled.put(spellings.getOrDefault(name, name), cell));
     return spelled;
   }
 
   public boolean respells() {
-    return !spellings.isEmpty();
+    return !spellings.isEmpty() || !order.isEmpty();
   }
 
   /** Without their signs, amounts of several currencies would be added up. */

@@ -38,8 +38,9 @@ public final class Workbook implements Closeable {
   private final ReadableWorkbook book;
   private final Sheet sheet;
   private final SheetCells cells;
+  private @Nullable Problem warning;
 
-  /** The sheet may be left unnamed if only one is visible and has rows. */
+  /** The sheet may be left unnamed if only one is visible and has a table. */
   public Workbook(Path file, @Nullable String sheetName, Limits limits) throws IOException {
     measure(file, limits);
     try {
@@ -98,14 +99,15 @@ public final class Workbook implements Closeable {
   private Sheet choose(@Nullable String name) throws IOException {
     List<Sheet> all = book.getSheets().toList();
     List<Sheet> filled = new ArrayList<>();
+    List<Sheet> tables = new ArrayList<>();
     for (Sheet one : all) {
       if (name != null && one.getName().equalsIgnoreCase(name)) {
         return one;
       }
-      try (var rows = one.openStream()) {
-        if (one.getVisibility() == SheetVisibility.VISIBLE
-            && rows.anyMatch(row -> row.getFirstNonEmptyCell().isPresent())) {
-          filled.add(one);
+      if (one.getVisibility() == SheetVisibility.VISIBLE && hasRowOf(1, one)) {
+        filled.add(one);
+        if (hasRowOf(2, one)) {
+          tables.add(one);
         }
       }
     }
@@ -114,6 +116,14 @@ public final class Workbook implements Closeable {
     }
     String names =
         String.join(", ", filled.stream().map(one -> JsonText.shown(one.getName())).toList());
+    if (name == null && tables.size() == 1) {
+      warning =
+          Problem.of(
+                  "of the sheets %s, only %s has a table, and is read. For another, give --sheet"
+                      .formatted(names, JsonText.shown(tables.get(0).getName())))
+              .settledBy(Option.SHEET);
+      return tables.get(0);
+    }
     Problem problem =
         Problem.of(
             name == null
@@ -123,6 +133,20 @@ public final class Workbook implements Closeable {
       problem = problem.or(one.getName(), Option.SHEET, one.getName());
     }
     throw new LoadException(problem);
+  }
+
+  private static boolean hasRowOf(int values, Sheet sheet) throws IOException {
+    try (var rows = sheet.openStream()) {
+      return rows.anyMatch(
+          row ->
+              row.stream().filter(cell -> cell != null && !cell.getText().isBlank()).count()
+                  >= values);
+    }
+  }
+
+  /** Null unless a sheet with only notes was passed over. */
+  public @Nullable Problem warning() {
+    return warning;
   }
 
   /** The options that read its lines. */
