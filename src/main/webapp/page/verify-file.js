@@ -3,6 +3,7 @@
 import {el, show} from './dom.js';
 import {order, rounded} from './formula/exact.js';
 import {Unsupported} from './proof.js';
+import {isDifference, signedParts} from './statement/credits.js';
 import {asDecimal, plain} from './statement/decimal.js';
 import {checkStatement} from './statement/file.js';
 import {count, number} from './text.js';
@@ -15,7 +16,7 @@ import {entryFacts, section, verdict, witnessList} from './verify.js';
 import {messageOf} from './view.js';
 
 /** @import {SignedValue} from './statement/definition.js' */
-/** @import {Checked, Progress} from './statement/file.js' */
+/** @import {Checked, Line, Progress} from './statement/file.js' */
 /** @import {Proved} from './tlog/receipt.js' */
 /** @import {View} from './view.js' */
 
@@ -125,14 +126,22 @@ function statementReport(checked) {
         Until: opening.end,
         Status: final ? 'Final' : 'Provisional',
         Key: line.key ?? 'None',
-        Entries: number(line.entries),
+        Entries: `${number(line.entries)}${line.credited ? ' billed' : ''}`,
+        ...(line.credited && {Credited: `${count(line.credited, 'entry', 'entries')} that earlier statements have billed`}),
         ID: el('code', {}, id),
         Opened: opened,
       }),
     ),
-    section('Values', facts(Object.fromEntries(Object.entries(line.values).map(([name, value]) => [name, figure(value, opening.definition.values?.[name])])))),
+    section('Values', facts(Object.fromEntries(Object.keys(line.values).map(name => [name, valueText(line, name, opening.definition.values?.[name])])))),
     signatures(proved),
   ];
+}
+
+/** @type {(line: Line, name: string, how?: SignedValue) => string} a difference is followed by its parts */
+function valueText(line, name, how = {}) {
+  const text = figure(line.values[name], how);
+  const parts = signedParts(line, name, Object.keys(how).find(isDifference) ?? '');
+  return parts ? `${text} (${parts[0] ?? 'nothing'} billed, ${parts[1] ?? 'nothing'} credited)` : text;
 }
 
 /** @type {(signed: string | null, how?: SignedValue) => string} a figure that was rounded for display is followed by the signed one */
@@ -152,7 +161,8 @@ function recountText({line, recount}) {
     return {text: 'The file has no entries, so the totals were not added up again.', gaps: []};
   }
   const {absent, undated, uncheckedLatest, uncheckedUnique} = recount;
-  const all = count(line.entries, 'entry', 'entries');
+  const {entries, credited = 0} = line;
+  const all = [(entries > 0 || credited === 0) && count(entries, 'entry', 'entries'), credited > 0 && count(credited, 'credit', 'credits')].filter(Boolean).join(' and ');
   const gaps = [];
   if (absent > 0) {
     gaps.push(`The file lacks ${number(absent)} of the line’s ${all}, so the totals were not added up again. Erased and expired entries are left out of a file.`);

@@ -2,25 +2,30 @@
 
 import {Mismatch, Unsupported, hex} from '../proof.js';
 import {verifyReceipt} from '../tlog/receipt.js';
+import {correctionIn, replacementIn} from './correction.js';
+import {difference, isDifference, signedParts} from './credits.js';
 import {RULES, measuresOf} from './definition.js';
+import {Distinct} from './distinct.js';
 import {isSame, parseJson, shown} from './json.js';
 import {STATEMENT_WRITER, readerOf} from './reading.js';
 import {parseEventTime} from './time.js';
 
 /** @import {Head} from '../tlog/note.js' */
 /** @import {Policy, Signers} from '../tlog/policy.js' */
-/** @import {Proved, ProvedEntry} from '../tlog/receipt.js' */
+/** @import {Proved} from '../tlog/receipt.js' */
+/** @import {Parts} from './credits.js' */
 /** @import {Signed} from './definition.js' */
 /** @typedef {Pick<Policy, 'verify'>} Verifier */
 /** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
 /** @typedef {{view: string, period: string, number: number, start: string, end: string, reading?: number, definition: Signed & {'rules of a later release'?: unknown}}} Opening */
-/** @typedef {{key: string | null, entries: number, values: Record<string, string | null>}} Line */
+/** @typedef {{values: Record<string, string | null>}} Group */
+/** @typedef {Group & {key: string | null, entries: number, detail: string, groups: Group[], credited?: number, credits?: Group[]}} Line */
 /** @typedef {(done: number, all: number) => Promise<void>} Progress is awaited after each entry, and may fail to end the check */
 
 /**
  * What was found out about the file's entries. They were added up only if none is absent.
  * @typedef {object} Recount
- * @property {number} absent
+ * @property {number} absent billed and credited ones
  * @property {number} undated those whose time the page cannot read
  * @property {string[]} uncheckedLatest names of values
  * @property {string[]} uncheckedUnique names of values
@@ -30,10 +35,11 @@ import {parseEventTime} from './time.js';
 
 const FORMAT = 'parley-statement@v1';
 const TITLE = ['view', 'period', 'number'];
-const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', 'values', 'receipts', 'entryReceipts'];
+const LISTS = ['entryReceipts', 'creditReceipts'];
+const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', 'credited', 'values', 'receipts', ...LISTS];
 
-/** The rules that a definition may name. Under both, an id that is reused for another event counts again. */
-const LATER_RULES = [2, 3];
+/** The rules that a definition may name. Under all of them, an id that is reused for another event counts again. */
+const LATER_RULES = [2, 3, 4];
 
 /** The rules of reading that an opening may name. */
 const SECOND_READING = 2;
@@ -67,7 +73,11 @@ export async function checkStatement(text, policy, progress) {
   if (![1, ...LATER_RULES].some(known => known === rules) || reading !== SECOND_READING) {
     throw new Unsupported('The statement follows the rules of a later release than this page.');
   }
-  return file.has('entryReceipts') ? {...checked, recount: await recount(file.get('entryReceipts'), checked, verifier, progress)} : checked;
+  const {credited = 0} = checked.line;
+  if (credited < 0 || (credited > 0 && checked.opening.number === 1)) {
+    throw new Error('The line credits entries that no earlier statement can have billed.');
+  }
+  return LISTS.some(list => file.has(list)) ? {...checked, recount: await recount(file, checked, verifier, progress)} : checked;
 }
 
 /** @param {Proved} proved */
@@ -153,7 +163,7 @@ function compareReadable(file, opening, line, final) {
     }
   }
   [...TITLE, 'start', 'end'].forEach(name => compare(name, file.get(name), opening.get(name)));
-  ['key', 'entries'].forEach(name => compare(name, file.get(name), line.get(name)));
+  ['key', 'entries', 'credited'].forEach(name => compare(name, file.get(name), line.get(name)));
   const [readable, signed] = [file, line].map(one => objectOf('values', one.get('values')));
   new Set([...signed.keys(), ...readable.keys()]).forEach(name => compare(`values.${name}`, readable.get(name), signed.get(name)));
   const status = final ? 'final' : 'provisional';
@@ -162,62 +172,72 @@ function compareReadable(file, opening, line, final) {
   }
 }
 
-/** @type {(receipts: unknown, checked: Checked, verifier: Verifier, progress: Progress) => Promise<Recount>} */
-async function recount(receipts, {opening, line}, verifier, progress) {
+/** @type {(file: Map<string, unknown>, list: string, most: number) => unknown[]} */
+function receiptsOf(file, list, most) {
+  const receipts = file.has(list) ? file.get(list) : [];
   if (!Array.isArray(receipts)) {
-    throw new Mismatch('entryReceipts', shown(receipts), 'an array');
+    throw new Mismatch(list, shown(receipts), 'an array');
   }
-  if (receipts.length > line.entries) {
-    throw new Mismatch('entryReceipts', `${receipts.length} entries`, `at most the ${line.entries} of the signed line`);
+  if (receipts.length > most) {
+    throw new Mismatch(list, `${receipts.length} entries`, `at most the ${most} of the signed line`);
   }
+  return receipts;
+}
+
+/** @type {(file: Map<string, unknown>, checked: Checked, verifier: Verifier, progress: Progress) => Promise<Recount>} */
+async function recount(file, {opening, line}, verifier, progress) {
+  const counts = [line.entries, line.credited ?? 0];
+  const lists = LISTS.map((list, side) => receiptsOf(file, list, counts[side]));
+  const present = lists[0].length + lists[1].length;
   const read = readerOf(opening.definition, opening.reading ?? 1);
   const measures = measuresOf(opening.definition);
   const countsReuse = LATER_RULES.some(rules => rules === opening.definition[RULES]);
   const [start, end] = [opening.start, opening.end].map(bound => parseEventTime('period', bound) ?? 0n);
-  const totals = measures.map(({aggregate}) => new aggregate());
-  const seen = new Map();
+  const totals = LISTS.map(() => measures.map(({aggregate}) => new aggregate()));
+  const distinct = new Distinct();
   let undated = 0;
-  for (const [i, receipt] of receipts.entries()) {
-    await within(`entryReceipts[${i}]`, async () => {
-      const {entry} = await withBody(receipt, verifier);
-      const reading = read(entry);
-      requireSame('key', reading.key, line.key);
-      if (reading.time === undefined) {
-        undated++;
-      } else if (reading.time < start || reading.time >= end) {
-        throw new Mismatch('time', new Date(Number(reading.time / 1000n)).toJSON(), `one in the period ${opening.period}`);
-      }
-      requireNew(entry, countsReuse ? reading.event : '', i, seen);
-      totals.forEach((total, index) => total.add(reading.values[index], {time: reading.time ?? 0n, micros: entry.micros, origin: entry.origin}));
-    });
-    await progress(i + 1, receipts.length);
+  let done = 0;
+  for (const [side, list] of LISTS.entries()) {
+    for (const [index, receipt] of lists[side].entries()) {
+      await within(`${list}[${index}]`, async () => {
+        const {entry} = await withBody(receipt, verifier);
+        const correction = correctionIn(entry);
+        const reading = read(correction ? replacementIn(entry, correction) : entry);
+        requireSame('key', reading.key, line.key);
+        if (reading.time === undefined) {
+          undated++;
+        } else if (reading.time < start || reading.time >= end) {
+          throw new Mismatch('time', new Date(Number(reading.time / 1000n)).toJSON(), `one in the period ${opening.period}`);
+        }
+        distinct.add({list, index}, entry, countsReuse ? reading.event : '', correction);
+        totals[side].forEach((total, i) => total.add(reading.values[i], {time: reading.time ?? 0n, micros: entry.micros, origin: entry.origin}));
+      });
+      await progress(++done, present);
+    }
   }
 
   const named = (/** @type {string} */ kind) => measures.filter(one => one.kind === kind).map(one => one.name);
   // A supplement counts only the values that no earlier statement has.
   const uncheckedUnique = opening.number > 1 ? named('unique') : [];
   const uncheckedLatest = undated > 0 ? named('latest') : [];
-  const absent = line.entries - receipts.length;
-  measures.forEach(({name}, i) => {
-    if (absent === 0 && ![...uncheckedUnique, ...uncheckedLatest].includes(name) && totals[i].result() !== line.values[name]) {
-      throw new Error(`The entries give ${shown(totals[i].result())} for values.${name}, but the signed statement has ${shown(line.values[name])}.`);
+  const absent = counts[0] + counts[1] - present;
+  measures.forEach(({name, kind}, i) => {
+    if (absent === 0 && ![...uncheckedUnique, ...uncheckedLatest].includes(name)) {
+      compareValue(line, name, kind, [totals[0][i].result(), totals[1][i].result()]);
     }
   });
   return {absent, undated, uncheckedLatest, uncheckedUnique};
 }
 
-/** @type {(entry: ProvedEntry, event: string, index: number, seen: Map<string, number>) => void} */
-function requireNew({origin, sequence, stream, id, source, sourceSequence}, event, index, seen) {
-  const marks = {
-    entry: `${origin}/${sequence}`,
-    identity: (id ?? source) !== undefined && JSON.stringify([stream, id, source, String(sourceSequence), event]),
-  };
-  for (const [what, mark] of Object.entries(marks)) {
-    if (mark) {
-      if (seen.has(mark)) {
-        throw new Error(`got the same ${what} as in entryReceipts[${seen.get(mark)}], want each once`);
-      }
-      seen.set(mark, index);
-    }
+/** @type {(line: Line, name: string, kind: string, parts: Parts) => void} */
+function compareValue(line, name, kind, parts) {
+  const found = isDifference(kind) ? difference(parts) : parts[0];
+  if (found !== line.values[name]) {
+    throw new Error(`The entries give ${shown(found)} for values.${name}, but the signed statement has ${shown(line.values[name])}.`);
   }
+  signedParts(line, name, kind)?.forEach((signed, side) => {
+    if (signed !== parts[side]) {
+      throw new Error(`The ${LISTS[side]} give ${shown(parts[side])} for ${name}, but the signed statement has ${shown(signed)}.`);
+    }
+  });
 }

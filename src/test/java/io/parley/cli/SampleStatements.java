@@ -90,7 +90,11 @@ public final class SampleStatements {
    * @param forgery changes the JSON of the statement's entries before they are signed
    */
   public SampleStatements(Path archive, SampleClosing closing, UnaryOperator<String> forgery) {
-    List<Entry> written = closing.log();
+    this(archive, closing.log(), forgery);
+  }
+
+  /** The same for any log of the node n1. */
+  public SampleStatements(Path archive, List<Entry> written, UnaryOperator<String> forgery) {
     log = new SampleLog(archive, written.get(0).origin().incarnation());
     for (Entry original : written) {
       String type =
@@ -100,7 +104,7 @@ public final class SampleStatements {
       log.add(entry.canonical());
       switch (type) {
         case Records.OPENING -> openings.add(entry);
-        case Records.LINE -> lines.put("acme", entry);
+        case Records.LINE -> lines.put(json(original).get("key").getAsString(), entry);
         case Records.SEAL -> seal = entry;
         default -> {}
       }
@@ -117,6 +121,22 @@ public final class SampleStatements {
   public Path save(Path file) throws IOException {
     Entry[] billed = entries.stream().filter(SampleClosing::isBilled).toArray(Entry[]::new);
     return Files.writeString(file, file("acme", billed).toString());
+  }
+
+  /** Writes the file of {@code acme} in the last statement, with receipts of these entries. */
+  public Path save(Path file, List<Entry> billed, List<Entry> credited) throws IOException {
+    JsonObject json = file("acme");
+    json.add("entryReceipts", receipts(billed));
+    if (json.has("credited") || !credited.isEmpty()) {
+      json.add("creditReceipts", receipts(credited));
+    }
+    return Files.writeString(file, json.toString());
+  }
+
+  private JsonArray receipts(List<Entry> included) {
+    JsonArray all = new JsonArray();
+    included.stream().map(this::receipt).forEach(all::add);
+    return all;
   }
 
   Entry append(String stream, String json, EntryAttributes attributes) {
@@ -263,16 +283,16 @@ public final class SampleStatements {
     Stream.of("view", "period", "number", "start", "end")
         .forEach(name -> file.add(name, json(opening).get(name)));
     file.addProperty("status", "final");
-    Stream.of("key", "entries", "values").forEach(name -> file.add(name, json(line).get(name)));
+    Stream.of("key", "entries", "credited", "values")
+        .filter(json(line)::has)
+        .forEach(name -> file.add(name, json(line).get(name)));
     JsonObject receipts = new JsonObject();
     receipts.addProperty("opening", receipt(opening));
     receipts.addProperty("line", receipt(line));
     receipts.addProperty("seal", receipt(Objects.requireNonNull(seal)));
     file.add("receipts", receipts);
     if (included.length > 0) {
-      JsonArray all = new JsonArray();
-      Stream.of(included).map(this::receipt).forEach(all::add);
-      file.add("entryReceipts", all);
+      file.add("entryReceipts", receipts(List.of(included)));
     }
     return file;
   }

@@ -13,25 +13,31 @@ import io.parley.tlog.VerificationException;
 import io.parley.view.EntryReader;
 import io.parley.view.Measure;
 import io.parley.view.Reading;
+import io.parley.view.index.Sums;
 import io.parley.view.index.ViewRow;
 import io.parley.view.rows.Key;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds up the entries in a customer's file, one receipt at a time. */
 final class EntryCheck {
+  private final SignedLine signed;
   private final Heading heading;
   private final Line line;
   private final Receipts receipts;
   private final EntryReader reader;
   private final Tally tally;
   private final IdentitySet places = new IdentitySet();
-  private final IdentitySet identities = new IdentitySet();
-  private long count;
+  private final Map<Side, DistinctEvents> events = new EnumMap<>(Side.class);
+  private final Map<Side, Long> counts = new EnumMap<>(Side.class);
 
   EntryCheck(SignedLine signed, Receipts receipts) {
+    this.signed = signed;
     this.heading = signed.heading();
     this.line = signed.line();
     this.receipts = receipts;
@@ -39,39 +45,33 @@ final class EntryCheck {
     this.tally = new Tally(heading.definition(), null, 1);
   }
 
-  void add(String receipt) {
-    String member = "entryReceipts[" + count + "]";
+  void add(Side side, String receipt) {
+    String member = side.receipts + "[" + count(side) + "]";
     Entry entry = receipts.verify(member, receipt).entry();
     String place = entry.origin() + "/" + entry.sequence();
     try {
       ViewRow row = ViewRow.of(heading.definition(), entry, read(entry));
-      requireNew(
-          places, new Key(Hash.sha256(place.getBytes(UTF_8)).bytes()), "is in the file twice");
-      Key identity = row.identity();
-      if (identity != null) {
-        requireNew(
-            identities,
-            heading.rules() == Heading.FIRST_RULES ? identity : eventOf(identity, row),
-            "has the identity of another entry in the file");
+      Key mark = new Key(Hash.sha256(place.getBytes(UTF_8)).bytes());
+      StatementFile.require(!places.has(mark), "is in the file twice");
+      places.add(mark);
+      events.computeIfAbsent(side, first -> new DistinctEvents(heading.rules())).add(entry, row);
+      if (side == Side.BILLED) {
+        tally.add(row);
+      } else {
+        tally.credit(row);
       }
-      tally.add(row);
     } catch (VerificationException e) {
       throw new VerificationException("%s: entry %s %s".formatted(member, place, e.getMessage()));
     }
-    if (++count > line.entries()) {
+    if (counts.merge(side, 1L, Long::sum) > side.count(line)) {
       throw new VerificationException(
-          "entryReceipts: the file has more than the %s of the signed line"
-              .formatted(Units.entries(line.entries())));
+          "%s: the file has more than the %s of the signed line"
+              .formatted(side.receipts, side.text(side.count(line))));
     }
   }
 
-  /** An id that was reused is in the file once for each event. */
-  private static Key eventOf(Key identity, ViewRow row) {
-    return new Key(
-        Hash.sha256(
-                identity.bytes(),
-                ByteBuffer.allocate(Long.BYTES).putLong(row.sighting().event()).array())
-            .bytes());
+  private long count(Side side) {
+    return counts.getOrDefault(side, 0L);
   }
 
   private Reading read(Entry entry) {
@@ -79,6 +79,8 @@ final class EntryCheck {
       throw new VerificationException(
           "is in the stream %s, which the view does not read".formatted(entry.stream()));
     }
+    StatementFile.require(
+        EntryReader.event(entry).isPresent(), "is a void, which has no values of its own");
     Reading reading =
         reader
             .read(entry)
@@ -97,16 +99,20 @@ final class EntryCheck {
     return reading;
   }
 
-  private static void requireNew(IdentitySet seen, Key key, String otherwise) {
-    StatementFile.require(!seen.has(key), otherwise);
-    seen.add(key);
-  }
-
   /** Compares the sums with the line, and says how far that went. */
   String finish() {
-    if (count < line.entries()) {
-      return "no: the file lacks %s of the %s, so the totals were not added up again"
-          .formatted(Units.number(line.entries() - count), Units.entries(line.entries()));
+    String absent =
+        Stream.of(Side.values())
+            .filter(side -> count(side) < side.count(line))
+            .map(
+                side ->
+                    "%s of the %s"
+                        .formatted(
+                            Units.number(side.count(line) - count(side)),
+                            side.text(side.count(line))))
+            .collect(Collectors.joining(" and "));
+    if (!absent.isEmpty()) {
+      return "no: the file lacks %s, so the totals were not added up again".formatted(absent);
     }
     Line found =
         tally
@@ -128,10 +134,33 @@ final class EntryCheck {
                     Values.quoted(line.values().get(i))));
       }
     }
-    return "yes: the file has all %s, and they give these values".formatted(Units.entries(count))
+    compareParts();
+    return "yes: the file has all %s, and they give these values".formatted(Side.contents(line))
         + (skipped.isEmpty()
             ? ""
             : ", except that %s cannot be checked: a supplement counts only new values"
                 .formatted(String.join(", ", skipped)));
+  }
+
+  /** The report shows both parts of a difference, so each must be right. */
+  private void compareParts() {
+    List<Measure> measures = heading.definition().values();
+    Sums billed = new Sums(measures);
+    Sums credited = new Sums(measures);
+    tally.addTo(billed, credited);
+    for (Side side : Side.values()) {
+      for (int i = 0; i < measures.size(); i++) {
+        String got = (side == Side.BILLED ? billed : credited).text(i);
+        if (signed.hasParts(i) && !Objects.equals(got, signed.partOf(i, side))) {
+          throw new VerificationException(
+              "%s: they give %s for %s, but the signed line says %s"
+                  .formatted(
+                      side.receipts,
+                      Values.quoted(got),
+                      measures.get(i).name(),
+                      Values.quoted(signed.partOf(i, side))));
+        }
+      }
+    }
   }
 }

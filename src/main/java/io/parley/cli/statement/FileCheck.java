@@ -21,7 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +45,7 @@ public final class FileCheck {
   private final List<String> report = new ArrayList<>();
   private @Nullable SignedLine signed;
   private @Nullable EntryCheck entries;
+  private boolean skippedEntries;
 
   private FileCheck(Policy policy) {
     this.receipts = new Receipts(policy);
@@ -60,12 +61,13 @@ public final class FileCheck {
     StatementFile file = StatementFile.read(in, check::entriesAfter);
     SignedLine line = check.signed(file);
     compare(file, line);
-    if (file.hasEntries() && check.entries == null) {
+    if (check.skippedEntries) {
       // An editor has sorted the members, so the entries came before their definition.
       if (!Files.isRegularFile(path)) {
         throw new IOException(
-            "entryReceipts comes before receipts, which needs a file, not a pipe");
+            "entryReceipts or creditReceipts comes before receipts, which needs a file, not a pipe");
       }
+      check.entries = null;
       try (InputStream again = Files.newInputStream(path)) {
         StatementFile.read(again, same -> check.entriesAfter(file));
       }
@@ -83,13 +85,15 @@ public final class FileCheck {
     return MICROS.format(Instant.EPOCH.plus(line.opened(), ChronoUnit.MICROS));
   }
 
-  private Consumer<String> entriesAfter(StatementFile file) {
+  private BiConsumer<Side, String> entriesAfter(StatementFile file) {
     if (file.receipts.isEmpty()) {
-      return receipt -> {};
+      skippedEntries = true;
+      return (side, receipt) -> {};
     }
-    EntryCheck check = new EntryCheck(signed(file), receipts);
-    entries = check;
-    return check::add;
+    if (entries == null) {
+      entries = new EntryCheck(signed(file), receipts);
+    }
+    return entries::add;
   }
 
   private SignedLine signed(StatementFile file) {
@@ -104,7 +108,7 @@ public final class FileCheck {
       compare(name, file.members.get(name), "opening", signed.opening().get(name));
     }
     JsonObject line = signed.line().json(signed.heading().definition()).build();
-    for (String name : List.of("key", "entries")) {
+    for (String name : List.of("key", "entries", "credited")) {
       compare(name, file.members.get(name), "line", line.get(name));
     }
     JsonObject values = line.getJsonObject("values");
@@ -153,12 +157,13 @@ public final class FileCheck {
         status(file) + (file.isSealed() ? "" : ": another statement may still supersede it"));
     add("from", line.opening().getString("start"));
     add("until", line.opening().getString("end"));
-    add("entries", Units.number(line.line().entries()));
+    long credited = line.line().credited();
+    add("entries", Units.number(line.line().entries()) + (credited == 0 ? "" : " billed"));
+    if (credited > 0) {
+      add("credited", Units.entries(credited) + " that earlier statements have billed");
+    }
     for (int i = 0; i < heading.definition().values().size(); i++) {
-      Measure measure = heading.definition().values().get(i);
-      String figure = line.line().values().get(i);
-      String unit = measure.unit() == null ? "" : " " + measure.unit();
-      add("value", measure.name() + " = " + (figure == null ? "none" : figure + unit));
+      add("value", value(line, i));
     }
     add("added up", added);
     add("definition", heading.definition().json().toString());
@@ -174,6 +179,20 @@ public final class FileCheck {
                 .map(Policy.Witnessed::name)
                 .collect(Collectors.joining(", ")));
     report.add("This does not prove that no entry was left out; parley recompute checks that.");
+  }
+
+  private static String value(SignedLine line, int index) {
+    Measure measure = line.heading().definition().values().get(index);
+    String figure = line.line().values().get(index);
+    String unit = measure.unit() == null ? "" : " " + measure.unit();
+    String text = measure.name() + " = " + (figure == null ? "none" : figure + unit);
+    return line.hasParts(index)
+        ? "%s (%s billed, %s credited)"
+            .formatted(
+                text,
+                Objects.requireNonNullElse(line.partOf(index, Side.BILLED), "nothing"),
+                Objects.requireNonNullElse(line.partOf(index, Side.CREDITED), "nothing"))
+        : text;
   }
 
   private void add(String label, String value) {

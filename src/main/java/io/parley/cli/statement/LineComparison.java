@@ -5,7 +5,6 @@ import io.parley.statement.Heading;
 import io.parley.statement.Line;
 import io.parley.statement.Summary;
 import io.parley.view.Measure;
-import io.parley.view.index.Cell;
 import io.parley.view.index.Sums;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -16,9 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +65,7 @@ final class LineComparison {
           line ->
               findings.differs(
                   "%s is missing: it has no line, but the log has %s"
-                      .formatted(name(line), contents(line))));
+                      .formatted(name(line), Side.contents(line))));
     }
     boolean fits = compareSummary(Side.BILLED, billed.count(), lacking);
     if (compareSummary(Side.CREDITED, credited.count(), lackingCredits) && fits) {
@@ -84,13 +80,6 @@ final class LineComparison {
 
   private static String name(Line line) {
     return "key " + Values.quoted(line.key());
-  }
-
-  private static String contents(Line line) {
-    return Stream.of(Side.values())
-        .filter(side -> side.count(line) > 0)
-        .map(side -> side.text(side.count(line)))
-        .collect(Collectors.joining(" and "));
   }
 
   private static String counts(Side side, Line signed, long found) {
@@ -253,15 +242,15 @@ final class LineComparison {
       compareValues(figures, Sums.net(measures, billed, credited), "entries");
     } else if (stored.goneLines() == 0
         && stored.lines.values().stream().noneMatch(line -> line.detail() == Line.Detail.NONE)) {
-      compareValues(figures, Sums.net(measures, sum(Line::groups), sum(Line::credits)), "lines");
+      compareValues(figures, Sums.net(measures, sum(Side.BILLED), sum(Side.CREDITED)), "lines");
     } else {
       findings.unchecked("the summary's values could not be checked");
     }
   }
 
-  private Sums sum(Function<Line, List<Cell>> groups) {
+  private Sums sum(Side side) {
     Sums all = new Sums(measures);
-    stored.lines.values().forEach(line -> groups.apply(line).forEach(one -> all.add(one.sums())));
+    stored.lines.values().forEach(line -> all.add(side.sum(line, measures)));
     return all;
   }
 

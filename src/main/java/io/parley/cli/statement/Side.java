@@ -2,6 +2,11 @@ package io.parley.cli.statement;
 
 import io.parley.cli.support.Units;
 import io.parley.statement.Line;
+import io.parley.view.Measure;
+import io.parley.view.index.Sums;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The two kinds of entries in a line. */
@@ -21,8 +26,23 @@ enum Side {
     this.receipts = receipts;
   }
 
+  /** Such as "3 entries and 1 credit". */
+  static String contents(Line line) {
+    return Stream.of(values())
+        .filter(side -> side.count(line) > 0)
+        .map(side -> side.text(side.count(line)))
+        .collect(Collectors.joining(" and "));
+  }
+
   long count(Line line) {
     return this == BILLED ? line.entries() : line.credited();
+  }
+
+  /** What the groups of a line add up to. A line without detail has none. */
+  Sums sum(Line line, List<Measure> measures) {
+    Sums all = new Sums(measures);
+    (this == BILLED ? line.groups() : line.credits()).forEach(group -> all.add(group.sums()));
+    return all;
   }
 
   /** Such as "2 credits". */

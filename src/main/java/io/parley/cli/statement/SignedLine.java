@@ -10,6 +10,7 @@ import io.parley.statement.Heading;
 import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.tlog.VerificationException;
+import io.parley.view.Measure;
 import jakarta.json.JsonObject;
 import java.util.Map;
 import java.util.Objects;
@@ -42,13 +43,30 @@ record SignedLine(
     if (texts.containsKey(Records.SEAL)) {
       requireOf(Records.SEAL, part(Records.SEAL, texts, receipts).entry(), heading, id);
     }
+    Line parsed = read(Records.LINE, line.entry(), json -> Line.parse(heading.definition(), json));
+    require(
+        parsed.credited() == 0 || (parsed.credited() > 0 && heading.number() > 1),
+        "receipts.line: it credits entries that no earlier statement can have billed");
     return new SignedLine(
         heading,
         read(Records.OPENING, opening, json -> json),
-        read(Records.LINE, line.entry(), json -> Line.parse(heading.definition(), json)),
+        parsed,
         line,
         id,
         opening.timestamp());
+  }
+
+  /** Whether a value is a difference, whose two parts the line's groups give. */
+  boolean hasParts(int value) {
+    Measure.Kind kind = heading.definition().values().get(value).kind();
+    return line.credited() > 0
+        && line.detail() != Line.Detail.NONE
+        && (kind == Measure.Kind.COUNT || kind == Measure.Kind.SUM);
+  }
+
+  /** See {@link #hasParts}. */
+  @Nullable String partOf(int value, Side side) {
+    return side.sum(line, heading.definition().values()).text(value);
   }
 
   private static Proved part(String type, Map<String, String> texts, Receipts receipts) {

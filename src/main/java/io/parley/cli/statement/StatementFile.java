@@ -21,12 +21,14 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -35,19 +37,19 @@ import java.util.stream.Stream;
 /** The members of a customer's file, in any order and layout. Nothing in it is verified. */
 public final class StatementFile {
   private static final String FORMAT = "parley-statement@v1";
-  private static final String ENTRIES = "entryReceipts";
+  private static final String CREDITED = "credited";
   private static final List<String> SCALARS =
       List.of("format", "view", "period", "number", "start", "end", "status", "key", "entries");
   private static final int HEAD_BYTES = 1 << 16;
   private static final Pattern BEGINNING =
-      Pattern.compile("(?s)\\s*\\{.*\"(parley-statement@|receipts\"|entryReceipts\")");
+      Pattern.compile("(?s)\\s*\\{.*\"(parley-statement@|receipts\"|(entry|credit)Receipts\")");
 
   final Map<String, JsonValue> members = new LinkedHashMap<>();
   final Map<String, JsonValue> values = new LinkedHashMap<>();
   final Map<String, String> receipts = new LinkedHashMap<>();
   private final Set<String> seen = new HashSet<>();
   private final JsonParser parser;
-  private long entryReceipts;
+  private final Map<Side, Long> counts = new EnumMap<>(Side.class);
 
   private StatementFile(JsonParser parser) {
     this.parser = parser;
@@ -74,15 +76,16 @@ public final class StatementFile {
 
   /** Reads a file to its end, and passes over the receipts of its entries. */
   public static StatementFile read(InputStream in) throws IOException {
-    return read(in, file -> receipt -> {});
+    return read(in, file -> (side, receipt) -> {});
   }
 
   /**
    * Fails with an {@link IOException} if the input is not JSON or has another format.
    *
-   * @param entries gets the members before the receipts of the entries, and gives what takes those
+   * @param entries gets the members before each list of receipts, and gives what takes that list
    */
-  static StatementFile read(InputStream in, Function<StatementFile, Consumer<String>> entries)
+  static StatementFile read(
+      InputStream in, Function<StatementFile, BiConsumer<Side, String>> entries)
       throws IOException {
     try (JsonParser parser = JsonProvider.provider().createParser(text(in))) {
       StatementFile file = new StatementFile(parser);
@@ -125,15 +128,18 @@ public final class StatementFile {
     return new IOException(line + "not valid JSON; the file is damaged or cut short", e);
   }
 
-  private void member(String name, Function<StatementFile, Consumer<String>> entries) {
+  private void member(String name, Function<StatementFile, BiConsumer<Side, String>> entries) {
     seen.add(name);
     switch (name) {
       case "values" ->
           object(name, parser.next(), value -> values.put(value, scalar("values." + value)));
       case "receipts" -> object(name, parser.next(), this::receipt);
-      case ENTRIES -> entries(entries.apply(this));
+      case "entryReceipts" -> entries(Side.BILLED, entries.apply(this));
+      case "creditReceipts" -> entries(Side.CREDITED, entries.apply(this));
       default -> {
-        require(SCALARS.contains(name), "the file has the unknown member \"" + name + "\"");
+        require(
+            SCALARS.contains(name) || name.equals(CREDITED),
+            "the file has the unknown member \"" + name + "\"");
         JsonValue value = scalar(name);
         members.put(name, value);
         if (name.equals("format")
@@ -170,12 +176,12 @@ public final class StatementFile {
     receipts.put(name, parser.getString());
   }
 
-  private void entries(Consumer<String> action) {
-    require(parser.next() == Event.START_ARRAY, ENTRIES + " is not an array");
+  private void entries(Side side, BiConsumer<Side, String> action) {
+    require(parser.next() == Event.START_ARRAY, side.receipts + " is not an array");
     for (Event event = parser.next(); event != Event.END_ARRAY; event = parser.next()) {
-      require(event == Event.VALUE_STRING, ENTRIES + " has an element that is not a string");
-      entryReceipts++;
-      action.accept(parser.getString());
+      require(event == Event.VALUE_STRING, side.receipts + " has an element that is not a string");
+      counts.merge(side, 1L, Long::sum);
+      action.accept(side, parser.getString());
     }
   }
 
@@ -185,13 +191,19 @@ public final class StatementFile {
     }
   }
 
-  boolean hasEntries() {
-    return seen.contains(ENTRIES);
-  }
-
   /** How many entries have their receipts in it. */
   public long entryReceipts() {
-    return entryReceipts;
+    return counts.getOrDefault(Side.BILLED, 0L);
+  }
+
+  /** How many credited entries have their receipts in it. */
+  public long creditReceipts() {
+    return counts.getOrDefault(Side.CREDITED, 0L);
+  }
+
+  /** How many entries it says that the statement credits. */
+  public long credited() {
+    return members.get(CREDITED) instanceof JsonNumber count ? count.longValue() : 0;
   }
 
   /** How many entries it says that the key has. */

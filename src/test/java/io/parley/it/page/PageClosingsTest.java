@@ -1,11 +1,13 @@
 package io.parley.it.page;
 
+import io.parley.cli.CreditFiles;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
 import io.parley.node.statement.SampleClosing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +55,18 @@ class PageClosingsTest {
   }
 
   @Test
+  void creditsAreAddedUp() throws IOException {
+    for (boolean dated : List.of(true, false)) {
+      for (CreditFiles.Case one : new CreditFiles(folder, dated).cases) {
+        dialog.check(
+            one.file(),
+            one.holds() ? "The nodes signed this line" : "Verification failed",
+            one.page());
+      }
+    }
+  }
+
+  @Test
   void aRoundedFigureIsFollowedByTheSignedOne() throws IOException {
     dialog.check(file(SampleClosing.UNIT, "", ""), "2.35 EUR (rounded from 2.345)");
   }
@@ -63,7 +77,7 @@ class PageClosingsTest {
     Map<String, String> changes =
         Map.of(
             "\"reading\":2", "\"reading\":3",
-            "release\":3", "release\":4",
+            "release\":3", "release\":5",
             "\"filter\":", "\"having\":",
             "\"sum\":", "\"median\":",
             "\"sum\":\"net\"", "\"sum\":\"net\",\"distinct\":true",

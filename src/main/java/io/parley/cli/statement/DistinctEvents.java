@@ -1,0 +1,72 @@
+package io.parley.cli.statement;
+
+import static io.parley.cli.statement.StatementFile.require;
+
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.statement.Heading;
+import io.parley.statement.IdentitySet;
+import io.parley.view.Correction;
+import io.parley.view.EntryReader;
+import io.parley.view.index.ViewRow;
+import io.parley.view.rows.Key;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Refuses an entry that counts an event again, within one list of receipts. */
+@NullMarked
+final class DistinctEvents {
+  private static final String CORRECTED = "counts the same event as another entry in the file";
+
+  private final int rules;
+  private final IdentitySet identities = new IdentitySet();
+  private final IdentitySet originals = new IdentitySet();
+  private final Map<Key, List<Correction>> corrections = new HashMap<>();
+
+  DistinctEvents(int rules) {
+    this.rules = rules;
+  }
+
+  void add(Entry entry, ViewRow row) {
+    Correction correction = row.correction();
+    Key identity = row.identity();
+    if (correction != null) {
+      add(correction, row.event());
+      return;
+    }
+    if (identity != null) {
+      // An id that was reused is in the file once for each event.
+      Key mark = rules == Heading.FIRST_RULES ? identity : mark(identity, row.sighting().event());
+      require(!identities.has(mark), "has the identity of another entry in the file");
+      identities.add(mark);
+    }
+    if (rules >= Heading.CORRECTION_RULES) {
+      Key event = row.event();
+      long appended = EntryReader.appended(entry);
+      require(
+          corrections.getOrDefault(event, List.of()).stream()
+              .noneMatch(one -> one.appended() == appended),
+          CORRECTED);
+      originals.add(mark(event, appended));
+    }
+  }
+
+  private void add(Correction correction, Key event) {
+    List<Correction> others = corrections.computeIfAbsent(event, first -> new ArrayList<>());
+    require(
+        !originals.has(mark(event, correction.appended()))
+            && others.stream()
+                .noneMatch(one -> one.isOfEventOf(correction) || correction.isOfEventOf(one)),
+        CORRECTED);
+    others.add(correction);
+  }
+
+  private static Key mark(Key key, long number) {
+    return new Key(
+        Hash.sha256(key.bytes(), ByteBuffer.allocate(Long.BYTES).putLong(number).array()).bytes());
+  }
+}
