@@ -9592,7 +9592,7 @@ components:
           values: {type: object, additionalProperties: true, description: 'As `fields`, without counts'}
           outcome: {type: string, enum: [counted, rejected, conflict, skipped], description: In a dry run and among rejected entries}
           reason: {type: string, description: Why it is rejected or a conflict}
-          computed: {type: object, additionalProperties: true, description: 'In a dry run, the computed values, each as in `fields`'}
+          computed: {type: object, additionalProperties: true, description: 'In a dry run, the computed values, each as in `fields`. One that has failed is null'}
           errors: {type: object, additionalProperties: {type: string}, description: 'In a dry run, why some computed values have failed'}
     ViewEntryPage:
       type: object
