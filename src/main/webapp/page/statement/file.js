@@ -36,7 +36,7 @@ import {parseEventTime} from './time.js';
 const FORMAT = 'parley-statement@v1';
 const TITLE = ['view', 'period', 'number'];
 const LISTS = ['entryReceipts', 'creditReceipts'];
-const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', 'credited', 'values', 'receipts', ...LISTS];
+const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', RULES, 'credited', 'values', 'receipts', ...LISTS];
 
 /** The rules that a definition may name. Under all of them, an id that is reused for another event counts again. */
 const LATER_RULES = [2, 3, 4];
@@ -163,6 +163,9 @@ function compareReadable(file, opening, line, final) {
     }
   }
   [...TITLE, 'start', 'end'].forEach(name => compare(name, file.get(name), opening.get(name)));
+  if (file.has(RULES)) {
+    compare(RULES, file.get(RULES), objectOf('definition', opening.get('definition')).get(RULES));
+  }
   ['key', 'entries', 'credited'].forEach(name => compare(name, file.get(name), line.get(name)));
   const [readable, signed] = [file, line].map(one => objectOf('values', one.get('values')));
   new Set([...signed.keys(), ...readable.keys()]).forEach(name => compare(`values.${name}`, readable.get(name), signed.get(name)));

@@ -39,7 +39,7 @@ public record Heading(
    * name, which is why the name is a phrase. It comes first, because they name only one unknown
    * member.
    */
-  private static final String RULES = "rules of a later release";
+  public static final String RULES = "rules of a later release";
 
   /** A member beside the definition, with the view's own rules. Earlier verifiers ignore it. */
   private static final String READING = "reading";

@@ -283,6 +283,9 @@ public final class SampleStatements {
     Stream.of("view", "period", "number", "start", "end")
         .forEach(name -> file.add(name, json(opening).get(name)));
     file.addProperty("status", "final");
+    if (json(line).has("credited")) {
+      file.addProperty(Heading.RULES, Heading.CORRECTION_RULES);
+    }
     Stream.of("key", "entries", "credited", "values")
         .filter(json(line)::has)
         .forEach(name -> file.add(name, json(line).get(name)));

@@ -128,6 +128,8 @@ public final class CustomerFile {
         .add("status", StatementJson.status(statement))
         .add("key", key)
         .add("entries", line.entries())
+        // Earlier verifiers name the first member that they do not know.
+        .addAll(StatementJson.count(Heading.RULES, line.credited() == 0 ? 0 : heading.rules()))
         .addAll(StatementJson.count("credited", line.credited()))
         .add("values", Records.values(heading.definition().values(), line.values()))
         .build();

@@ -107,6 +107,10 @@ public final class FileCheck {
     for (String name : List.of("view", "period", "number", "start", "end")) {
       compare(name, file.members.get(name), "opening", signed.opening().get(name));
     }
+    if (file.members.containsKey(Heading.RULES)) {
+      JsonValue rules = signed.opening().getJsonObject("definition").get(Heading.RULES);
+      compare(Heading.RULES, file.members.get(Heading.RULES), "opening", rules);
+    }
     JsonObject line = signed.line().json(signed.heading().definition()).build();
     for (String name : List.of("key", "entries", "credited")) {
       compare(name, file.members.get(name), "line", line.get(name));

@@ -3,6 +3,7 @@ package io.parley.cli.statement;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.statement.Heading;
 import io.parley.text.Utf8;
 import io.parley.tlog.VerificationException;
 import jakarta.json.JsonException;
@@ -138,7 +139,7 @@ public final class StatementFile {
       case "creditReceipts" -> entries(Side.CREDITED, entries.apply(this));
       default -> {
         require(
-            SCALARS.contains(name) || name.equals(CREDITED),
+            SCALARS.contains(name) || name.equals(CREDITED) || name.equals(Heading.RULES),
             "the file has the unknown member \"" + name + "\"");
         JsonValue value = scalar(name);
         members.put(name, value);

@@ -2,19 +2,25 @@ package io.parley.it.page;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.parley.cli.Run;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
 import io.parley.it.Tier;
 import io.parley.it.upgrade.ReleasedWar;
 import io.parley.node.statement.SampleClosing;
+import io.parley.node.statement.SampleCredit;
 import io.parley.released.Released;
+import io.parley.replica.Entry;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +67,50 @@ class ReleasedVerifiersIT {
         assertTrue(
             verify.code() != 0 && verify.out().contains("later release"), closing + ": " + verify);
       }
+    }
+  }
+
+  /** A replacement with its credit, and one that needs none, each with and without receipts. */
+  private List<Path> correctedFiles() throws IOException {
+    SampleCredit node = new SampleCredit(true);
+    Entry right = node.correct(node.wrong, "19.00");
+    List<Path> files = new ArrayList<>(filesOf(node.close(), right, List.of(node.wrong)));
+    node.correct(node.wrong, null);
+    node.close();
+    Entry restored = node.correct(node.wrong, "20.00");
+    files.addAll(filesOf(node.close(), restored, List.of()));
+    return files;
+  }
+
+  private List<Path> filesOf(SampleCredit node, Entry billed, List<Entry> credited)
+      throws IOException {
+    var sample = new SampleStatements(folder.resolve("archive"), node.log(), json -> json);
+    sample.publish();
+    Path whole = sample.save(Files.createTempFile(folder, "", ".json"), List.of(billed), credited);
+    JsonObject json = JsonParser.parseString(Files.readString(whole)).getAsJsonObject();
+    List.of("entryReceipts", "creditReceipts").forEach(json::remove);
+    return List.of(
+        whole, Files.writeString(Files.createTempFile(folder, "", ".json"), json.toString()));
+  }
+
+  @Test
+  void neitherProvesAWrongFigureAfterACorrection() throws IOException, InterruptedException {
+    Path policy = Files.writeString(folder.resolve("policy"), SampleLog.POLICY);
+    List<Path> files = correctedFiles();
+    for (Path file : files) {
+      parley("verify", file, "--policy", policy).expect(1, "later release");
+    }
+    parley("recompute", folder.resolve("archive"), "usage", SampleCredit.PERIOD, "--policy", policy)
+        .expect(1, "later release");
+    try (FileSystem war = FileSystems.newFileSystem(ReleasedWar.of(RELEASE));
+        StubNode node = new StubNode(war.getPath("/"))) {
+      VerifyFileDialog dialog = new VerifyFileDialog(page);
+      dialog.open(node, SampleLog.POLICY);
+      dialog.check(files.get(0), "Verification failed", "later release");
+      dialog.check(files.get(2), "Not checked", "later release");
+      dialog.check(files.get(1), "Verification failed", "later release");
+      // It only repeats the signed figure of a line that has neither credits nor receipts.
+      dialog.check(files.get(3), "not added up again", "20.00");
     }
   }
 
