@@ -1627,6 +1627,138 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/streams/{stream}/loads:
+    get:
+      operationId: listLoads
+      tags:
+      - streams
+      summary: List the files that were loaded into a stream
+      description: Newest first, with those of `parley append`. Needs the right to read the names under `append/STREAM/`.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The loads that are remembered
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoadList'}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: loadFile
+      tags:
+      - streams
+      summary: Load a file into a stream
+      description: Reads CSV, xlsx, JSON or text, perhaps compressed with gzip, as `parley append` does, so a repeated request stores only what is missing. Needs `parley-writer`, the right to append to the stream, and the names under `append/STREAM/`. The option `replace` needs `parley-corrector`. A file may have 10 MiB, 100 MiB after decompression, and 1,000,000 rows. A problem's `report` tells how far the load came.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - name: file
+        in: query
+        required: true
+        description: The file's name. One that ends in `.csv` or `.tsv` says that the file is a table
+        schema: {type: string, maxLength: 200}
+      - name: options
+        in: query
+        description: A JSON object with the flags of `parley append` in camel case, such as `{"idField":"receipt","decimalComma":["Price"]}`
+        schema: {type: string}
+      - name: dryRun
+        in: query
+        description: Stores nothing, and lists the file's faults in the report
+        schema: {type: boolean, default: false}
+      - name: progress
+        in: query
+        description: Responds with lines. Each but the last is `{"progress":ROWS}`, with the rows read so far. The last is the report, or a problem if the load failed after the first line
+        schema: {type: boolean, default: false}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: What was stored, or would be
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoadReport'}
+            application/x-ndjson:
+              schema: {type: string}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/streams/{stream}/loads/undo:
+    post:
+      operationId: undoLoad
+      tags:
+      - streams
+      summary: Void the entries that a load has added
+      description: Needs `parley-corrector`, and the rights that the load needs. It is safe to repeat. 409 means that the load is unknown, or cannot be undone.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [load]
+              properties:
+                load: {type: string, description: The name of the load}
+                reason: {type: string}
+      responses:
+        '200':
+          description: The load is undone, and its file can be loaded again
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UndoneLoad'}
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/streams/{stream}/events:
     post:
       operationId: appendCloudEvents
@@ -7824,6 +7956,89 @@ components:
       type: string
       description: A whole number as a string, so that no client rounds it
       pattern: ^-?[0-9]+$
+    LoadList:
+      type: object
+      required: [items, options]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            properties:
+              load: {type: string, description: The name by which it can be undone}
+              file: {type: string}
+              time: {type: string, format: date-time}
+              entries: {type: integer, format: int64}
+              replaced: {type: integer, format: int64}
+              state: {type: string, enum: [finished, interrupted, undone]}
+        options: {type: object, additionalProperties: true, description: 'The options of the latest upload, without those that concern only one file, such as `replace`'}
+    LoadReport:
+      type: object
+      required: [format, rows, problems, warnings]
+      properties:
+        format: {type: string, description: 'One of csv, xlsx, json, cloudevents and text. It is empty if the file could not be opened'}
+        rows: {type: integer, format: int64, description: The rows that were read}
+        new: {type: integer, format: int64, description: Rows that are appended}
+        known: {type: integer, format: int64, description: Rows that the stream has}
+        changed: {type: integer, format: int64, description: Rows whose id the stream has with other content}
+        repeated: {type: integer, format: int64, description: Rows with the id and content of an earlier row}
+        erased: {type: integer, format: int64, description: Rows that are left out because their entry was erased}
+        voided: {type: integer, format: int64, description: Rows that are left out because their entry was voided}
+        compared: {type: boolean, description: False if a fault kept the rows from being compared with the stream}
+        source: {type: string}
+        load: {type: string, description: The name by which it can be undone}
+        entries:
+          type: array
+          description: The first entries of a dry run
+          items:
+            type: object
+            properties:
+              line: {type: integer, format: int64}
+              id: {type: string}
+              key: {type: string}
+              json: {type: string, description: The payload as it is written}
+              text: {type: string}
+        columns:
+          type: array
+          description: Only a dry run has them
+          items:
+            type: object
+            properties:
+              name: {type: string}
+              kind: {type: string, enum: [number, date, time, text, boolean, object, array, mixed, empty]}
+              empty: {type: integer, format: int64, description: The rows without a value}
+              example: {type: string}
+        problems:
+          type: array
+          items: {$ref: '#/components/schemas/LoadProblem'}
+        warnings:
+          type: array
+          items: {$ref: '#/components/schemas/LoadProblem'}
+    LoadProblem:
+      type: object
+      required: [message, choices]
+      properties:
+        message: {type: string}
+        line: {type: integer, format: int64}
+        column: {type: string}
+        count: {type: integer, format: int64, description: How often it occurs}
+        option: {type: string, description: The option that settles it}
+        choices:
+          type: array
+          items:
+            type: object
+            properties:
+              label: {type: string}
+              options: {type: object, additionalProperties: true, description: The options to set. A list is added to the present one}
+    UndoneLoad:
+      type: object
+      properties:
+        load: {type: string}
+        file: {type: string}
+        voided: {type: integer, format: int64, description: Entries that are voided now}
+        removed: {type: integer, format: int64, description: Entries that were erased or voided before}
+        replaced: {type: integer, format: int64, description: 'Entries that the load has replaced, which stay so'}
+        undoneBefore: {type: boolean}
     Problem:
       type: object
       properties:
@@ -7854,6 +8069,7 @@ components:
         missing: {type: array, items: {type: string}, description: 'With `period-waiting`: the nodes; `*` for nodes that this one has never met'}
         position: {type: integer, format: int64, description: 'From an import: the offset in the file'}
         first: {type: string, description: 'With `cursor-expired` and `cursor-forked`: the cursor to continue with'}
+        report: {$ref: '#/components/schemas/LoadReport'}
       required:
       - type
       - title

@@ -98,7 +98,7 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
-          List.of("api.admin", "api.export"),
+          List.of("api.admin", "api.export", "api.load"),
           List.of("api.link", "api.sink", "api.site", "api.statement"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),

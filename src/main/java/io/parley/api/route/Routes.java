@@ -50,6 +50,13 @@ public final class Routes {
           log("streams/*/events").gzip(),
           log("streams/*/corrections").gzip().uncached(),
           appends("streams/*/entries").gzip(),
+          path("streams/*/loads", READER)
+              .allow(WRITER, "POST")
+              .cells()
+              .uncached()
+              .with(Trait.STREAMED_BODY, "v1/streams/*/loads")
+              .with(Trait.UNLIMITED_BODY, "v1/streams/*/loads"),
+          path("streams/*/loads/undo", READER).allow(WRITER, "POST"),
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),
           path("retention", MONITOR).indexed(),

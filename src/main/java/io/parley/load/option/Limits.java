@@ -12,6 +12,13 @@ import java.util.Locale;
 public record Limits(long bytes, long rows) {
   public static final Limits NONE = new Limits(Long.MAX_VALUE, Long.MAX_VALUE);
 
+  /** The input is beyond a limit. */
+  public static final class ExceededException extends LoadException {
+    ExceededException(String message) {
+      super(message);
+    }
+  }
+
   /** A stream that fails as soon as it has given too many bytes. */
   public InputStream applyTo(InputStream in) {
     return new CountingInput(in, this::requireBytes);
@@ -19,7 +26,7 @@ public record Limits(long bytes, long rows) {
 
   public void requireBytes(long count) {
     if (count > bytes) {
-      throw new LoadException(
+      throw new ExceededException(
           String.format(
               Locale.ROOT,
               "the file has more than %,d bytes when it is decompressed; split it, or load it with parley append",
@@ -29,7 +36,7 @@ public record Limits(long bytes, long rows) {
 
   public void requireRows(long count) {
     if (count > rows) {
-      throw new LoadException(
+      throw new ExceededException(
           String.format(
               Locale.ROOT,
               "the file has more than %,d rows; split it, or load it with parley append",

@@ -1,0 +1,97 @@
+package io.parley.it.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.support.Tokens;
+import jakarta.json.JsonObject;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Uploads files to a node. The command's tests cover the reader, which the two share. */
+@NullMarked
+@Tag(Tier.DEFAULT)
+class ApiLoadIT extends ApiTest {
+  private static final String IDS = "{\"idField\":\"id\"}";
+  private static final String SALES = "id,price\n1,2.50\n2,4.00\n";
+
+  private final String stream = "loaded-" + System.nanoTime();
+  private final String loads = "/streams/" + stream + "/loads";
+
+  @Test
+  void aFileIsTriedLoadedReplacedAndUndone() {
+    JsonObject tried = upload(bytes(SALES), IDS, "&dryRun=true").is(200).json();
+    assertEquals(List.of(2, 0, 0), counts(tried));
+    assertEquals("number", tried.getJsonArray("columns").getJsonObject(1).getString("kind"));
+    api.get("/streams/" + stream).is(404);
+
+    List<String> lines =
+        upload(bytes(SALES), IDS, "&progress=true").is(200).text().lines().toList();
+    assertEquals("{\"progress\":2}", lines.get(lines.size() - 2));
+    assertTrue(lines.get(lines.size() - 1).contains("\"new\":2"), lines.toString());
+    String first =
+        api.get(loads).is(200).json().getJsonArray("items").getJsonObject(0).getString("load");
+    assertEquals(List.of(0, 2, 0), counts(upload(bytes(SALES), IDS, "").is(200).json()));
+
+    byte[] corrected = bytes(SALES.replace("4.00", "0.40"));
+    JsonObject asked = upload(corrected, IDS, "&dryRun=true").is(200).json();
+    assertEquals("replace", asked.getJsonArray("problems").getJsonObject(0).getString("option"));
+    String replacing = "{\"idField\":\"id\",\"replace\":true}";
+    assertEquals(List.of(0, 1, 1), counts(upload(corrected, replacing, "").is(200).json()));
+    assertEquals(IDS, api.get(loads).is(200).json().get("options").toString());
+
+    Answer undone = api.post(loads + "/undo", JSON, "{\"load\":\"" + first + "\"}");
+    assertEquals(2, undone.is(200).json().getInt("voided"));
+    api.post(loads + "/undo", JSON, "{\"load\":\"unknown.csv\"}").is(409);
+  }
+
+  @Test
+  void aBadFileIsRefusedAndStoresNothing() throws IOException {
+    upload(bytes(SALES + "3,1,1\n"), IDS, "").is(400);
+    upload(bytes(SALES), "{\"colour\":true}", "").is(400);
+    api.post(loads, "text/csv", SALES).is(400);
+
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed)) {
+      byte[] mebibyte = bytes("1,2\n".repeat(1 << 18));
+      for (int i = 0; i < 101; i++) {
+        out.write(mebibyte);
+      }
+    }
+    for (String query : List.of("", "&dryRun=true")) {
+      String detail = upload(packed.toByteArray(), "{}", query).is(413).json().getString("detail");
+      assertTrue(detail.contains("decompressed"), detail);
+    }
+    api.get("/streams/" + stream).is(404);
+  }
+
+  @Test
+  void aLoadHasOnlyTheCallersRights() {
+    String rights = "appendStreams=" + stream;
+    String[] withoutNames = {Admin.HEADER, Tokens.restricted(rights)};
+    String detail = upload(bytes(SALES), IDS, "", withoutNames).is(403).json().getString("detail");
+    assertTrue(detail.contains("append/" + stream + "/"), detail);
+    api.get("/streams/" + stream).is(404);
+    api.post(loads + "/undo", JSON, "{\"load\":\"sales.csv\"}", withoutNames).is(403);
+  }
+
+  private Answer upload(byte[] file, String options, String query, String... headers) {
+    String path = loads + "?file=sales.csv&options=" + URLEncoder.encode(options, UTF_8) + query;
+    return api.call("POST", path, file, headers);
+  }
+
+  private static List<Integer> counts(JsonObject report) {
+    return Stream.of("new", "known", "changed").map(report::getInt).toList();
+  }
+}
