@@ -61,7 +61,7 @@ export function path(...parts) {
  * The response to a call; fails with a Refusal or with Silence.
  * @param {string} method
  * @param {string} where
- * @param {{body?: string, headers?: Record<string, string>, signal?: AbortSignal, timeout?: number}} [options]
+ * @param {{body?: string | Blob, headers?: Record<string, string>, signal?: AbortSignal, timeout?: number}} [options]
  */
 export async function call(method, where, {body, headers = {}, signal, timeout = TIMEOUT} = {}) {
   const late = AbortSignal.timeout(timeout);

@@ -2,6 +2,8 @@
 
 import {call, path} from './client.js';
 import {eventSummary} from './cloudevent.js';
+import {correctionNote} from './correction/changes.js';
+import {correctButton} from './correction/form.js';
 import {el} from './dom.js';
 import {eraseEntryButton} from './erase.js';
 import {download, highlighted, mediaTypeOf} from './payload.js';
@@ -9,12 +11,13 @@ import {capitalised, number, preciseTime, size} from './text.js';
 import {badge, button, facts, field, hint, input, originName, timestamp, toolbar} from './ui.js';
 import {verifyButton} from './verify.js';
 
+/** @import {Correction} from './correction/changes.js' */
 /** @import {OnErased} from './erase.js' */
 /** @import {Column} from './table.js' */
 /** @import {View} from './view.js' */
 /** @typedef {{stream: string, key?: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown, copyOf?: string}} Attributes */
 /** @typedef {{site: string, origin: string, sequence: number, timestamp: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown}} Original */
-/** @typedef {Attributes & {from?: Original, origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string, base64?: string}} Entry */
+/** @typedef {Attributes & {from?: Original, correction?: Correction, origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string, base64?: string}} Entry */
 /** @typedef {{time: string, reason?: string}} Absence */
 /** @typedef {{erased?: Absence, expired?: Absence, lost?: Absence}} Absences */
 /** @typedef {Entry & Absences & {path: string, line?: string}} Row */
@@ -89,12 +92,14 @@ export function details(view, row, onErased) {
     'div',
     {class: 'stack'},
     absence && el('p', {class: 'fill'}, absence),
-    shown && el('pre', {tabindex: 0}, row.json === undefined ? shown : highlighted(shown)),
+    correctionNote(view, row),
+    shown && !row.correction?.void && el('pre', {tabindex: 0}, row.json === undefined ? shown : highlighted(shown)),
     shown !== whole && hint('Truncated. Download the entry to see all of it.'),
     facts(attributes),
     row.from && originalFacts(row.from),
     facts({Origin: el('code', {}, row.origin), Sequence: number(row.sequence), Timestamp: row.timestamp, Type: row.mediaType, Size: size(row.size)}),
     toolbar(
+      !absence && correctButton(view, row),
       verifyButton(view, row),
       row.from && download(view, 'Download the site’s receipt', `log/entries/${row.path}/receipt?of=original`, `${row.from.site}-${row.from.origin}-${row.from.sequence}.tlog-proof`),
       !absence && [download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`), eraseEntryButton(view, row, onErased)],
@@ -127,7 +132,7 @@ export function appendButton(view, initial) {
       field(
         'Payload',
         el('textarea', {name: 'text', rows: 6, required: true, autofocus: Boolean(initial.stream)}),
-        'JSON or plain text. Entries cannot be edited.',
+        'JSON or plain text.',
       ),
     ];
     view.dialog({title: 'Append entry', verb: 'Append', content}, append);
@@ -135,9 +140,8 @@ export function appendButton(view, initial) {
   return view.user.may('parley-writer') && button('Append entry', open, {class: 'primary'});
 }
 
-/** @param {FormData} form */
-function streamName(form) {
-  const stream = String(form.get('stream')).trim();
+/** @param {string} stream */
+export function requireStreamName(stream) {
   if (!STREAM_NAME.test(stream)) {
     throw new Error(`“${stream}” is not a stream name. Use A-Z, a-z, 0-9, _ and - between dots, such as orders.berlin.`);
   }
@@ -146,7 +150,7 @@ function streamName(form) {
 
 /** @param {FormData} form */
 async function append(form) {
-  const stream = streamName(form);
+  const stream = requireStreamName(String(form.get('stream')).trim());
   const body = String(form.get('text'));
   const key = encodeURIComponent(String(form.get('key')));
   await call('POST', path('streams', stream, 'entries'), {body, headers: {'Content-Type': mediaTypeOf(body), ...(key && {'Parley-Key': key})}});

@@ -1,6 +1,8 @@
 import {Refusal, call, get, isLoggedIn, logIn, logOut, loginName, whenLoggedOut} from './client.js';
 import {el, show} from './dom.js';
+import {acceptDrops} from './load/drop.js';
 import {currentTab, navigation} from './navigation.js';
+import {matches} from './patterns.js';
 import {button, field, hint, input, submit} from './ui.js';
 import {verifyFileButton} from './verify-file.js';
 import {View, messageOf} from './view.js';
@@ -40,7 +42,11 @@ async function start() {
     const {caller, node, playground} = await identify();
     const ranked = Object.keys(ROLES);
     const hasReadLimits = caller.rights && !(caller.rights.readStreams.includes('**') && caller.rights.readNames.includes('*'));
-    user = {name: caller.name, node, playground, hasReadLimits, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
+    /** @type {string[]} */
+    const patterns = caller.rights?.appendStreams ?? ['**'];
+    // Only the nodes write the streams of statements.
+    const mayAppend = (/** @type {string} */ stream) => !stream.startsWith('_statements.') && patterns.some(pattern => matches(pattern, stream));
+    user = {name: caller.name, node, playground, hasReadLimits, mayAppend, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
     document.title = `Parley · ${node}`;
     navigate();
   } catch (failure) {
@@ -120,6 +126,7 @@ function showLogin(problem = '') {
 
 document.body.replaceChildren(header, el('div', {class: 'workspace'}, banner, main));
 whenLoggedOut(showLogin);
+acceptDrops(() => user);
 addEventListener('hashchange', navigate);
 if (isLoggedIn()) {
   start();

@@ -1,5 +1,6 @@
 import {el} from '../dom.js';
 import {appendButton} from '../entry.js';
+import {loadButton} from '../load/drop.js';
 import {panel} from '../ui.js';
 
 /** @import {View} from '../view.js' */
@@ -19,12 +20,12 @@ const code = text => el('code', {}, text);
  */
 export function firstSteps(view) {
   const append = view.user.may('parley-writer')
-    ? ['Press Append entry, or load a file with ', code('parley append orders orders.jsonl'), '.']
+    ? ['Drop a file on this page, press Append entry, or run ', code('parley append orders orders.jsonl'), '.']
     : ['You may only read, so ask a user with the role ', code('parley-writer'), '.'];
   const define = view.user.may('parley-admin') ? 'Define one' : 'An administrator defines one';
   const tutorials = Object.entries(TUTORIALS).map(([file, job]) => el('li', {}, `${job}: `, code(file)));
   return panel(
-    {title: 'First steps', description: 'The log has no entries', tools: appendButton(view, {})},
+    {title: 'First steps', description: 'The log has no entries', tools: [loadButton(view), appendButton(view, {})]},
     el(
       'ol',
       {class: 'steps'},

@@ -1,9 +1,12 @@
 import {get} from '../client.js';
+import {correctionList} from '../correction/list.js';
 import {el} from '../dom.js';
 import {entryPanel, isInvalid} from '../entries.js';
 import {COLUMNS, appendButton} from '../entry.js';
 import {eraseKeyButton} from '../erase.js';
 import {List} from '../list.js';
+import {loadButton} from '../load/drop.js';
+import {loadScreen} from '../load/screen.js';
 import {table} from '../table.js';
 import {count, number, size} from '../text.js';
 import {button, empty, field, heading, input, notice, panel, submit, timestamp, toolbar} from '../ui.js';
@@ -21,12 +24,26 @@ const PARAMETERS = ['stream', 'key', 'from', 'to'];
 const PAGE_SIZE = 8;
 
 /**
- * The streams and their entries: the whole log, or what a search finds in it.
+ * The entries, or the other screen that the address names.
  * @param {View} view
  */
 export function streams(view) {
-  let query = queryOf([...new URLSearchParams(location.hash.replace(/^[^?]*/, ''))]);
+  const address = new URLSearchParams(location.hash.replace(/^[^?]*/, ''));
+  if (address.get('show') === 'load' && view.user.may('parley-writer')) {
+    loadScreen(view, address.get('stream') ?? '');
+  } else if (address.get('show') === 'corrections') {
+    correctionList(view, queryOf([...address]));
+  } else {
+    browse(view, queryOf([...address]));
+  }
+}
 
+/**
+ * The streams and their entries: the whole log, or what a search finds in it.
+ * @param {View} view
+ * @param {URLSearchParams} query
+ */
+function browse(view, query) {
   /** @type {List<Stream> | undefined} undefined if a pattern is invalid */
   let list = newList();
   let cut = 0;
@@ -47,8 +64,10 @@ export function streams(view) {
   function draw() {
     const stream = query.getAll('stream').find(pattern => !pattern.includes('*'));
     const key = query.get('key') ?? undefined;
+    const corrections = el('a', {href: addressOf(new URLSearchParams([['show', 'corrections'], ...query]))}, 'Corrections');
+    const tools = [corrections, eraseKeyButton(view, {stream, key}, entries.onErased), loadButton(view, stream), appendButton(view, {stream, key})];
     view.show(
-      heading('Streams', 'Follow new entries, or find them by stream, key and time', eraseKeyButton(view, {stream, key}, entries.onErased), appendButton(view, {stream, key})),
+      heading('Streams', 'Follow new entries, or find them by stream, key and time', tools),
       searchForm(query, search),
       list && streamPanel(list, query),
       cut > 0 && query.size === 0 && cutNotice(cut),
@@ -124,7 +143,7 @@ function streamPanel(list, query) {
   });
   const none = query.has('stream')
     ? empty('No matching streams', `No stream that you may read matches “${query.getAll('stream').join(' ')}”.`)
-    : empty('No streams yet', 'A stream that you may read appears here with its first entry. Writers add entries with Append entry or parley append.');
+    : empty('No streams yet', 'A stream that you may read appears here with its first entry. Writers add entries with Load a file, Append entry or parley append.');
   return panel({title: 'Streams', description: 'Totals for all keys and times'}, list.content(rows, none));
 }
 

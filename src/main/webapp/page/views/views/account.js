@@ -13,7 +13,7 @@ import {hint, notice} from '../../ui.js';
 /** @typedef {Counts & {sites?: (Counts & {site: string | null})[]}} Account */
 /** @typedef {{omitted?: {rejected: number, conflicts: number, expired: boolean}, includesErased?: boolean}} Omissions */
 
-const COUNTS = /** @type {const} */ (['received', 'billed', 'unbilled', 'repeated', 'rejected', 'conflicts', 'erased', 'lost']);
+const COUNTS = /** @type {const} */ (['received', 'billed', 'unbilled', 'repeated', 'voided', 'rejected', 'conflicts', 'erased', 'lost']);
 const LOSSES = /** @type {const} */ (['conflicts', 'erased', 'lost']);
 
 const MEANINGS = {
@@ -35,13 +35,15 @@ const warning = (title, texts) => texts.some(Boolean) && notice('warning', el('s
  */
 export function accountTable(account) {
   /** @type {(counts: Counts, name: Count) => string} */
-  const figure = (counts, name) => (typeof counts[name] === 'number' ? number(counts[name]) : 'unknown');
+  const figure = (counts, name) => (typeof counts[name] === 'number' ? number(counts[name]) : name === 'voided' && counts[name] === undefined ? '0' : 'unknown');
   const sites = account.sites ?? [];
+  // Earlier releases had no corrections, so a missing count of them is zero.
+  const names = COUNTS.filter(name => name !== 'voided' || [account, ...sites].some(one => one.voided));
   if (sites.every(one => one.site === null)) {
-    return table([...COUNTS], {label: 'Account', columns: [['Fate', capitalised], ['Entries', name => figure(account, name), 'number']]});
+    return table(names, {label: 'Account', columns: [['Fate', capitalised], ['Entries', name => figure(account, name), 'number']]});
   }
   /** @type {Column<Counts & {site: string | null}>[]} */
-  const columns = COUNTS.map(name => [capitalised(name), one => figure(one, name), 'number']);
+  const columns = names.map(name => [capitalised(name), one => figure(one, name), 'number']);
   const rows = table([...sites, {...account, site: 'All entries'}], {label: 'Account by site', columns: [['Site', one => one.site ?? 'No site'], ...columns]});
   rows.classList.add('by-site');
   return rows;

@@ -21,11 +21,12 @@ export function closeButton(tab, view, listed, closed) {
   const where = path('views', view, 'periods', period, 'statements');
 
   async function open() {
-    const {period: {unbilled}, content: account} = await readAccount(view, listed, tab.signal);
+    const {period: {unbilled, credits = 0}, content: account} = await readAccount(view, listed, tab.signal);
+    const parts = [(unbilled > credits || credits === 0) && `the ${count(unbilled - credits, 'unbilled entry', 'unbilled entries')}`, credits > 0 && `the ${count(credits, 'credit')}`];
     const text = isSupplement && unbilled === 0
       ? `This records the new rejected, conflicting, erased or lost entries of ${period} in a signed supplement without lines.`
-      : `This puts the ${count(unbilled, 'unbilled entry', 'unbilled entries')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
-    const content = [el('p', {}, text), account, !isSupplement && el('p', {}, 'Later entries go into a supplement. Once a view has a statement, only its grace can be edited.')];
+      : `This puts ${parts.filter(Boolean).join(' and ')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
+    const content = [el('p', {}, text), account, !isSupplement && el('p', {}, 'Later entries and corrections go into a supplement. A closed period keeps its definition.')];
     tab.dialog({title: `Close ${period}`, verb: 'Close period', content}, async () => {
       const message = await close(tab, where).catch(async failure => {
         await tab.confirm('Force closing', consequences(failure));

@@ -8,6 +8,7 @@ import {questionLine} from './question/line.js';
 import {rows} from './rows.js';
 import {rulesNote, stateOf, warnings} from './status.js';
 import {totals} from './totals.js';
+import {earlierNote} from './versions.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Definition} from './draft.js' */
@@ -66,6 +67,7 @@ export function detail(tab, name, query) {
       warnings(status, sectionOf(query) !== 'totals' && addressOf({view: name, show: 'rejected'})),
       !isBilling(query) && line({definition: status.definition, query, ask}),
       el('div', {class: shown === current ? 'stack answer' : 'stack answer stale', 'data-key': '/answer'}, shown.section.render()),
+      earlierNote(tab, status),
       rulesNote(status),
     );
     shown.section.drawn?.();
@@ -129,8 +131,10 @@ export function detail(tab, name, query) {
 }
 
 /** @type {(status: Status, node: string) => string} */
-const summary = ({definition, entries, duplicates}, node) =>
-  `${count(entries, 'entry', 'entries')} of ${definition.streams?.join(' ')}${duplicates > 0 ? `, not counting ${count(duplicates, 'duplicate')}` : ''}, as seen from ${node}`;
+function summary({definition, entries, duplicates, voided = 0}, node) {
+  const left = [duplicates > 0 && count(duplicates, 'duplicate'), voided > 0 && `${number(voided)} voided or replaced`].filter(Boolean);
+  return `${count(entries, 'entry', 'entries')} of ${definition.streams?.join(' ')}${left.length > 0 ? `, not counting ${left.join(' and ')}` : ''}, as seen from ${node}`;
+}
 
 /** @type {(query: URLSearchParams, status: Status) => HTMLElement} */
 function sectionLinks(query, {definition, rejected, conflicts}) {

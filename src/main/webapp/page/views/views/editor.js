@@ -8,34 +8,38 @@ import {bound, partsForm} from './parts.js';
 import {addressOf} from './query.js';
 import {samplePanel} from './sample.js';
 import {rulesNote} from './status.js';
+import {earlierNote, fromField} from './versions.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Draft} from './draft.js' */
 /** @import {Status} from './status.js' */
+/** @typedef {{name: string, json: string | null}} Proposal */
 
 /**
  * Defines a new view, or changes one.
  * @param {View} tab
  * @param {string | null} name null for a new view
+ * @param {Proposal} proposal what the form of a new view begins with
  */
-export async function editor(tab, name) {
+export async function editor(tab, name, proposal) {
   const head = () =>
     heading(name ? `Edit ${name}` : 'Define view', 'Every node fills the view from its log and the archive', el('a', {href: name ? addressOf({view: name}) : '#views'}, 'Cancel'));
   tab.show(head(), loading());
   try {
     const [present, streams] = await Promise.all([name ? get(path('views', name), {signal: tab.signal}) : undefined, get('streams?limit=1000', {signal: tab.signal})]);
-    edit(tab, head, present, streams.items.map((/** @type {{name: string}} */ stream) => stream.name));
+    edit(tab, head, present, streams.items.map((/** @type {{name: string}} */ stream) => stream.name), proposal);
   } catch (failure) {
     tab.show(head(), notice('bad', messageOf(failure)));
   }
 }
 
-/** @type {(tab: View, head: () => HTMLElement, present: Status | undefined, streams: string[]) => void} */
-function edit(tab, head, present, streams) {
-  const target = {name: present?.name ?? ''};
+/** @type {(tab: View, head: () => HTMLElement, present: Status | undefined, streams: string[], proposal: Proposal) => void} */
+function edit(tab, head, present, streams, proposal) {
+  const target = {name: present?.name ?? proposal.name, from: ''};
+  const proposed = present ? undefined : draftOf(proposal.json ?? '');
 
   /** This is what gets saved. The form and the text area both change it. */
-  let json = present ? JSON.stringify(present.definition, null, 2) : newJson();
+  let json = present ? JSON.stringify(present.definition, null, 2) : proposed ? jsonOf(proposed) : newJson();
 
   /** @type {Draft | undefined} undefined while the form cannot hold the JSON */
   let draft = draftOf(json);
@@ -68,6 +72,8 @@ function edit(tab, head, present, streams) {
     tab.show(
       head(),
       rulesNote(present),
+      proposed && notice('info', 'This is a guess from the file’s columns. Check the time zone and the values, then save it.'),
+      present && earlierNote(tab, present),
       source(),
       sample.render(draft, formChanged),
       el('div', {class: 'editor halves', 'data-key': '/definition'}, panel({title: 'Definition'}, parts), panel({title: 'JSON'}, el('div', {class: 'form'}, area))),
@@ -90,6 +96,7 @@ function edit(tab, head, present, streams) {
         field('Name', bound(target, 'name', draw, {disabled: Boolean(present)}), 'Such as usage'),
         field('Streams', bound(shown, 'streams', formChanged, {list: 'stream-names', disabled: !draft}), 'Names or patterns, such as usage.*'),
         field('Time zone', bound(shown, 'zone', formChanged, {list: 'zones', disabled: !draft}), 'Days and months begin in this zone'),
+        present?.definition.period && fromField(present, target, draw),
       ),
       suggestions('stream-names', streams),
       suggestions('zones', Intl.supportedValuesOf('timeZone')),
@@ -111,7 +118,8 @@ function edit(tab, head, present, streams) {
       const conflict = present ? `Somebody has changed ${name} since you began to edit it.` : `A view named ${name} exists already.`;
       await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
     }
-    await call('PUT', path('views', name), {body, headers: {'Content-Type': 'application/json'}});
+    const from = target.from.trim();
+    await call('PUT', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, {body, headers: {'Content-Type': 'application/json'}});
     location.hash = addressOf({view: name});
   }
 
@@ -127,7 +135,7 @@ function edit(tab, head, present, streams) {
 
 /** @param {Status} status */
 const changeHint = ({definition}) =>
-  definition.period ? 'Once the view has a statement, only its grace can change.' : 'A changed view is filled again from the start.';
+  definition.period ? 'Once the view has a statement, only its grace can change for all periods. For any other change, fill in From period.' : 'A changed view is filled again from the start.';
 
 /** @type {(id: string, values: string[]) => HTMLElement} */
 const suggestions = (id, values) => el('datalist', {id}, values.map(value => el('option', {value})));

@@ -21,7 +21,7 @@ export function views(tab) {
   const query = new URLSearchParams(location.hash.replace(/^[^?]*/, ''));
   const name = query.get('view');
   if (query.get('show') === 'editor' && tab.user.may('parley-admin')) {
-    editor(tab, name);
+    editor(tab, name, {name: query.get('name') ?? '', json: query.get('definition')});
   } else if (name && sectionOf(query) === 'statement') {
     statementPage(tab, query);
   } else if (name) {

@@ -24,6 +24,7 @@ import {addressOf} from './query.js';
  * @property {string[]} missing
  * @property {boolean} partial
  * @property {number} entries
+ * @property {number} [credited]
  * @property {number} keys
  * @property {number} rejected
  * @property {Account} [account]

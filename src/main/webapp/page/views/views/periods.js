@@ -2,7 +2,7 @@
 
 import {el} from '../../dom.js';
 import {table} from '../../table.js';
-import {capitalised, number} from '../../text.js';
+import {capitalised, count, number} from '../../text.js';
 import {badge, button, hint, panel, toolbar} from '../../ui.js';
 import {lossesOf, needsSupplement, readAccount} from './account.js';
 import {closeButton} from './closing.js';
@@ -19,7 +19,7 @@ import {readable, unusualDays, wallTime} from './times.js';
 /** @import {Context, Section} from './detail.js' */
 /** @import {Line} from './lines.js' */
 /** @import {Statement} from './marks.js' */
-/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[]}} Period */
+/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, credits?: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[]}} Period */
 
 /** @type {Record<string, Tone>} */
 const TONES = {open: 'info', waiting: 'warning', closed: 'good'};
@@ -47,7 +47,7 @@ export function periods({tab, query, definition, isReady, draw}) {
     ['State', stateOf, 'text'],
     ['Statements', one => (one.statements.length > 0 ? one.statements.map(statementLink) : one.state === 'excluded' ? hint(`Statements begin with ${definition.since}`) : '–'), 'fill'],
     ['Billed', one => number(one.billed), 'number'],
-    ['Unbilled', one => (one.state === 'excluded' ? '–' : linked(one.unbilled, {show: 'unbilled', period: one.period})), 'number'],
+    ['Unbilled', one => (one.state === 'excluded' ? '–' : [linked(one.unbilled, {show: 'unbilled', period: one.period}), one.credits ? hint(`with ${count(one.credits, 'credit')}`) : undefined]), 'number'],
     ['Rejected', one => linked(one.rejected, {show: 'rejected'}), 'number'],
     ['Due', ({due}) => (due ? el('time', {datetime: due, title: due}, readable(wallTime(due, zone)).slice(0, 16)) : '–')],
     ['Actions', actions, 'actions'],
@@ -95,13 +95,13 @@ const statementLink = statement => el('div', {class: 'marks'}, el('a', {href: st
 export function unbilled({tab, query, definition, isReady, draw}) {
   /** @type {Results<Line>} */
   const results = new Results(tab, query, {pageSize: 500, isReady, draw});
-  const columns = lineColumns(definition, listOf(query, 'by'));
+  const columns = () => lineColumns(definition, listOf(query, 'by'), results.items);
   return {
     render: () => [
       results.notes(),
       panel(
         {title: `Unbilled in ${query.get('period')}`, description: 'What the period’s next statement would hold. These figures can still change.', tools: csvTools(tab, query, isReady())},
-        results.content(table(results.items, {label: 'Unbilled totals', columns}), 'Nothing is unbilled', 'Every counted entry of this period is in a statement.'),
+        results.content(table(results.items, {label: 'Unbilled totals', columns: columns()}), 'Nothing is unbilled', 'Every counted entry of this period is in a statement.'),
       ),
     ],
     poll: () => results.poll(),

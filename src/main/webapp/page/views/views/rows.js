@@ -1,6 +1,7 @@
 /** The tables of a view's entries: those that a search finds, and those that the view leaves out. */
 
 import {eventSummary} from '../../cloudevent.js';
+import {correctionBadge} from '../../correction/changes.js';
 import {el} from '../../dom.js';
 import {COLUMNS, abbreviated, details, headerOf, rowOf} from '../../entry.js';
 import {table} from '../../table.js';
@@ -38,6 +39,9 @@ export const PAYLOAD = ['Payload', COLUMNS.payload[1], 'fill clip wide'];
 
 /** @type {Column<ViewRow>} a CloudEvent's time, in the browser's zone, would contradict the event time beside it */
 const UNDATED = [PAYLOAD[0], row => eventSummary(row, false) ?? PAYLOAD[1](row), PAYLOAD[2]];
+
+/** @type {Column<ViewRow>} */
+const CORRECTED = ['Correction', ({correction}) => correction && [correctionBadge(correction), correction.by && ` by ${correction.by}`]];
 
 /** @type {Column<ViewRow>[]} */
 const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];
@@ -100,7 +104,9 @@ export function rows({tab, asked: query, definition, isReady, draw}) {
       open.clear();
       results.until = undefined;
     }
-    const columns = found.some(row => row.from) ? [...usual.slice(0, -1), COLUMNS.site, ...usual.slice(-1)] : usual;
+    const site = found.some(row => row.from) ? [COLUMNS.site] : [];
+    const corrected = found.some(row => row.correction) ? [CORRECTED] : [];
+    const columns = [usual[0], ...corrected, ...usual.slice(1, -1), ...site, ...usual.slice(-1)];
     const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
     const description = isSearch ? `Newest first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
     const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns});

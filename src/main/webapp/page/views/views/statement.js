@@ -99,7 +99,7 @@ export function statementPage(tab, query) {
         explained(marks),
         selection(statement),
         panel({title: 'Details'}, el('div', {class: 'form'}, details(statement, !key))),
-        !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition)}))),
+        !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition, [statement])}))),
         !key && statement.account && panel({title: 'Account', description: 'What had become of the entries that no earlier statement has read'}, fitted(accountTable(statement.account))),
         lines(statement, title, marks),
       ),
@@ -133,7 +133,7 @@ export function statementPage(tab, query) {
   function lines(statement, title, marks) {
     const {definition, items} = statement;
     const link = (/** @type {string} */ one) => el('a', {href: statementAddress(statement, {key: one})}, one);
-    const columns = lineColumns(definition, by, key ? undefined : link);
+    const columns = lineColumns(definition, by, items, key ? undefined : link);
     const rows = fitted(table(items, {label: 'Lines by key', columns}));
     // It is repeated with the header, so that each printed sheet says what it belongs to.
     const running = [title, ...marks.map(mark => mark.label)].join(' · ');
@@ -143,10 +143,12 @@ export function statementPage(tab, query) {
     const none = key ? empty('No line for this key', 'The statement has no entry with this key, or its line was erased.') : empty('No lines');
     const hasUnique = Object.values(definition.values ?? {}).some(how => how.unique !== undefined);
     const unique = by.length > 0 ? 'Unique values are not counted in a split line.' : statement.number > 1 && 'Unique counts only values that no earlier statement of the period has.';
+    const credits = items.some(line => line.credited) && 'Credited entries were billed earlier, and have been voided or replaced since. Counts and sums are what is billed minus what is credited.';
+    const notes = [credits, hasUnique && unique].filter(Boolean);
     return panel(
       {title: 'Lines', tools: el('div', {class: 'toolbar screen-only'}, files, csvTools(tab, query, true))},
       items.length > 0 ? rows : none,
-      hasUnique && unique && footer(hint(unique)),
+      notes.length > 0 && footer(notes.map(note => hint(String(note)))),
     );
   }
 

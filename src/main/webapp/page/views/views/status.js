@@ -5,8 +5,8 @@ import {count} from '../../text.js';
 import {badge, hint, keyed, notice} from '../../ui.js';
 
 /** @import {Definition} from './draft.js' */
-/** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number}} Counts */
-/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rules?: number, bytes?: number, problem?: string}} Status */
+/** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number, voided?: number}} Counts */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rules?: number, bytes?: number, problem?: string, earlier?: {until: string, definition: Definition}[]}} Status */
 
 /**
  * Rounded down, so that an unfinished view never shows 100%.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.support.Admin;
 import io.parley.it.support.Tokens;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;

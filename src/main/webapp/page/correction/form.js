@@ -1,0 +1,147 @@
+/** The dialog that replaces or voids an event. */
+
+import {path, send} from '../client.js';
+import {el} from '../dom.js';
+import {Numeral, isScalar} from '../statement/json.js';
+import {button, field, hint, input, notice} from '../ui.js';
+import {jsonOf, membersOf, readContent, treeOf} from './content.js';
+
+/** @import {Row} from '../entry.js' */
+/** @import {View} from '../view.js' */
+/** @import {Member, Place} from './content.js' */
+/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, corrects?: Place, replaces?: Place}} Outcome */
+
+/** A larger payload is easier to edit as text. */
+const MAX_MEMBERS = 100;
+
+/** @type {(view: View, row: Row) => HTMLElement | false} */
+export const correctButton = (view, row) =>
+  view.user.may('parley-corrector') && Boolean(view.user.mayAppend?.(row.stream)) && button('Correct', view.action(() => open(view, row)));
+
+/** @type {(view: View, row: Row) => Promise<void>} */
+async function open(view, {stream, origin, sequence}) {
+  const where = path('streams', stream, 'corrections');
+  // The row may have been corrected since. Editing its own payload would take that correction back.
+  /** @type {Outcome} */
+  const state = await send('POST', `${where}?dryRun=true`, {origin, sequence, reason: 'dry run'});
+  if (state.outcome === 'refused' || state.outcome === 'unknown') {
+    throw new Error(state.detail ?? 'This node no longer has the event.');
+  }
+  const isVoided = state.was === 'voided';
+  const current = await readContent(state.replaces ?? state);
+  const content = current.isVoid && current.replaces ? await readContent(current.replaces) : current;
+  const editor = content.text === undefined ? undefined : payloadEditor(content.text);
+
+  /** @type {(form: FormData, replacement: object) => Promise<Outcome>} */
+  const correct = (form, replacement) => send('POST', where, {origin, sequence, reason: String(form.get('reason')).trim(), ...replacement});
+
+  /** @param {FormData} form */
+  async function replace(form) {
+    const text = editor?.text();
+    const key = String(form.get('key'));
+    if (!isVoided && text === content.text && key === current.key) {
+      throw new Error('Nothing is changed yet. Edit a value, or press Void.');
+    }
+    await correct(form, {text, ...(key !== current.key && {key: key || null})});
+    return 'The event is replaced. Totals follow in a moment.';
+  }
+
+  /** @param {FormData} form */
+  async function makeVoid(form) {
+    await correct(form, {});
+    return 'The event is voided, and no longer counts.';
+  }
+
+  if (isVoided && !editor) {
+    throw new Error('This event is voided already.');
+  }
+  const history = isVoided ? 'This event is voided. Replacing it makes it count again.' : 'This event has been corrected before. The form shows what counts now.';
+  const parts = [
+    hint('The original stays in the log. If a statement has billed it, the next supplement has the credit.'),
+    state.was !== 'original' && notice('info', history, state.reason && ` The reason was “${state.reason}”.`),
+    editor ? [editor.element, field('Key', input('key', {value: current.key, required: false}), 'It does not follow the payload by itself.')] : el('p', {}, 'The payload is binary, so the page can only void it.'),
+    field('Reason', input('reason', {maxlength: 512}), 'Readers see it with your name.'),
+  ];
+  const form = {title: 'Correct entry', verb: editor ? 'Replace' : 'Void', danger: !editor, content: parts};
+  let voiding = !editor;
+  const dialog = view.dialog(form, data => (voiding ? makeVoid(data) : replace(data)));
+  if (editor && !isVoided) {
+    // It submits the same form, so that the reason is required and an error is shown in place.
+    const onclick = () => {
+      voiding = true;
+      dialog.querySelector('form')?.requestSubmit();
+      voiding = false;
+    };
+    dialog.querySelector('form > .toolbar')?.prepend(button('Void', onclick, {class: 'danger apart'}));
+  }
+}
+
+/**
+ * A field for each member of a JSON payload, or one for the whole text.
+ * @param {string} original
+ */
+function payloadEditor(original) {
+  const element = el('div', {class: 'stack members'});
+  const isJson = treeOf(original) !== undefined;
+  const members = membersOf(treeOf(original));
+  let read = () => original;
+
+  /** @param {string} text */
+  function asText(text) {
+    const area = el('textarea', {name: 'payload', rows: 10, required: true, spellcheck: 'false'}, text);
+    // A text area changes line ends, which is no edit.
+    const shown = area.value;
+    element.replaceChildren(field('Payload', area));
+    read = () => (area.value === shown ? text : area.value);
+    area.focus();
+  }
+
+  if (members.length === 0 || members.length > MAX_MEMBERS) {
+    asText(original);
+  } else {
+    const controls = members.map(({value}) =>
+      /[\r\n]/.test(String(value)) ? el('textarea', {rows: 2}, String(value)) : el('input', {value: String(value), autocomplete: 'off', spellcheck: 'false'}),
+    );
+    const shown = controls.map(control => control.value);
+    const isEdited = (/** @type {number} */ i) => controls[i].value !== shown[i];
+    read = () => {
+      const tree = treeOf(original);
+      membersOf(tree).forEach((member, i) => isEdited(i) && member.set(typed(member, controls[i].value)));
+      return controls.some((_, i) => isEdited(i)) ? jsonOf(tree) : original;
+    };
+    const whole = () => {
+      try {
+        asText(read());
+      } catch {
+        // The text is the way to give a member another type.
+        asText(original);
+      }
+    };
+    element.oninput = () => controls.forEach((control, i) => control.classList.toggle('edited', isEdited(i)));
+    element.append(el('div', {class: 'fields'}, members.map(({label}, i) => field(label, controls[i]))), el('div', {}, button('Edit as JSON', whole)));
+  }
+
+  function text() {
+    const edited = read();
+    if (isJson && treeOf(edited) === undefined) {
+      throw new Error('The payload is no longer valid JSON.');
+    }
+    return edited;
+  }
+  return {element, text};
+}
+
+/**
+ * A typed text as a value of the member's own type.
+ * @type {(member: Member, text: string) => unknown}
+ */
+function typed({label, value}, text) {
+  if (typeof value === 'string') {
+    return text;
+  }
+  const parsed = treeOf(text);
+  if (value instanceof Numeral && !(parsed instanceof Numeral)) {
+    throw new Error(`${label}: “${text}” is not a number. Write it like 1234.50.`);
+  }
+  return parsed === null || isScalar(parsed) ? parsed : text;
+}

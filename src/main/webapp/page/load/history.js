@@ -1,0 +1,49 @@
+/** The files that a stream has loaded. */
+
+import {path, send} from '../client.js';
+import {el} from '../dom.js';
+import {table} from '../table.js';
+import {capitalised, count, number} from '../text.js';
+import {badge, button, field, footer, hint, input, panel, timestamp} from '../ui.js';
+
+/** @import {Tone} from '../ui.js' */
+/** @import {View} from '../view.js' */
+/** @typedef {{load: string, file: string, time: string, entries: number, replaced: number, state: string}} Load */
+
+const MAX_SHOWN = 100;
+
+/** @type {Record<string, Tone>} */
+const TONES = {finished: 'good', interrupted: 'warning', undone: 'neutral'};
+
+/** @type {(view: View, stream: string, loads: Load[], onUndone: () => void) => HTMLElement | false} */
+export function historyPanel(view, stream, loads, onUndone) {
+  /** @param {Load} load */
+  function undo({load, file, entries, replaced}) {
+    const content = [
+      el('p', {}, `This voids the ${count(entries, 'entry', 'entries')} that ${file} added to ${stream}. Those that a statement has billed are credited. You can load the file again afterwards.`),
+      replaced > 0 && el('p', {}, `It does not take back the ${count(replaced, 'replacement')} that the load made.`),
+      field('Reason', input('reason', {maxlength: 200}), 'Readers see it with your name.'),
+    ];
+    view.dialog({title: `Undo ${file}`, verb: 'Undo load', danger: true, content}, async form => {
+      const {voided} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()});
+      onUndone();
+      return `Voided ${count(voided, 'entry', 'entries')}.`;
+    });
+  }
+
+  const rows = table(loads.slice(0, MAX_SHOWN), {
+    label: 'Loads',
+    key: one => one.load,
+    stacked: true,
+    columns: [
+      ['File', one => one.file, 'fill'],
+      ['Loaded', one => timestamp(one.time)],
+      ['Entries', one => number(one.entries), 'number'],
+      ['Replaced', one => number(one.replaced), 'number'],
+      ['State', ({state}) => badge(TONES[state] ?? 'neutral', capitalised(state))],
+      ['Actions', one => one.state !== 'undone' && view.user.may('parley-corrector') && button('Undo', () => undo(one), {class: 'danger'}), 'actions'],
+    ],
+  });
+  const cut = loads.length > MAX_SHOWN && footer(hint(`These are the latest ${MAX_SHOWN}. parley append --loads lists all.`));
+  return loads.length > 0 && panel({title: 'Loads', description: `The files in ${stream}, newest first`}, rows, cut);
+}

@@ -1,0 +1,51 @@
+/** What a dry run has found in a file. */
+
+import {el} from '../dom.js';
+import {highlighted} from '../payload.js';
+import {table} from '../table.js';
+import {capitalised, count, number} from '../text.js';
+import {badge, panel} from '../ui.js';
+
+/** @import {Column} from '../table.js' */
+/** @import {Report, Sample} from './upload.js' */
+
+const MAX_CHARACTERS = 600;
+
+/**
+ * Such as "4 rows: 3 new, 1 known".
+ * @param {Report} report
+ */
+export function countsOf(report) {
+  const labels = /** @type {const} */ ({new: 'new', known: 'known', changed: 'changed', repeated: 'repeated', erased: 'erased before', voided: 'voided before'});
+  const parts = Object.entries(labels)
+    .map(([name, label]) => ({label, rows: report[/** @type {keyof labels} */ (name)]}))
+    .filter(({rows}, i) => rows > 0 || i < 3);
+  return `${count(report.rows, 'row')}${report.compared ? `: ${parts.map(({rows, label}) => `${number(rows)} ${label}`).join(', ')}` : ''}`;
+}
+
+/** @param {Report} report */
+export function preview({columns, entries}) {
+  /** @type {(head: string, name: 'id' | 'key') => Column<Sample>[]} */
+  const ifAny = (head, name) => (entries.some(one => one[name]) ? [[head, one => one[name], 'text']] : []);
+  const kinds = table(columns, {
+    label: 'Columns',
+    stacked: true,
+    columns: [
+      ['Column', one => one.name, 'text'],
+      ['Kind', ({kind}) => (kind === 'mixed' ? badge('warning', 'Mixed', 'Its cells are of several kinds') : capitalised(kind))],
+      ['Empty cells', one => number(one.empty), 'number'],
+      ['Example', one => el('code', {}, one.example), 'fill'],
+    ],
+  });
+  const first = table(entries, {
+    label: 'First entries',
+    stacked: true,
+    columns: [
+      ['Line', one => number(one.line)],
+      ...ifAny('ID', 'id'),
+      ...ifAny('Key', 'key'),
+      ['Payload', ({json, text}) => el('code', {}, json === undefined ? text?.slice(0, MAX_CHARACTERS) : highlighted(json.slice(0, MAX_CHARACTERS))), 'fill'],
+    ],
+  });
+  return [columns.length > 0 && panel({title: 'Columns'}, kinds), entries.length > 0 && panel({title: 'First entries', description: 'As they would be stored'}, first)];
+}

@@ -1,0 +1,123 @@
+package io.parley.it.page;
+
+import static io.parley.it.page.WebPage.keyed;
+import static io.parley.it.support.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiTest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Takes a till's export from a dropped file to a verified credit, all on the page. */
+@NullMarked
+@Tag(Tier.FULL)
+class PageCorrectionsIT extends ApiTest {
+  private static final String MONTH = keyed("2026-03");
+  private static final String LINE_ROWS = keyed("Lines") + " tbody";
+  private static final String DROP =
+      """
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([arguments[1]], arguments[0]));
+      document.body.dispatchEvent(new DragEvent('drop', {dataTransfer, bubbles: true}));
+      """;
+
+  @RegisterExtension final WebPage page = new WebPage();
+
+  /** The page proposes this name for the file's stream and view. */
+  private final String name = "till";
+
+  /** A node that knows no peer at all makes a closing wait for the other configured members. */
+  @BeforeEach
+  void theNodeIsAlone() {
+    api.call("PUT", "/peers/former", null).is(200);
+    api.call("DELETE", "/peers/former", null).is(200);
+  }
+
+  @AfterEach
+  void deleteTheView() {
+    api.call("DELETE", "/views/" + name, null);
+  }
+
+  @Test
+  void aWrongRowOfAnExportIsCreditedAfterTheClosing(@TempDir Path downloads) throws IOException {
+    page.logIn(server);
+    loadAndChart();
+    closeTheMonth("Close", "Statement 1");
+    correctThePriceOfTheRug();
+    closeTheMonth("Add supplement", "Supplement 2");
+
+    page.click(MONTH + " a[href*='number=2']");
+    page.seeMatch(LINE_ROWS, "502.0\\s+1\\s+1\\s+-72.00\\s+0\\s+0\\s*");
+    page.click(LINE_ROWS + " a");
+    page.browser()
+        .executeCdpCommand(
+            "Page.setDownloadBehavior",
+            Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+    page.press("Download file with entries");
+    Path file = downloads.resolve(name + "-2026-03-2.statement.json");
+    eventually("the file", () -> Files.exists(file) && file.toFile().length() > 0, saved -> saved);
+
+    page.press("Log out");
+    page.press("Verify a file");
+    page.press("Trusted keys");
+    page.find("[name=trust]").sendKeys(new String(api.get("/tlog/policy").is(200).body(), UTF_8));
+    page.press("Save");
+    new VerifyFileDialog(page).check(file, "gives the same totals", "-72");
+  }
+
+  private void loadAndChart() throws IOException {
+    drop();
+    page.see(keyed("/verdict"), "4 rows: 4 new, 0 known, 0 changed");
+    page.seeMatch(keyed("Columns"), ".*InvoiceDate\\s+Time.*UnitPrice\\s+Number.*");
+    assertEquals(List.of(), page.accessibilityViolations());
+    page.press("Load");
+    page.see("Loaded into " + name);
+    page.press("Propose a view");
+    page.press("Save view");
+    page.see(keyed("/answer"), "REVENUE");
+    page.find(keyed("/answer") + " canvas");
+  }
+
+  private void drop() throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("/questions/retail.csv")) {
+      String export = new String(in.readAllBytes(), UTF_8);
+      page.browser().executeScript(DROP, name + "_2026-03-31.csv", export);
+    }
+  }
+
+  private void correctThePriceOfTheRug() throws IOException {
+    page.click(".sections a[href*='show=entries']");
+    page.click("tr:has([title='WOOL RUG']) .expander");
+    page.press("Correct");
+    page.fill("dialog", "UnitPrice", "8.00");
+    page.fill("dialog", "Reason", "A zero too many");
+    assertEquals(List.of(), page.accessibilityViolations("dialog"));
+    page.press("Replace");
+    page.see("tr:has([title='WOOL RUG'])", "Corrected");
+    page.click("tr:has([title='WOOL RUG']) .expander");
+    page.see(".details", "A zero too many");
+    page.press("Show changes");
+    page.seeMatch("dialog tbody", "UnitPrice\\s+\"80.00\"\\s+\"8.00\"\\s*");
+    page.press("Done");
+  }
+
+  private void closeTheMonth(String button, String statement) {
+    page.click(".sections a[href*='show=periods']");
+    page.press(MONTH, button);
+    page.press("Close period");
+    page.seeMatch(MONTH, ".*Closed.*" + statement + "\\s+Final.*");
+  }
+}
