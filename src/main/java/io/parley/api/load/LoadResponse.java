@@ -67,6 +67,7 @@ final class LoadResponse {
   private void line(byte[] json) throws IOException {
     if (!begun) {
       begun = true;
+      response.setStatus(HttpServletResponse.SC_OK);
       response.setContentType(MediaTypes.LINES);
       response.setHeader("X-Accel-Buffering", "no");
     }
