@@ -87,7 +87,7 @@ class PageCorrectionsIT extends ApiTest {
     page.see("Loaded into " + name);
     page.press("Propose a view");
     page.press("Save view");
-    page.see(keyed("/answer"), "REVENUE");
+    page.seeMatch(keyed("Totals") + " tbody", "2026-03\\s+114.00\\s+7\\s+4\\s*");
     page.find(keyed("/answer") + " canvas");
   }
 
