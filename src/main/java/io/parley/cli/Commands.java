@@ -6,6 +6,7 @@ import io.parley.cli.admin.EraseCommand;
 import io.parley.cli.admin.StatusCommand;
 import io.parley.cli.admin.StreamsCommand;
 import io.parley.cli.admin.UsersCommand;
+import io.parley.cli.correct.CorrectCommand;
 import io.parley.cli.group.GroupsCommand;
 import io.parley.cli.log.AppendCommand;
 import io.parley.cli.log.TailCommand;
@@ -39,6 +40,7 @@ final class Commands {
           StreamsCommand.class,
           AppendCommand.class,
           TailCommand.class,
+          CorrectCommand.class,
           RegistersCommand.class,
           ViewsCommand.class,
           TotalsCommand.class,

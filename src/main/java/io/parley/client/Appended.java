@@ -5,15 +5,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies an entry. Two are equal if they name the same entry, whatever {@link #duplicate} is.
+ * Identifies an entry. Two are equal if they name the same entry, whatever their flags are.
  *
  * @param origin the node and its incarnation
  * @param sequence its number there, from 0
  * @param timestamp when it was written, in the order of the log
  * @param duplicate whether the node already knew the id or source sequence that the application
  *     gave, and so returned the first entry
+ * @param erased whether that first entry is erased, so that the event counts nowhere. To bring it
+ *     back, {@linkplain LoggedEvent#replace replace} it
  */
-public record Appended(String origin, long sequence, Instant timestamp, boolean duplicate) {
+public record Appended(
+    String origin, long sequence, Instant timestamp, boolean duplicate, boolean erased) {
+  /** Not erased. */
+  public Appended(String origin, long sequence, Instant timestamp, boolean duplicate) {
+    this(origin, sequence, timestamp, duplicate, false);
+  }
+
   /** Not a duplicate. */
   public Appended(String origin, long sequence, Instant timestamp) {
     this(origin, sequence, timestamp, false);
@@ -28,7 +36,8 @@ public record Appended(String origin, long sequence, Instant timestamp, boolean 
         entry.text("origin"),
         Long.parseLong(entry.json("sequence")),
         Instant.parse(entry.text("timestamp")),
-        ownIdentity && entry.isTrue("duplicate"));
+        ownIdentity && entry.isTrue("duplicate"),
+        ownIdentity && entry.isTrue("erased"));
   }
 
   @Override

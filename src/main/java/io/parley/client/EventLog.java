@@ -2,9 +2,11 @@ package io.parley.client;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -144,6 +146,52 @@ public final class EventLog extends LogView {
               }
               throw new CompletionException(Calls.cause(failure));
             });
+  }
+
+  /**
+   * The event with this id in the stream that it appends to, in order to correct it. This call
+   * contacts no node.
+   */
+  public LoggedEvent eventWithId(String id) {
+    return event(Map.of("id", quoted("id", id)));
+  }
+
+  /** As {@link #eventWithId(String)}, for a CloudEvent. */
+  public LoggedEvent eventWithId(String source, String id) {
+    return event(Map.of("source", quoted("source", source), "id", quoted("id", id)));
+  }
+
+  /** As {@link #eventWithId(String)}, by its source and that source's number for it. */
+  public LoggedEvent eventOfSource(String source, long sequence) {
+    return event(
+        Map.of("source", quoted("source", source), "sourceSequence", Long.toString(sequence)));
+  }
+
+  /** As {@link #eventWithId(String)}, by its entry or that of one of its corrections. */
+  public LoggedEvent eventAt(Appended id) {
+    return eventAt(id.origin(), id.sequence());
+  }
+
+  /** As {@link #eventAt(Appended)}, by the two parts that identify an entry. */
+  public LoggedEvent eventAt(String origin, long sequence) {
+    return event(Map.of("origin", Json.quoted(origin), "sequence", Long.toString(sequence)));
+  }
+
+  private LoggedEvent event(Map<String, String> name) {
+    return new LoggedEvent(nodes, stream, name);
+  }
+
+  private static String quoted(String field, String text) {
+    return Json.quoted(Arguments.attribute(field, text));
+  }
+
+  /**
+   * Its corrections, newest first, which other reads and consumers leave out. It reads further
+   * pages as they are consumed.
+   */
+  public Stream<Correction> corrections() {
+    String streams = filter.patterns().isEmpty() ? "**" : stream;
+    return new ViewPages(nodes, "streams/" + streams + "/corrections").items(Correction::new);
   }
 
   /**

@@ -1,9 +1,12 @@
 package io.parley.client;
 
+import java.util.concurrent.CompletableFuture;
+
 /** Routes and query parameters that older nodes do not have. */
 enum Feature {
   VIEWS("has no views; upgrade it to a release of protocol 16 or newer"),
-  CLOUD_EVENTS("takes no CloudEvents; upgrade it");
+  CLOUD_EVENTS("takes no CloudEvents; upgrade it"),
+  CORRECTIONS("has no corrections; upgrade it");
 
   private final String advice;
 
@@ -21,6 +24,16 @@ enum Feature {
    */
   private static boolean lacksParameter(RefusedException refusal) {
     return refusal.detail().matches("(This node .*)?query parameter \\S+: unknown.*");
+  }
+
+  /** The same call, whose refusal is {@linkplain #explain explained}. */
+  <T> CompletableFuture<T> explained(CompletableFuture<T> call) {
+    return call.exceptionallyCompose(
+        failure ->
+            CompletableFuture.failedFuture(
+                Calls.cause(failure) instanceof RefusedException refusal
+                    ? explain(refusal)
+                    : failure));
   }
 
   /**

@@ -38,7 +38,10 @@ public final class StatementFile {
     this.witnesses = witnesses;
   }
 
-  /** Includes the key's entries that still exist, so that the customer can add them up again. */
+  /**
+   * Includes the key's billed and credited entries that still exist, so that the customer can add
+   * them up again.
+   */
   public StatementFile withEntries() {
     return new StatementFile(nodes, path, precondition, true, witnesses);
   }

@@ -59,6 +59,14 @@ public final class StatementLine {
   }
 
   /**
+   * The number of entries of earlier statements that it takes back. Their counts and sums are
+   * subtracted from its {@link #values}, which may then be negative.
+   */
+  public long credited() {
+    return line.findNumber("credited").orElse(0);
+  }
+
+  /**
    * The values as text. It lacks an optional value that none of its entries has. It also lacks a
    * {@code unique} one if the lines are split, or in a supplement whose earlier entries are gone.
    */
@@ -84,6 +92,7 @@ public final class StatementLine {
         site(),
         fields(),
         entries(),
+        credited(),
         values());
   }
 
@@ -104,7 +113,7 @@ public final class StatementLine {
     stream().ifPresent(stream -> text.add("stream=" + stream));
     site().ifPresent(site -> text.add("site=" + site));
     return text.add("fields=" + fields())
-        .add("entries=" + entries())
+        .add("entries=" + entries() + (credited() == 0 ? "" : ", credited=" + credited()))
         .add("values=" + values())
         .toString();
   }

@@ -37,7 +37,7 @@ public final class View extends ViewQuery {
    * @param definition in JSON. With a {@code "period"}, the view has statements, and with a {@code
    *     "grace"} they are made without a request
    * @throws RefusedException naming the field that is wrong, or if the view has statements and
-   *     anything but its grace would change
+   *     anything but its grace would change; see {@link #defineFrom}
    */
   public ViewStatus define(String definition) {
     return Outcome.of(defineAsync(definition));
@@ -45,7 +45,28 @@ public final class View extends ViewQuery {
 
   /** As {@link #define}, without waiting. */
   public CompletableFuture<ViewStatus> defineAsync(String definition) {
-    return change("PUT", Objects.requireNonNull(definition, "definition"))
+    return put(path, definition);
+  }
+
+  /**
+   * Changes the view from a period on, as for a new price or field. Earlier periods keep their
+   * definition. Fields and values can be added, but not removed.
+   *
+   * @param period as in {@link ViewPeriod#name}; later than all closed ones
+   * @throws RefusedException if that period is closed, or the change would move entries to other
+   *     periods
+   */
+  public ViewStatus defineFrom(String period, String definition) {
+    return Outcome.of(defineFromAsync(period, definition));
+  }
+
+  /** As {@link #defineFrom}, without waiting. */
+  public CompletableFuture<ViewStatus> defineFromAsync(String period, String definition) {
+    return put(Nodes.withParameter(path, "from", Arguments.period(period)), definition);
+  }
+
+  private CompletableFuture<ViewStatus> put(String query, String definition) {
+    return change("PUT", query, Objects.requireNonNull(definition, "definition"))
         .thenApply(Json::members)
         .thenApply(ViewStatus::of);
   }
@@ -174,18 +195,12 @@ public final class View extends ViewQuery {
 
   /** As {@link #delete}, without waiting. */
   public CompletableFuture<Void> deleteAsync() {
-    return change("DELETE", "").thenAccept(body -> {});
+    return change("DELETE", path, "").thenAccept(body -> {});
   }
 
-  private CompletableFuture<String> change(String method, String json) {
-    return nodes
-        .call(MemberCalls.request(method, path, json))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    Calls.cause(failure) instanceof RefusedException refusal
-                        ? Feature.VIEWS.explain(refusal)
-                        : failure))
+  private CompletableFuture<String> change(String method, String query, String json) {
+    return Feature.VIEWS
+        .explained(nodes.call(MemberCalls.request(method, query, json)))
         .thenApply(Calls::json);
   }
 }

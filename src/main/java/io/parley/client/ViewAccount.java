@@ -24,7 +24,7 @@ public final class ViewAccount {
     return count("received");
   }
 
-  /** The entries that are in a statement, whatever has happened to them since. */
+  /** The entries that are in a statement and not voided, even if they were erased since. */
   public OptionalLong billed() {
     return count("billed");
   }
@@ -47,6 +47,15 @@ public final class ViewAccount {
   /** The entries with the identity of one that has counted, but other content. */
   public OptionalLong conflicts() {
     return count("conflicts");
+  }
+
+  /**
+   * The entries that a correction has voided or replaced. Each leaves its earlier count, which can
+   * therefore be negative in a supplement's account.
+   */
+  public OptionalLong voided() {
+    // A node that has accounts but no corrections sends no such count.
+    return account.has("received") && !account.has("voided") ? OptionalLong.of(0) : count("voided");
   }
 
   /** The entries that were erased before a statement had read them. */
@@ -81,7 +90,16 @@ public final class ViewAccount {
   @Override
   public String toString() {
     return Stream.of(
-            "received", "billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost")
+            "received",
+            "billed",
+            "unbilled",
+            "repeated",
+            "rejected",
+            "conflicts",
+            "voided",
+            "erased",
+            "lost")
+        .filter(name -> !name.equals("voided") || voided().orElse(0) != 0)
         .map(name -> name + "=" + (count(name).isPresent() ? account.json(name) : "unknown"))
         .collect(
             Collectors.joining(

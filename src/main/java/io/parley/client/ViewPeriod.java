@@ -49,9 +49,16 @@ public final class ViewPeriod {
     return period.number("billed");
   }
 
-  /** The number of counted entries that are in none of its statements. */
+  /**
+   * The number of counted entries that are in none of its statements, plus its {@link #credits}.
+   */
   public long unbilled() {
     return period.number("unbilled");
+  }
+
+  /** The number of billed entries that were voided or replaced, and that wait for a supplement. */
+  public long credits() {
+    return period.findNumber("credits").orElse(0);
   }
 
   /** The number of its entries that the view cannot read. */

@@ -82,6 +82,11 @@ public final class ViewStatement {
     return statement.number("entries");
   }
 
+  /** The number of entries of earlier statements that it takes back. */
+  public long credited() {
+    return statement.findNumber("credited").orElse(0);
+  }
+
   /** The number of its lines, including any that were erased. */
   public long keys() {
     return statement.number("keys");

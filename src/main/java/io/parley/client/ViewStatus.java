@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param conflicts how many have the identity of a counted entry, but other content
  * @param rejected how many have a time or a value that it cannot read
  * @param problem why it is failing
+ * @param voided how many a correction has voided or replaced
  */
 public record ViewStatus(
     String name,
@@ -29,7 +30,36 @@ public record ViewStatus(
     long duplicates,
     long conflicts,
     long rejected,
-    Optional<String> problem) {
+    Optional<String> problem,
+    long voided) {
+  /** Without voided entries. */
+  public ViewStatus(
+      String name,
+      String definition,
+      Instant defined,
+      String state,
+      long lag,
+      double progress,
+      long entries,
+      long duplicates,
+      long conflicts,
+      long rejected,
+      Optional<String> problem) {
+    this(
+        name,
+        definition,
+        defined,
+        state,
+        lag,
+        progress,
+        entries,
+        duplicates,
+        conflicts,
+        rejected,
+        problem,
+        0);
+  }
+
   static ViewStatus of(JsonObject view) {
     return new ViewStatus(
         view.text("name"),
@@ -42,6 +72,7 @@ public record ViewStatus(
         view.number("duplicates"),
         view.number("conflicts"),
         view.number("rejected"),
-        view.find("problem"));
+        view.find("problem"),
+        view.findNumber("voided").orElse(0));
   }
 }

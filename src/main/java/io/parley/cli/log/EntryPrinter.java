@@ -51,7 +51,13 @@ final class EntryPrinter {
             Units.time(entry.text("timestamp")),
             entry.text("stream"),
             entry.has("key") ? entry.text("key") : "-",
-            Payloads.withSite(entry, Payloads.text(entry).orElseGet(() -> absence(entry))));
+            Payloads.withSite(entry, Payloads.withCorrection(entry, payload(entry))));
+  }
+
+  private static String payload(Fields entry) {
+    return entry.object("correction").has("reason")
+        ? Payloads.replacement(entry).orElse("")
+        : Payloads.text(entry).orElseGet(() -> absence(entry));
   }
 
   private static String absence(Fields entry) {

@@ -86,6 +86,9 @@ public final class TailCommand extends NodeCommand {
   @Option(names = "--to", paramLabel = "TIME", description = "Only entries before this time.")
   @Nullable String to;
 
+  @Option(names = "--corrections", description = "Also print the corrections of events.")
+  boolean corrections;
+
   @Option(names = "--raw", description = "Print only payloads, and leave out entries without one.")
   boolean raw;
 
@@ -119,7 +122,7 @@ public final class TailCommand extends NodeCommand {
         new Selection(
             streams, Objects.requireNonNullElse(key, ""), api().user(), time("--from", from));
     if (csv) {
-      download(selection.query() + before(end));
+      download(query(selection) + before(end));
       return Exit.OK;
     }
     String cursor = after;
@@ -172,7 +175,7 @@ public final class TailCommand extends NodeCommand {
       String start, Selection selection, @Nullable Instant end, EntryPrinter printer) {
     // The node would move the cursor past the entries after the end, which a later run may want.
     Instant stop = saved == null ? null : end;
-    String filter = selection.query() + (stop == null ? before(end) : "");
+    String filter = query(selection) + (stop == null ? before(end) : "");
     Backoff idle = new Backoff(Backoff.forever());
     String cursor = start;
     int limit = PAGE;
@@ -238,6 +241,10 @@ public final class TailCommand extends NodeCommand {
     }
   }
 
+  private String query(Selection selection) {
+    return selection.query() + (corrections ? "&corrections=true" : "");
+  }
+
   private static String before(@Nullable Instant end) {
     return end == null ? "" : "&to=" + Api.encode(end.toString());
   }
@@ -253,7 +260,7 @@ public final class TailCommand extends NodeCommand {
   /** Returns the cursor from which the feed continues. */
   private String printLast(
       int wanted, Selection selection, @Nullable Instant end, EntryPrinter printer) {
-    Latest latest = latest(wanted, selection.query() + before(end));
+    Latest latest = latest(wanted, query(selection) + before(end));
     List<Fields> shown = new ArrayList<>(latest.entries());
     Collections.reverse(shown);
     printer.print(shown);
@@ -263,7 +270,7 @@ public final class TailCommand extends NodeCommand {
 
   /** The time from which the feed has the last entries before {@code end}. */
   private @Nullable Instant beginOfLast(int wanted, Selection selection, Instant end) {
-    Latest latest = latest(wanted + 1, selection.query() + before(end));
+    Latest latest = latest(wanted + 1, query(selection) + before(end));
     List<Fields> entries = latest.entries();
     if (entries.size() > wanted) {
       return timeOf(entries.get(wanted)).plus(1, ChronoUnit.MICROS);

@@ -19,6 +19,28 @@ public final class Payloads {
     return entry.has("text") ? Optional.of(entry.text("text")) : Optional.empty();
   }
 
+  /** The new payload in a correction's own entry. Empty for a void. */
+  public static Optional<String> replacement(Fields correction) {
+    return text(correction.object("json"));
+  }
+
+  /** Puts who has corrected an entry, and why, before its payload. */
+  public static String withCorrection(Fields entry, String payload) {
+    Fields correction = entry.object("correction");
+    if (!correction.has("reason")) {
+      return entry.has("correction") ? "(correction) " + payload : payload;
+    }
+    String by = correction.text("by");
+    return "(%s %s%s: %s) %s"
+        .formatted(
+            correction.flag("void") ? "voids" : "replaces",
+            EntryName.textOf(correction.object("corrects")),
+            by.isEmpty() ? "" : ", by " + by,
+            correction.text("reason"),
+            payload)
+        .stripTrailing();
+  }
+
   public static String shortened(String text) {
     return text.codePointCount(0, text.length()) <= SHORT_CHARS
         ? text

@@ -59,23 +59,49 @@ public final class UserFiles {
 
   /** The same for all of standard input. If it is empty, the error asks for {@code wanted}. */
   public static <T> T parseInput(Terminal terminal, String wanted, Function<String, T> parser) {
+    return input(terminal, wanted, bytes -> parser.apply(text(bytes)));
+  }
+
+  private static <T> T input(Terminal terminal, String wanted, Decoder<T> decoder) {
     try {
       byte[] bytes = bytes(terminal.in());
       if (Utf8.decode(bytes).isBlank()) {
         throw CommandException.usage("standard input is empty; give " + wanted);
       }
-      return parser.apply(text(bytes));
+      return decoder.decode(bytes);
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandException(Exit.USAGE, "standard input: " + CommandException.reason(e), e);
     }
   }
 
-  private static String text(byte[] bytes) throws EncodingException {
-    String text = Utf8.decode(bytes).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
+  /** A text file with its blanks and line breaks, for a payload. */
+  public static String verbatim(Path file) {
+    try {
+      return requireContent(Utf8.decode(bytes(file)));
+    } catch (EncodingException | IllegalArgumentException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+
+  /** The same for all of standard input. If it is empty, the error asks for {@code wanted}. */
+  public static String verbatimInput(Terminal terminal, String wanted) {
+    return input(terminal, wanted, Utf8::decode);
+  }
+
+  private interface Decoder<T> {
+    T decode(byte[] bytes) throws EncodingException;
+  }
+
+  private static String requireContent(String text) {
     if (text.isBlank()) {
       throw new IllegalArgumentException("the file is empty");
     }
-    return text.stripTrailing() + "\n";
+    return text;
+  }
+
+  private static String text(byte[] bytes) throws EncodingException {
+    String text = Utf8.decode(bytes).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
+    return requireContent(text).stripTrailing() + "\n";
   }
 
   /**

@@ -11,7 +11,15 @@ import java.util.stream.Stream;
 final class Accounts {
   private static final List<String> COUNTS =
       List.of(
-          "received", "billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost");
+          "received",
+          "billed",
+          "unbilled",
+          "repeated",
+          "rejected",
+          "conflicts",
+          "voided",
+          "erased",
+          "lost");
 
   private Accounts() {}
 
@@ -32,46 +40,52 @@ final class Accounts {
         : Fields.of("billed", statement.number("entries"), "unbilled", 0);
   }
 
-  /** Whether a period or a statement has an account in which an entry may be left out. */
+  /**
+   * Whether a period or a statement has an account in which an entry may be left out. A voided
+   * entry is left out on purpose, and a negative count means that a correction has settled one.
+   */
   static boolean leavesOut(Fields about) {
     Fields account = about.object("account");
     return about.has("account")
         && (!account.has("received")
-            || account.number("received") > account.number("billed") + account.number("unbilled"));
+            || Stream.of("repeated", "rejected", "conflicts", "erased", "lost")
+                .anyMatch(count -> account.number(count) > 0));
   }
 
   static Table byPeriod(List<Fields> periods) {
-    Table table = table("PERIOD");
-    periods.forEach(period -> table.row(cells(period.text("period"), ofPeriod(period))));
-    return table;
+    return table(
+        "PERIOD", periods.stream().map(one -> new Row(one.text("period"), ofPeriod(one))).toList());
   }
 
   /** It has a row for each site, if any has sent entries, and then one for all entries. */
   static Table bySite(String period, Fields account) {
     List<Fields> sites = account.objects("sites");
     if (sites.stream().noneMatch(site -> site.has("site"))) {
-      Table table = table("PERIOD");
-      table.row(cells(period, account));
-      return table;
+      return table("PERIOD", List.of(new Row(period, account)));
     }
-    Table table = table("SITE");
-    sites.forEach(site -> table.row(cells(site.text("site"), site)));
-    table.row(cells("(all)", account));
+    List<Row> rows = new ArrayList<>();
+    sites.forEach(site -> rows.add(new Row(site.text("site"), site)));
+    rows.add(new Row("(all)", account));
+    return table("SITE", rows);
+  }
+
+  private record Row(String name, Fields counts) {
+    String cell(String count) {
+      return counts.has(count) ? Units.number(counts.number(count)) : "unknown";
+    }
+  }
+
+  private static Table table(String first, List<Row> rows) {
+    boolean voided = rows.stream().anyMatch(row -> row.counts().number("voided") != 0);
+    List<String> shown = COUNTS.stream().filter(one -> voided || !one.equals("voided")).toList();
+    Table table =
+        new Table(cells(first, shown.stream().map(one -> ">" + EntryColumns.heading(one))));
+    rows.forEach(row -> table.row(cells(row.name(), shown.stream().map(row::cell))));
     return table;
   }
 
-  private static Table table(String first) {
-    return new Table(
-        Stream.concat(Stream.of(first), COUNTS.stream().map(one -> ">" + EntryColumns.heading(one)))
-            .toArray(String[]::new));
-  }
-
-  private static String[] cells(String name, Fields counts) {
-    return Stream.concat(
-            Stream.of(name),
-            COUNTS.stream()
-                .map(one -> counts.has(one) ? Units.number(counts.number(one)) : "unknown"))
-        .toArray(String[]::new);
+  private static String[] cells(String first, Stream<String> others) {
+    return Stream.concat(Stream.of(first), others).toArray(String[]::new);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
+import io.parley.cli.support.Units;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "close",
     description = {
-      "Closes a period into a statement, or its late entries into a supplement.",
+      "Closes a period into a statement, or its late entries and credits into a supplement.",
       "It first shows the period's account on standard error.%n"
     })
 public final class CloseCommand extends OnePeriod {
@@ -60,6 +61,12 @@ public final class CloseCommand extends OnePeriod {
   }
 
   private void warn(Fields status) {
+    if (status.number("credits") > 0) {
+      terminal()
+          .error(
+              "note: the next statement credits %s that a correction has voided or replaced"
+                  .formatted(Units.entries(status.number("credits"))));
+    }
     Accounts.warnings(name, status, status.has("account") ? rejectedInTotals(status) : 0)
         .forEach(terminal()::error);
   }

@@ -41,6 +41,12 @@ final class DefineCommand extends OneView {
   Path file = DefinitionFile.STANDARD_INPUT;
 
   @Option(
+      names = "--from",
+      paramLabel = "PERIOD",
+      description = "Change the view only from this period on. Earlier ones keep their definition.")
+  @Nullable String from;
+
+  @Option(
       names = "--dry-run",
       description = "Store nothing, and show what the view would make of the latest entries.")
   boolean dryRun;
@@ -56,17 +62,20 @@ final class DefineCommand extends OneView {
     if (count != null && !dryRun) {
       throw CommandException.usage("--lines needs --dry-run");
     }
+    Query query = new Query();
+    query.add("from", from);
     String path = path();
     // The node gets the text itself, so that it alone decides what the definition means.
     String text = DefinitionFile.read(file, terminal());
     if (dryRun) {
-      Fields trial =
-          put(path + "?dryRun=true&limit=" + Objects.requireNonNullElse(count, 20), text);
+      query.add("dryRun", "true");
+      query.add("limit", Objects.toString(count, "20"));
+      Fields trial = put(path + "?" + query, text);
       print(trial, () -> showTrial(Fields.parse(text).orElseThrow(), trial.objects("items")));
       trial.texts("warnings").forEach(warning -> terminal().error("note: " + warning));
     } else {
       Optional<Fields> before = api().find(path);
-      Fields view = put(path, text);
+      Fields view = put(from == null ? path : path + "?" + query, text);
       print(view, outcome(before, view));
     }
   }
@@ -84,9 +93,12 @@ final class DefineCommand extends OneView {
     if (before.isEmpty()) {
       return "Created the view " + name;
     }
-    return before.get().text("defined").equals(view.text("defined"))
-        ? "The view %s is unchanged".formatted(name)
-        : "Replaced the view %s, which fills again".formatted(name);
+    if (before.get().text("defined").equals(view.text("defined"))) {
+      return "The view %s is unchanged".formatted(name);
+    }
+    return from == null
+        ? "Replaced the view %s, which fills again".formatted(name)
+        : "Changed the view %s from %s on".formatted(name, from);
   }
 
   private void showTrial(Fields definition, List<Fields> entries) {

@@ -58,8 +58,9 @@ final class EntryColumns {
     return value.isJsonPrimitive() ? value.getAsString() : value.toString();
   }
 
-  /** The beginning of the payload, after the site that sent it. */
+  /** The beginning of the payload, after the site that sent it and any correction. */
   static String payload(Fields entry) {
-    return Payloads.withSite(entry, Payloads.shortened(Payloads.text(entry).orElse("")));
+    return Payloads.withSite(
+        entry, Payloads.withCorrection(entry, Payloads.shortened(Payloads.text(entry).orElse(""))));
   }
 }

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
     name = "rejected",
     description = {
       "Lists the entries that a view cannot read, and conflicts, with the reasons.",
+      "To replace or void one, use parley correct STREAM --entry ENTRY.",
       "With --json, it prints one whole entry on each line.%n"
     })
 final class RejectedCommand extends QueryCommand {

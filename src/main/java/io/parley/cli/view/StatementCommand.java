@@ -276,8 +276,11 @@ public final class StatementCommand extends OnePeriod {
     if (status.number("unbilled") > 0) {
       terminal()
           .error(
-              "note: no statement has %s of %s yet; see --unbilled"
-                  .formatted(Units.entries(status.number("unbilled")), period));
+              "note: no statement has %s%s of %s yet; see --unbilled"
+                  .formatted(
+                      Units.entries(status.number("unbilled")),
+                      StatementTables.withCredits(status),
+                      period));
     }
   }
 

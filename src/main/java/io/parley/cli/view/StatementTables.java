@@ -28,7 +28,7 @@ final class StatementTables {
           period.text("period"),
           period.text("state") + (period.flag("overdue") ? ", overdue" : ""),
           Units.number(period.number("billed")),
-          Units.number(period.number("unbilled")),
+          Units.number(period.number("unbilled")) + withCredits(period),
           Units.number(period.number("rejected")),
           period.objects("statements").stream()
               .map(one -> one.text("number") + " " + one.text("status"))
@@ -37,6 +37,12 @@ final class StatementTables {
           awaitsRequest(period) ? "parley close" : nodes(period));
     }
     return table;
+  }
+
+  /** Says how many of a period's unbilled entries are credits, if any are. */
+  static String withCredits(Fields period) {
+    long credits = period.number("credits");
+    return credits == 0 ? "" : " (%s to credit)".formatted(Units.number(credits));
   }
 
   static boolean isExcluded(Fields period) {
@@ -66,13 +72,15 @@ final class StatementTables {
   }
 
   static String title(Fields statement) {
+    long credited = statement.number("credited");
     long keys = statement.number("keys");
     return "statement %s of %s (%s): %s, %s %s"
         .formatted(
             statement.text("number"),
             statement.text("period"),
             statement.text("status"),
-            Units.entries(statement.number("entries")),
+            Units.entries(statement.number("entries"))
+                + (credited == 0 ? "" : ", %s credited".formatted(Units.number(credited))),
             Units.number(keys),
             keys == 1 ? "key" : "keys");
   }
@@ -116,9 +124,19 @@ final class StatementTables {
     List<String> headings = new ArrayList<>();
     groups.forEach(group -> headings.add(EntryColumns.heading(group)));
     values.forEach(value -> headings.add(value.heading()));
+    boolean credits = items.stream().anyMatch(item -> item.number("credited") > 0);
+    if (credits) {
+      headings.addAll(List.of(">BILLED", ">CREDITED"));
+    }
     Table table = new Table(headings.toArray(String[]::new));
-    items.forEach(
-        item -> table.row(TotalsCommand.cells(item, groups, values).toArray(String[]::new)));
+    for (Fields item : items) {
+      List<String> cells = new ArrayList<>(TotalsCommand.cells(item, groups, values));
+      if (credits) {
+        cells.add(Units.number(item.number("entries")));
+        cells.add(Units.number(item.number("credited")));
+      }
+      table.row(cells.toArray(String[]::new));
+    }
     return table;
   }
 }

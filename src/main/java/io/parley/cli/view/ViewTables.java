@@ -50,6 +50,9 @@ final class ViewTables {
     for (String count : List.of("lag", "entries", "duplicates", "conflicts", "rejected")) {
       facts.row(count, Units.number(view.number(count)));
     }
+    if (view.number("voided") > 0) {
+      facts.row("voided", Units.number(view.number("voided")));
+    }
     if (view.has("bytes")) {
       facts.row("size", Units.bytes(view.number("bytes")));
     }

@@ -2,6 +2,7 @@ package io.parley.cli.view;
 
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Json;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,7 +40,19 @@ public final class ViewsCommand extends ViewList {
               terminal().print("");
             }
             Json.write(definition.json()).lines().forEach(terminal()::json);
+            if (!onlyDefinition) {
+              printEarlier(view.objects("earlier"));
+            }
           });
+    }
+
+    /** The latest comes first, so that they continue backwards from the present definition. */
+    private void printEarlier(List<Fields> earlier) {
+      for (int i = earlier.size() - 1; i >= 0; i--) {
+        terminal().print("");
+        terminal().print("Before %s:".formatted(earlier.get(i).text("until")));
+        Json.write(earlier.get(i).object("definition").json()).lines().forEach(terminal()::json);
+      }
     }
   }
 

@@ -1,0 +1,86 @@
+package io.parley.cli.correct;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.Payloads;
+import io.parley.cli.support.CommandException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code --set}.
+ *
+ * @param name of a member, or a JSON Pointer
+ */
+record Assignment(String name, String value) {
+  static Assignment parse(String text) {
+    int sign = text.indexOf('=');
+    if (sign < 1) {
+      throw CommandException.usage("--set: got \"%s\", want NAME=VALUE".formatted(text));
+    }
+    return new Assignment(text.substring(0, sign), text.substring(sign + 1));
+  }
+
+  private List<String> steps() {
+    return name.startsWith("/")
+        ? Stream.of(name.substring(1).split("/", -1))
+            .map(step -> step.replace("~1", "/").replace("~0", "~"))
+            .toList()
+        : List.of(name);
+  }
+
+  /** Changes the payload in place, and returns the earlier value, if there was one. */
+  @Nullable JsonElement applyTo(JsonElement payload) {
+    List<String> steps = steps();
+    String last = steps.get(steps.size() - 1);
+    JsonElement parent = payload;
+    for (String step : steps.subList(0, steps.size() - 1)) {
+      parent = child(parent, step);
+    }
+    JsonElement earlier = child(parent, last);
+    // A misspelled name must not pass for a correction, so only a path may add a member.
+    if (parent instanceof JsonObject object && (earlier != null || name.startsWith("/"))) {
+      object.add(last, typed(earlier));
+    } else if (parent instanceof JsonArray items && earlier != null) {
+      items.set(Integer.parseInt(last), typed(earlier));
+    } else if (parent instanceof JsonObject object) {
+      throw CommandException.usage(
+          "--set: the payload has no member \"%s\", but %s. To add it, write /%s"
+              .formatted(
+                  name,
+                  Payloads.shortened(object.keySet().toString()),
+                  name.replace("~", "~0").replace("/", "~1")));
+    } else {
+      throw CommandException.usage("--set: the payload has no place for " + name);
+    }
+    return earlier;
+  }
+
+  private static @Nullable JsonElement child(@Nullable JsonElement parent, String step) {
+    if (parent instanceof JsonArray items && step.matches("0|[1-9][0-9]{0,8}")) {
+      int index = Integer.parseInt(step);
+      return index < items.size() ? items.get(index) : null;
+    }
+    return parent instanceof JsonObject object ? object.get(step) : null;
+  }
+
+  /** A text stays a text, even if the new one looks like a number. */
+  private JsonElement typed(@Nullable JsonElement earlier) {
+    if (value.isBlank() || (earlier instanceof JsonPrimitive one && one.isString())) {
+      return new JsonPrimitive(value);
+    }
+    if (earlier instanceof JsonPrimitive one && one.isNumber()) {
+      return Fields.value(value)
+          .orElseThrow(
+              () ->
+                  CommandException.usage(
+                      "--set %s: got \"%s\", want a number such as 1234.50, or a text in double quotes"
+                          .formatted(name, value)));
+    }
+    return Fields.value(value).orElseGet(() -> new JsonPrimitive(value));
+  }
+}

@@ -1,0 +1,91 @@
+package io.parley.cli.correct;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.io.ByteArrayOutputStream;
+import java.net.URLDecoder;
+import java.net.http.HttpHeaders;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * What an event holds now: its own payload, or that of its last correction.
+ *
+ * @param key empty if it has none
+ */
+record CurrentPayload(String mediaType, byte[] bytes, String key) {
+  /**
+   * @param trial the result of a dry run for the event
+   */
+  static CurrentPayload read(Api api, Fields trial) {
+    String state = trial.text("was");
+    if (!state.equals("original") && !state.equals("replaced")) {
+      throw new CommandException(
+          Exit.REFUSED,
+          "the event is %s, so it has no payload to change; give a whole new payload"
+              .formatted(state));
+    }
+    CurrentPayload entry = api.retrying(() -> fetch(api, trial.object("replaces")));
+    return state.equals("original") ? entry : entry.replacement();
+  }
+
+  private static CurrentPayload fetch(Api api, Fields place) {
+    String path =
+        "/log/entries/%s/%s".formatted(Api.encode(place.text("origin")), place.text("sequence"));
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    HttpHeaders headers = api.stream(api.request(path), body::writeBytes).headers();
+    return new CurrentPayload(
+        headers.firstValue("Content-Type").orElse(""),
+        body.toByteArray(),
+        // The decoder is for forms, in which a plus means a space.
+        URLDecoder.decode(headers.firstValue("Parley-Key").orElse("").replace("+", "%2B"), UTF_8));
+  }
+
+  /** Unwraps the payload of a correction. */
+  private CurrentPayload replacement() {
+    Fields correction = Fields.parse(new String(bytes, UTF_8)).orElseThrow();
+    return new CurrentPayload(
+        correction.text("mediaType"),
+        correction.has("text")
+            ? correction.text("text").getBytes(UTF_8)
+            : Base64.getDecoder().decode(correction.text("base64")),
+        key);
+  }
+
+  /**
+   * @param keepsKey whether the user has given no new key
+   */
+  byte[] changed(List<Assignment> changes, boolean keepsKey) {
+    String text = new String(bytes, UTF_8);
+    JsonElement payload =
+        Fields.value(text)
+            .filter(json -> Arrays.equals(text.getBytes(UTF_8), bytes))
+            .orElseThrow(
+                () ->
+                    CommandException.usage(
+                        "--set needs a payload in JSON, and this one is not; give a whole new payload"));
+    String before = payload.toString();
+    for (Assignment change : changes) {
+      JsonElement earlier = change.applyTo(payload);
+      // The key may have come from this member, and the event would stay with the wrong customer.
+      if (keepsKey
+          && !key.isEmpty()
+          && earlier instanceof JsonPrimitive value
+          && value.getAsString().equals(key)
+          && !change.value().equals(key)) {
+        throw CommandException.usage(
+            "%s holds the event's key. Add --key '%s' to change the key too, or --key '%s' to keep it"
+                .formatted(change.name(), change.value(), key));
+      }
+    }
+    // The node recognises an unchanged payload by its bytes.
+    return payload.toString().equals(before) ? bytes : payload.toString().getBytes(UTF_8);
+  }
+}

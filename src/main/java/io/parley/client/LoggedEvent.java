@@ -1,0 +1,94 @@
+package io.parley.client;
+
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Names an event of a stream in order to correct it, which needs the role {@code parley-corrector}.
+ * The original stays in the log. Views and tables follow the last correction, and a supplement
+ * credits what was billed. Repeating a correction changes nothing. Immutable.
+ *
+ * <pre>{@code
+ * parley.stream("sales").eventWithId("100-02").replace(sale, codec, "typo in the total");
+ * }</pre>
+ */
+public final class LoggedEvent {
+  private final Nodes nodes;
+  private final String stream;
+
+  /** The members of a request that name the event, each in JSON. */
+  private final Map<String, String> name;
+
+  /** In JSON; empty if a replacement keeps the event's key. */
+  private final String key;
+
+  LoggedEvent(Nodes nodes, String stream, Map<String, String> name) {
+    this(nodes, stream, name, "");
+  }
+
+  private LoggedEvent(Nodes nodes, String stream, Map<String, String> name, String key) {
+    this.nodes = nodes;
+    this.stream = stream;
+    this.name = name;
+    this.key = key;
+  }
+
+  /** The same event, whose replacement gets this key in place of the current one. */
+  public LoggedEvent withNewKey(String newKey) {
+    return new LoggedEvent(nodes, stream, name, Json.quoted(Arguments.attribute("key", newKey)));
+  }
+
+  /** The same event, whose replacement gets no key. */
+  public LoggedEvent withoutKey() {
+    return new LoggedEvent(nodes, stream, name, "null");
+  }
+
+  /**
+   * Replaces its payload, also if it is void.
+   *
+   * @param reason 1 to 512 characters, which the stream's readers see
+   * @throws RefusedException with the status 404 if the node finds no such event, 409 if it finds
+   *     several or the event's values are gone, and 403 if correcting is not allowed
+   */
+  public <T> Corrected replace(T value, Codec<? super T> codec, String reason) {
+    return Outcome.of(replaceAsync(value, codec, reason));
+  }
+
+  /** As {@link #replace}, without waiting. */
+  public <T> CompletableFuture<Corrected> replaceAsync(
+      T value, Codec<? super T> codec, String reason) {
+    Map<String, String> request = request(reason);
+    request.put("mediaType", Json.quoted(codec.mediaType()));
+    request.put("base64", Json.quoted(Base64.getEncoder().encodeToString(codec.encode(value))));
+    if (!key.isEmpty()) {
+      request.put("key", key);
+    }
+    return post(request);
+  }
+
+  /** Takes it back, so that it counts nowhere. It fails as {@link #replace} does. */
+  public Corrected markVoid(String reason) {
+    return Outcome.of(markVoidAsync(reason));
+  }
+
+  /** As {@link #markVoid}, without waiting. */
+  public CompletableFuture<Corrected> markVoidAsync(String reason) {
+    return post(request(reason));
+  }
+
+  private Map<String, String> request(String reason) {
+    Map<String, String> request = new LinkedHashMap<>(name);
+    request.put("reason", Json.quoted(Arguments.attribute("reason", reason)));
+    return request;
+  }
+
+  private CompletableFuture<Corrected> post(Map<String, String> request) {
+    String path = "streams/" + stream + "/corrections";
+    return Feature.CORRECTIONS
+        .explained(nodes.call(MemberCalls.request("POST", path, Json.object(request))))
+        .thenApply(Calls::object)
+        .thenApply(Corrected::new);
+  }
+}
