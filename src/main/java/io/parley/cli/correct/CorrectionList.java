@@ -37,6 +37,9 @@ record CorrectionList(Api api, Terminal terminal, boolean json) {
         table.flush(terminal);
       }
       terminal.requireOutput();
+      if (after.isEmpty() && page.flag("archived")) {
+        terminal.error("Older corrections may be in the archive; read them with parley tail --corrections --from-beginning.");
+      }
     } while (!after.isEmpty() && left > 0);
   }
 
@@ -49,7 +52,13 @@ record CorrectionList(Api api, Terminal terminal, boolean json) {
       EntryName.textOf(correction.object("corrects")),
       correction.text("by"),
       correction.text("reason"),
-      Payloads.withSite(item, Payloads.shortened(Payloads.replacement(item).orElse("(void)")))
+      Payloads.withSite(item, payload(item))
     };
+  }
+
+  private static String payload(Fields item) {
+    return item.object("correction").flag("void")
+        ? "(void)"
+        : Payloads.shortened(Payloads.text(item).orElse("(erased or expired)"));
   }
 }

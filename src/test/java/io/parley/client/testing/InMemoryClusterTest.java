@@ -43,6 +43,7 @@ class InMemoryClusterTest
         RetentionContract,
         ViewsContract,
         StatementsContract,
+        CorrectionsContract,
         CloudEventsContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.client.Parley;
 import io.parley.client.testing.CloudEventsContract;
+import io.parley.client.testing.CorrectionsContract;
 import io.parley.client.testing.ProcessorsContract;
 import io.parley.client.testing.ReceiptsContract;
 import io.parley.client.testing.RetentionContract;
@@ -33,6 +34,7 @@ class ClientContractIT extends ClusterTest
         RetentionContract,
         ViewsContract,
         StatementsContract,
+        CorrectionsContract,
         CloudEventsContract {
   /** Other suites share the processors, so a view can need more than the default timeout. */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
