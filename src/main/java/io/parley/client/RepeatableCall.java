@@ -56,7 +56,13 @@ final class RepeatableCall {
 
   /** Reads views, at a node that has what the application has seen. */
   static CompletableFuture<JsonObject> readView(Nodes nodes, String path) {
-    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
+    return read(nodes, Feature.VIEWS, path);
+  }
+
+  /** The same for another feature that older nodes lack. */
+  static CompletableFuture<JsonObject> read(Nodes nodes, Feature feature, String path) {
+    return new RepeatableCall(nodes, feature, false, VIEW_WAIT, (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
+        .start()
         .thenApply(Calls::object);
   }
 

@@ -6,15 +6,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads the pages of a view's result: the first at once, and the others as they are consumed.
+ * Reads the pages of a view's result, or of a list like it: the first at once, and the others as they are consumed.
  *
  * @param check sees each page before its items are used, even an empty one, and may throw
  */
-record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
+record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check, Feature feature) {
   static final int PAGE = 1000;
 
   ViewPages(Nodes nodes, String query) {
     this(nodes, query, page -> {});
+  }
+
+  ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
+    this(nodes, query, check, Feature.VIEWS);
   }
 
   <T> Stream<T> items(Function<JsonObject, T> item) {
@@ -41,7 +45,7 @@ record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
 
   private JsonObject page(int limit, String position) {
     String path = Nodes.withParameter(query, "limit", Integer.toString(limit)) + position;
-    JsonObject page = Outcome.of(RepeatableCall.readView(nodes, path));
+    JsonObject page = Outcome.of(RepeatableCall.read(nodes, feature, path));
     check.accept(page);
     return page;
   }

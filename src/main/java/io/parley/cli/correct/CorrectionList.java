@@ -38,7 +38,8 @@ record CorrectionList(Api api, Terminal terminal, boolean json) {
       }
       terminal.requireOutput();
       if (after.isEmpty() && page.flag("archived")) {
-        terminal.error("Older corrections may be in the archive; read them with parley tail --corrections --from-beginning.");
+        terminal.error(
+            "Older corrections may be in the archive; read them with parley tail --corrections --from-beginning.");
       }
     } while (!after.isEmpty() && left > 0);
   }
