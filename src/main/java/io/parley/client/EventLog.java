@@ -191,7 +191,9 @@ public final class EventLog extends LogView {
    */
   public Stream<Correction> corrections() {
     String streams = filter.patterns().isEmpty() ? "**" : stream;
-    return new ViewPages(nodes, "streams/" + streams + "/corrections", page -> {}, Feature.CORRECTIONS).items(Correction::new);
+    return new ViewPages(
+            nodes, "streams/" + streams + "/corrections", page -> {}, Feature.CORRECTIONS)
+        .items(Correction::new);
   }
 
   /**

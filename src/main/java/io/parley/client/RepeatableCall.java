@@ -61,7 +61,12 @@ final class RepeatableCall {
 
   /** The same for another feature that older nodes lack. */
   static CompletableFuture<JsonObject> read(Nodes nodes, Feature feature, String path) {
-    return new RepeatableCall(nodes, feature, false, VIEW_WAIT, (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
+    return new RepeatableCall(
+            nodes,
+            feature,
+            false,
+            VIEW_WAIT,
+            (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
         .start()
         .thenApply(Calls::object);
   }

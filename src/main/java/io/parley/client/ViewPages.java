@@ -6,7 +6,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads the pages of a view's result, or of a list like it: the first at once, and the others as they are consumed.
+ * Reads the pages of a view's result, or of a list like it: the first at once, and the others as
+ * they are consumed.
  *
  * @param check sees each page before its items are used, even an empty one, and may throw
  */

@@ -127,13 +127,15 @@ class CorrectCommandTest extends CommandFixture {
   void setChangesTheCurrentPayloadAndKeepsTheRest() {
     parley("correct s --id 100-02 --set Date=2020-03-05 --reason date").expect(0);
     assertEquals("91.00", found("total > 90").object("json").text("Total"));
-    parley("correct s --id 100-02 --set Total=95.10 --set /Note=7 --reason sum").expect(0);
+    parley("correct s --id 100-02 --set Total=95.10 --set /Note=7.50 --reason sum").expect(0);
     Fields event = found("total > 90");
     assertEquals(
-        "{\"Invoice ID\":\"100-02\",\"Customer\":\"acme\",\"Date\":\"2020-03-05\",\"Total\":95.10,\"Note\":7}",
+        "{\"Invoice ID\":\"100-02\",\"Customer\":\"acme\",\"Date\":\"2020-03-05\",\"Total\":\"95.10\",\"Note\":7.50}",
         event.object("json").toString());
     parley("correct s --set Total=95.10 --reason again --entry", EntryName.textOf(event))
         .expect(0, "already has this content");
+    parley("correct s --id 100-02 --set Total=96 --reason sum").expect(0);
+    assertTrue(found("total > 90").toString().contains("\"Note\":7.50}"));
     parley("search bill")
         .expect(
             0,
@@ -172,13 +174,13 @@ class CorrectCommandTest extends CommandFixture {
     List<String> rows = lines("correct * --list");
     assertEquals(3, rows.size());
     assertTrue(rows.get(1).matches(".* s birch n1~\\S+ \\S+ test \\(void\\)"), rows.get(1));
-    assertTrue(rows.get(2).matches(".* s acme n1~\\S+ \\S+ typo \\{.*:19.00}"), rows.get(2));
+    assertTrue(rows.get(2).matches(".* s acme n1~\\S+ \\S+ typo \\{.*:\"19.00\"}"), rows.get(2));
     assertEquals(1, lines("correct s --list --json -n 1").size());
     assertEquals(List.of(rows.get(0), rows.get(2)), lines("correct s --list --key acme"));
     for (String tail : List.of("tail s", "tail s --from-beginning")) {
       assertEquals(3, lines(tail).size());
       List<String> all = lines(tail + " --corrections");
-      assertTrue(all.get(3).matches(".* acme \\(replaces .*: typo\\) \\{.*:19.00}"), all.get(3));
+      assertTrue(all.get(3).matches(".* acme \\(replaces .*: typo\\) \\{.*:\"19.00\"}"), all.get(3));
       assertTrue(all.get(4).matches(".* birch \\(voids .*: test\\)"), all.get(4));
     }
   }

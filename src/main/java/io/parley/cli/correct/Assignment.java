@@ -8,6 +8,8 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.CommandException;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param name of a member, or a JSON Pointer
  */
 record Assignment(String name, String value) {
+  private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
+
   static Assignment parse(String text) {
     int sign = text.indexOf('=');
     if (sign < 1) {
@@ -70,17 +74,19 @@ record Assignment(String name, String value) {
 
   /** A text stays a text, even if the new one looks like a number. */
   private JsonElement typed(@Nullable JsonElement earlier) {
-    if (value.isBlank() || (earlier instanceof JsonPrimitive one && one.isString())) {
-      return new JsonPrimitive(value);
+    JsonPrimitive text = new JsonPrimitive(value);
+    JsonElement parsed = value.isBlank() ? text : Fields.value(value).orElse(null);
+    if (!(earlier instanceof JsonPrimitive old)) {
+      return Objects.requireNonNullElse(parsed, text);
     }
-    if (earlier instanceof JsonPrimitive one && one.isNumber()) {
-      return Fields.value(value)
-          .orElseThrow(
-              () ->
-                  CommandException.usage(
-                      "--set %s: got \"%s\", want a number such as 1234.50, or a text in double quotes"
-                          .formatted(name, value)));
+    // The numbers of a CSV file are in texts. A view would reject one with a decimal comma.
+    boolean wasNumber = NUMBER.matcher(old.getAsString()).matches();
+    if (wasNumber && parsed == null && !NUMBER.matcher(value).matches()) {
+      throw CommandException.usage(
+          "--set %s: got %s, want a number such as 1234.50, or a text in double quotes"
+              .formatted(name, value));
     }
-    return Fields.value(value).orElseGet(() -> new JsonPrimitive(value));
+    boolean quoted = wasNumber && parsed instanceof JsonPrimitive one && one.isString();
+    return old.isString() && !quoted ? text : Objects.requireNonNullElse(parsed, text);
   }
 }

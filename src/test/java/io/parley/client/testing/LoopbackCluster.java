@@ -92,6 +92,9 @@ public final class LoopbackCluster implements AutoCloseable {
   /** Serves a request as usual. */
   public void serve(HttpExchange exchange) throws IOException {
     Reply reply = call(exchange);
+    for (String name : List.of("Content-Type", "Parley-Key")) {
+      reply.headers().firstValue(name).ifPresent(one -> exchange.getResponseHeaders().set(name, one));
+    }
     send(exchange, reply.statusCode(), reply.body());
   }
 
