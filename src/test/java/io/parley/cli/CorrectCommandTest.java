@@ -180,7 +180,8 @@ class CorrectCommandTest extends CommandFixture {
     for (String tail : List.of("tail s", "tail s --from-beginning")) {
       assertEquals(3, lines(tail).size());
       List<String> all = lines(tail + " --corrections");
-      assertTrue(all.get(3).matches(".* acme \\(replaces .*: typo\\) \\{.*:\"19.00\"}"), all.get(3));
+      assertTrue(
+          all.get(3).matches(".* acme \\(replaces .*: typo\\) \\{.*:\"19.00\"}"), all.get(3));
       assertTrue(all.get(4).matches(".* birch \\(voids .*: test\\)"), all.get(4));
     }
   }

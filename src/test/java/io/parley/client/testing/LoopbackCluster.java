@@ -93,7 +93,10 @@ public final class LoopbackCluster implements AutoCloseable {
   public void serve(HttpExchange exchange) throws IOException {
     Reply reply = call(exchange);
     for (String name : List.of("Content-Type", "Parley-Key")) {
-      reply.headers().firstValue(name).ifPresent(one -> exchange.getResponseHeaders().set(name, one));
+      reply
+          .headers()
+          .firstValue(name)
+          .ifPresent(one -> exchange.getResponseHeaders().set(name, one));
     }
     send(exchange, reply.statusCode(), reply.body());
   }
