@@ -9592,7 +9592,7 @@ components:
           values: {type: object, additionalProperties: true, description: 'As `fields`, without counts'}
           outcome: {type: string, enum: [counted, rejected, conflict, skipped], description: In a dry run and among rejected entries}
           reason: {type: string, description: Why it is rejected or a conflict}
-          computed: {type: object, additionalProperties: true, description: 'In a dry run, the computed values, each as in `fields`'}
+          computed: {type: object, additionalProperties: true, description: 'In a dry run, the computed values, each as in `fields`. One that has failed is null'}
           errors: {type: object, additionalProperties: {type: string}, description: 'In a dry run, why some computed values have failed'}
     ViewEntryPage:
       type: object
@@ -9805,6 +9805,7 @@ components:
         batch: {type: integer, minimum: 1, maximum: 1000, description: 'The most entries in a request; 1 by default. Above 1, a body of `json` or `cloudevents` is an array'}
         headers: {type: object, additionalProperties: {type: string}, description: 'For each extra header, the name of the secret file with its value'}
         timeout: {type: string, description: From 100 ms to 2 minutes; 15 s by default, example: PT15S}
+        corrections: {type: boolean, description: Whether it also gets the corrections that void or replace entries; false by default}
     SinkTable:
       type: object
       required: [dataSource, table]

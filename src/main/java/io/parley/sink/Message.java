@@ -2,21 +2,42 @@ package io.parley.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.retention.internal.Originals;
+import io.parley.view.Correction;
+import io.parley.view.CorrectionBody;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An entry with a body, on its way to a target.
+ * An entry on its way to a target. It has a body, unless it is a correction that only voids.
  *
  * @param conflict whether another entry has its identity with other content
+ * @param voidsOnly whether it is a correction whose replacement is gone or must not be written
+ * @param corrects the {@link #id()} of a correction's event; null if that is not needed or unknown
  */
-public record Message(Entry entry, boolean conflict) {
+public record Message(Entry entry, boolean conflict, boolean voidsOnly, @Nullable String corrects) {
   private static final int ID_BYTES = 16;
+
+  public Message(Entry entry, boolean conflict) {
+    this(entry, conflict, false, null);
+  }
+
+  /** An id as a webhook's receiver gets it. */
+  public static String webhookId(String id) {
+    return "msg_" + id;
+  }
+
+  public boolean isCorrection() {
+    return Correction.in(entry).isPresent();
+  }
 
   /**
    * The same at every node, for every equal copy of an identity, and for an entry that a fork's
@@ -24,10 +45,9 @@ public record Message(Entry entry, boolean conflict) {
    */
   public String id() {
     Hash identity = entry.header().identity();
-    if (identity == null) {
-      // Both sides of a fork have the same sequences, at different times.
-      CopyNote original = original();
-      return hash(text(original.origin(), original.sequence(), original.timestamp()));
+    // A correction may equal an earlier one, and must still undo those in between.
+    if (identity == null || isCorrection()) {
+      return id(original());
     }
     Hash fingerprint = entry.attributes().fingerprint();
     String type = fingerprint == null ? entry.mediaType() : "";
@@ -37,7 +57,26 @@ public record Message(Entry entry, boolean conflict) {
         fingerprint == null ? entry.payload() : fingerprint.bytes());
   }
 
-  /** As {@link #id}, but also shared by copies that differ, because a view counts only one. */
+  private static String id(CopyNote original) {
+    // Both sides of a fork have the same sequences, at different times.
+    return hash(text(original.origin(), original.sequence(), original.timestamp()));
+  }
+
+  /** The {@link #id()} of a correction's event, if that has no identity. It needs the body. */
+  public static Optional<String> idOfPlainEvent(Entry correction) {
+    Correction event = Correction.in(correction).orElseThrow();
+    try {
+      return CorrectionBody.in(correction)
+          .map(CorrectionBody::corrects)
+          .map(at -> new CopyNote(Origin.parse(at.origin()), at.sequence(), event.appended()))
+          .filter(first -> Originals.subject(first).equals(event.subject()))
+          .map(first -> id(first));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** As {@link #id()}, but also shared by copies that differ, because a view counts only one. */
   public String idInView() {
     Hash identity = entry.header().identity();
     return identity == null ? id() : idInView(identity, entry.stream());
