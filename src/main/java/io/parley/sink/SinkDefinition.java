@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param streams for a view, those of {@code reads}
  * @param view null: whole entries
- * @param reads the view's definition when the sink was defined, which its table's rows follow
+ * @param reads the view's definition, which its table's rows follow. The stored one is from when
+ *     the sink was defined
  */
 public record SinkDefinition(
     List<StreamPattern> streams,
@@ -36,6 +37,7 @@ public record SinkDefinition(
    * @param secret the name of the file with the signing secrets; null: requests are not signed
    * @param batch the most entries in a request
    * @param headers by a header's name, the name of the file with its value
+   * @param corrections whether it gets corrections too
    */
   public record Webhook(
       URI url,
@@ -43,7 +45,8 @@ public record SinkDefinition(
       Format format,
       int batch,
       SortedMap<String, String> headers,
-      Duration timeout)
+      Duration timeout,
+      boolean corrections)
       implements Destination {
 
     /** Without the path and query, which may hold a token. */
@@ -98,6 +101,20 @@ public record SinkDefinition(
     return SinkParser.stored(stored);
   }
 
+  /** The same sink with a view's definition, if that was made from its own from a period on. */
+  public SinkDefinition following(ViewDefinition present) {
+    if (reads == null || present.earlier().isEmpty()) {
+      return this;
+    }
+    ViewDefinition next = present.forTables();
+    return next.continues(reads) ? new SinkDefinition(streams, view, next, destination) : this;
+  }
+
+  /** The definition that a view had before any change from a period on. It names its tables. */
+  public static ViewDefinition first(ViewDefinition view) {
+    return view.earlier().isEmpty() ? view : view.earlier().get(0).definition();
+  }
+
   public String stored() {
     JsonObjectBuilder json = json();
     return (reads == null ? json : json.add(SinkParser.READS, reads.stored())).build().toString();
@@ -120,6 +137,10 @@ public record SinkDefinition(
     JsonObjectBuilder json = DefinitionJson.object().add("url", webhook.url().toString());
     if (webhook.secret() != null) {
       json.add("secret", webhook.secret());
+    }
+    // Only if it is set, because earlier releases refuse a member that they do not know.
+    if (webhook.corrections()) {
+      json.add("corrections", true);
     }
     return json.add("format", webhook.format().label())
         .add("batch", webhook.batch())
