@@ -17,19 +17,12 @@ export const correctionBadge = correction => (correction.void ? badge('warning',
 /** @type {(view: View, row: Row) => HTMLElement | undefined} */
 export function correctionNote(view, row) {
   const {correction} = row;
-  return (
-    correction?.reason === undefined
-      ? undefined
-      : notice(
-          'info',
-          el(
-            'div',
-            {class: 'heading'},
-            el('p', {}, el('strong', {}, `${correction.void ? 'Voided' : 'Corrected'} by ${correction.by || 'an unnamed user'}`), ' · ', timestamp(correction.time ?? row.timestamp), ` · ${correction.reason}`),
-            button('Show changes', view.action(() => showChanges(view, row))),
-          ),
-        )
-  );
+  if (correction?.reason === undefined) {
+    return undefined;
+  }
+  const who = el('strong', {}, `${correction.void ? 'Voided' : 'Corrected'} by ${correction.by || 'an unnamed user'}`);
+  const text = el('p', {}, who, ' · ', timestamp(correction.time ?? row.timestamp), ` · ${correction.reason}`);
+  return notice('info', toolbar(text, button('Show changes', view.action(() => showChanges(view, row)))));
 }
 
 /** @type {(view: View, row: Row) => Promise<void>} */

@@ -7,7 +7,8 @@ import {Numeral, parseJson} from '../statement/json.js';
 /** @typedef {{text?: string, key: string, isVoid: boolean, replaces?: Place}} Content it has no text if it is binary or a void */
 /** @typedef {{label: string, value: unknown, set(value: unknown): void}} Member */
 
-const CORRECTION = 'application/vnd.parley.correction+json';
+/** The media type of corrections, without its parameters. */
+export const CORRECTION = 'application/vnd.parley.correction+json';
 
 /**
  * Reads an entry's payload. That of a correction is its replacement.

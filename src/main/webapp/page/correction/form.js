@@ -59,7 +59,7 @@ async function open(view, {stream, origin, sequence}) {
   const parts = [
     hint('The original stays in the log. If a statement has billed it, the next supplement has the credit.'),
     state.was !== 'original' && notice('info', history, state.reason && ` The reason was “${state.reason}”.`),
-    editor ? [editor.element, field('Key', input('key', {value: current.key, required: false}), 'It does not follow the payload by itself.')] : el('p', {}, 'The payload is binary, so the page can only void it.'),
+    editor ? [editor.element, field('Key', input('key', {value: current.key, required: false}), 'The entry’s own key. If it was taken from a value that you edit, change it too.')] : el('p', {}, 'The payload is binary, so the page can only void it.'),
     field('Reason', input('reason', {maxlength: 512}), 'Readers see it with your name.'),
   ];
   const form = {title: 'Correct entry', verb: editor ? 'Replace' : 'Void', danger: !editor, content: parts};

@@ -34,14 +34,14 @@ export function preview({columns, entries}) {
       ['Column', one => one.name, 'text'],
       ['Kind', ({kind}) => (kind === 'mixed' ? badge('warning', 'Mixed', 'Its cells are of several kinds') : capitalised(kind))],
       ['Empty cells', one => number(one.empty), 'number'],
-      ['Example', one => el('code', {}, one.example), 'fill'],
+      ['Example', one => el('code', {}, one.example), 'text'],
     ],
   });
   const first = table(entries, {
     label: 'First entries',
     stacked: true,
     columns: [
-      ['Line', one => number(one.line)],
+      ['Place', one => `Line ${number(one.line)}`],
       ...ifAny('ID', 'id'),
       ...ifAny('Key', 'key'),
       ['Payload', ({json, text}) => el('code', {}, json === undefined ? text?.slice(0, MAX_CHARACTERS) : highlighted(json.slice(0, MAX_CHARACTERS))), 'fill'],

@@ -71,7 +71,7 @@ function optionOf(name, typed) {
  * @param {Problem} problem
  */
 function wording({message, choices}) {
-  const facts = message.replace(/ \([^()]*--[^()]*\)/g, '').split(/(?<=[;.]) /).filter(part => !/(^|\s)--[a-z]/.test(part));
+  const facts = message.replace(/ \([^()]*--([^()]|\([^()]*\))*\)/g, '').replace(/got (.+), want its format/, '$1 can be read in several ways').split(/(?<=[;.]) /).filter(part => !/(^|\s)--[a-z]/.test(part));
   return capitalised(choices.length > 0 && facts.length > 0 ? facts.join(' ') : message).replace(/[;.]?$/, '.');
 }
 

@@ -79,7 +79,6 @@ export function loadScreen(view, stream) {
    * @returns {Promise<Options>} the options that the stream remembers
    */
   async function readLoads(signal) {
-    loads = [];
     // Without the right to see the loads, the dry run says which right is missing.
     const known = await get(path('streams', requireStreamName(stream), 'loads'), {signal}).catch(refusal =>
       refusal instanceof Refusal && refusal.status === 403 ? {items: [], options: {}} : Promise.reject(refusal),
@@ -107,7 +106,7 @@ export function loadScreen(view, stream) {
     if (busy?.verb === 'Loading') {
       view.toast('warning', 'Wait until this file is loaded.');
     } else if (file) {
-      [upload, tried, options] = [undefined, undefined, {}];
+      [upload, tried, options, loads] = [undefined, undefined, {}, []];
       stream = isNamed ? stream : streamFor(file.name);
       run('Checking', async signal => {
         const chosen = await uploadOf(file);
@@ -149,7 +148,7 @@ export function loadScreen(view, stream) {
     }
     /** @param {{target: HTMLInputElement}} event */
     function named({target}) {
-      [stream, isNamed] = [target.value.trim(), true];
+      [stream, isNamed, loads] = [target.value.trim(), true, []];
       run('Checking', openStream);
     }
     const pick = () => /** @type {HTMLElement | null} */ (document.querySelector('.drop-zone input'))?.click();
@@ -166,7 +165,7 @@ export function loadScreen(view, stream) {
         button(upload ? 'Choose another file' : 'Choose a file', pick, {disabled, class: !upload && 'primary'}),
         el('input', {type: 'file', hidden: true, onchange: picked}),
       ),
-      keyed(`/stream ${isNamed || stream}`, field('Stream', input('stream', {value: stream, list: 'load-streams', disabled, autocapitalize: 'off', spellcheck: 'false', onchange: named}), 'The first load creates it.')),
+      keyed(`/stream ${isNamed || stream}`, field('Stream', input('stream', {value: stream, list: 'load-streams', disabled, autocapitalize: 'off', spellcheck: 'false', onchange: named}), 'A new name creates a stream.')),
       el('datalist', {id: 'load-streams', 'data-key': '/streams'}, streams.map(value => el('option', {value}))),
     );
   }
@@ -185,7 +184,7 @@ export function loadScreen(view, stream) {
     const open = tried.problems.length;
     const isIdle = tried.compared && tried.new + tried.changed === 0;
     const advice = open > 0 ? `${count(open, 'problem needs', 'problems need')} an answer first.` : isIdle ? `There is nothing to add to ${stream}.` : `Ready to load into ${stream}.`;
-    return [el('div', {}, el('strong', {}, countsOf(tried)), hint(advice)), button('Load', () => load(file), {class: 'primary', disabled: open > 0 || isIdle})];
+    return [el('div', {}, el('strong', {}, open > 0 && tried.rows === 0 ? 'No row can be read yet' : countsOf(tried)), hint(advice)), button('Load', () => load(file), {class: 'primary', disabled: open > 0 || isIdle})];
   }
 
   /** @param {NonNullable<typeof loaded>} result */
@@ -215,7 +214,7 @@ export function loadScreen(view, stream) {
       heading('Load a file', 'Each row becomes an entry of a stream', el('a', {href: '#streams'}, 'All streams')),
       source(),
       failure && keyed('/failure', notice('bad', capitalised(failure))),
-      loaded ? outcome(loaded) : upload && el('div', {class: 'panel load-verdict', role: 'status', 'data-key': '/verdict'}, verdict()),
+      loaded ? outcome(loaded) : (upload || busy) && el('div', {class: 'panel load-verdict', role: 'status', 'data-key': '/verdict'}, verdict()),
       isAsking &&
         el(
           'div',

@@ -1,6 +1,7 @@
 /** Compares a proved entry with what the page shows, since a node could send the valid receipt of another. */
 
 import {exact} from '../client.js';
+import {CORRECTION} from '../correction/content.js';
 import {base64, equal, quoted} from './bytes.js';
 
 /** @import {Entry} from '../entry.js' */
@@ -13,11 +14,12 @@ const PAYLOADS = /** @type {const} */ (['json', 'text', 'base64']);
 
 /**
  * Fails if they differ. Of an entry that is shown without its payload, only the given fields count.
- * @param {ProvedEntry} proved
+ * @param {ProvedEntry} entry
  * @param {Shown} shown
  * @returns {string | undefined} a warning if the payload could not be compared
  */
-export function compare(proved, shown) {
+export function compare(entry, shown) {
+  const proved = shown.correction ? asShown(entry, shown) : entry;
   const isShown = (/** @type {keyof Shown} */ field) => shown[field] !== undefined;
   const {payload, mediaType} = proved;
   if (!payload && [...PAYLOADS, ...ATTRIBUTES].some(isShown)) {
@@ -39,6 +41,29 @@ export function compare(proved, shown) {
     return `The text shown is not confirmed: this browser does not get it from the signed bytes in ${charset}.`;
   }
   throw new Error('Not the entry shown: the signed payload differs from the one that the page shows.');
+}
+
+/**
+ * The page shows a correction's reason and author, and its replacement in place of its payload.
+ * @type {(proved: ProvedEntry, shown: Shown) => ProvedEntry}
+ */
+function asShown(proved, {correction, mediaType}) {
+  if (!proved.mediaType.startsWith(CORRECTION)) {
+    throw new Error('Not the entry shown: the signed entry is no correction.');
+  }
+  if (!proved.payload || correction?.reason === undefined) {
+    return proved;
+  }
+  const body = JSON.parse(new TextDecoder().decode(proved.payload));
+  const isVoid = body.text === undefined && body.base64 === undefined;
+  if (body.reason !== correction.reason || (body.by ?? '') !== (correction.by ?? '') || isVoid !== Boolean(correction.void)) {
+    throw new Error('Not the entry shown: the signed correction has another reason, author or effect.');
+  }
+  if (isVoid || mediaType?.startsWith(CORRECTION)) {
+    return proved;
+  }
+  const payload = body.text === undefined ? base64('replacement', body.base64) : new TextEncoder().encode(body.text);
+  return {...proved, mediaType: body.mediaType, size: payload.length, payload};
 }
 
 /** @param {unknown} value a number above 2^53 is raw JSON, an object */

@@ -41,7 +41,7 @@ export const PAYLOAD = ['Payload', COLUMNS.payload[1], 'fill clip wide'];
 const UNDATED = [PAYLOAD[0], row => eventSummary(row, false) ?? PAYLOAD[1](row), PAYLOAD[2]];
 
 /** @type {Column<ViewRow>} */
-const CORRECTED = ['Correction', ({correction}) => correction && [correctionBadge(correction), correction.by && ` by ${correction.by}`]];
+const CORRECTED = ['Correction', ({correction}) => correction && correctionBadge(correction)];
 
 /** @type {Column<ViewRow>[]} */
 const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];

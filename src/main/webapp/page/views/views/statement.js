@@ -100,7 +100,7 @@ export function statementPage(tab, query) {
         selection(statement),
         panel({title: 'Details'}, el('div', {class: 'form'}, details(statement, !key))),
         !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition, [statement])}))),
-        !key && statement.account && panel({title: 'Account', description: 'What had become of the entries that no earlier statement has read'}, fitted(accountTable(statement.account))),
+        !key && statement.account && panel({title: 'Account', description: `What had become of the entries that no earlier statement has read${statement.credited ? '. A credit moves an entry from Billed to Voided' : ''}`}, fitted(accountTable(statement.account))),
         lines(statement, title, marks),
       ),
     );

@@ -21,7 +21,6 @@ import io.parley.load.Target;
 import io.parley.load.option.LoadException;
 import io.parley.load.option.LoadOptions;
 import io.parley.load.option.Option;
-import io.parley.load.read.Input;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
@@ -117,20 +116,21 @@ public class LoadResource {
           LoadResponse out = new LoadResponse(request, response, call.path(), progress);
           Report report = new Report(Report.Listener.NONE);
           target.afterBatch(() -> out.progress(report.json()));
-          try (Input input = file.open(options)) {
+          JsonObject result;
+          try {
             Loader loader = new Loader(target, stream);
             if (dryRun) {
-              file.requireWithinLimits(options);
-              loader.dryRun(input, report);
+              result = file.dryRun(loader, options, report);
             } else {
-              loader.load(input, report);
+              file.load(loader, options, report);
               new Choices(target, stream).remember(options);
+              result = report.json();
             }
           } catch (IOException | RuntimeException e) {
             out.fail(e, report.json());
             return;
           }
-          out.succeed(report.json());
+          out.succeed(result);
         });
   }
 

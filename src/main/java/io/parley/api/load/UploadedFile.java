@@ -1,10 +1,16 @@
 package io.parley.api.load;
 
 import io.parley.api.route.RequestContext;
+import io.parley.api.text.Json;
+import io.parley.load.Loader;
+import io.parley.load.Report;
+import io.parley.load.option.JsonText;
 import io.parley.load.option.Limits;
 import io.parley.load.option.LoadException;
 import io.parley.load.option.LoadOptions;
+import io.parley.load.option.Problem;
 import io.parley.load.read.Input;
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,12 +45,33 @@ final class UploadedFile {
     return upload;
   }
 
-  Input open(LoadOptions options) throws IOException {
+  void load(Loader loader, LoadOptions options, Report report) throws IOException {
+    try (Input input = open(options)) {
+      loader.load(input, report);
+    }
+  }
+
+  /** A fault that keeps the file from being opened, such as a choice of sheets, is reported too. */
+  JsonObject dryRun(Loader loader, LoadOptions options, Report report) throws IOException {
+    requireWithinLimits(options);
+    try (Input input = open(options)) {
+      loader.dryRun(input, report);
+      return report.json();
+    } catch (LoadException e) {
+      return Json.PROVIDER
+          .createObjectBuilder(report.json())
+          .add("compared", false)
+          .add("problems", JsonText.array(e.problems().stream().map(Problem::json).toList()))
+          .build();
+    }
+  }
+
+  private Input open(LoadOptions options) throws IOException {
     return Input.open(file, name, options, LIMITS);
   }
 
   /** Refuses a file beyond the limits before any row is compared with the stream. */
-  void requireWithinLimits(LoadOptions options) throws IOException {
+  private void requireWithinLimits(LoadOptions options) throws IOException {
     try (Input input = open(options)) {
       input.verify();
     } catch (Limits.ExceededException e) {

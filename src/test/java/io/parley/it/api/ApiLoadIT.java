@@ -11,6 +11,7 @@ import io.parley.it.support.Tokens;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.util.List;
@@ -75,6 +76,19 @@ class ApiLoadIT extends ApiTest {
       assertTrue(detail.contains("decompressed"), detail);
     }
     api.get("/streams/" + stream).is(404);
+  }
+
+  @Test
+  void aDryRunAsksWhichSheetOfAWorkbookToRead() throws IOException {
+    byte[] workbook;
+    try (InputStream in = getClass().getResourceAsStream("/exports/sheets-1904.xlsx")) {
+      workbook = in.readAllBytes();
+    }
+    JsonObject asked = upload(workbook, "{}", "&dryRun=true").is(200).json();
+    JsonObject problem = asked.getJsonArray("problems").getJsonObject(0);
+    String answer = problem.getJsonArray("choices").getJsonObject(0).get("options").toString();
+    assertEquals("{\"sheet\":\"March\"}", answer);
+    assertTrue(upload(workbook, answer, "&dryRun=true").is(200).json().getInt("rows") > 0);
   }
 
   @Test

@@ -75,7 +75,8 @@ class PageCorrectionsIT extends ApiTest {
     page.press("Trusted keys");
     page.find("[name=trust]").sendKeys(new String(api.get("/tlog/policy").is(200).body(), UTF_8));
     page.press("Save");
-    new VerifyFileDialog(page).check(file, "gives the same totals", "-72");
+    new VerifyFileDialog(page)
+        .check(file, "its 1 entry and 1 credit again gives the same totals", "-72");
   }
 
   private void loadAndChart() throws IOException {
@@ -112,6 +113,9 @@ class PageCorrectionsIT extends ApiTest {
     page.press("Show changes");
     page.seeMatch("dialog tbody", "UnitPrice\\s+\"80.00\"\\s+\"8.00\"\\s*");
     page.press("Done");
+    page.press(".details", "Verify");
+    page.see("dialog", "Verified");
+    page.press("dialog", "Close");
   }
 
   private void closeTheMonth(String button, String statement) {
