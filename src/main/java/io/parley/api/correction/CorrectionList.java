@@ -36,6 +36,8 @@ public final class CorrectionList {
   }
 
   /**
+   * Takes the parameters as they were sent.
+   *
    * @param newest reads the entries that the filter selects, newest first
    */
   public static byte[] page(

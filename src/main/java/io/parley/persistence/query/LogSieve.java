@@ -25,6 +25,8 @@ public final class LogSieve {
   private LogSieve() {}
 
   /**
+   * Reads until the page is full, or until it has skipped too much.
+   *
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public static LogPage page(
