@@ -1,20 +1,27 @@
 package io.parley.node.sink;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.replica.ArchiveStartCell;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
+import io.parley.retention.internal.Originals;
+import io.parley.sink.Message;
 import io.parley.sink.NodeLog;
+import io.parley.view.Correction;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +65,58 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   @Override
   public Optional<Entry> header(EntryRef ref) {
     return first(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version());
+  }
+
+  @Override
+  public Optional<Entry> entry(EntryRef ref) {
+    return ref.isCoveredBy(state().cuts())
+        ? Optional.empty()
+        : entryIn(parts.groups().log().local(), ref);
+  }
+
+  @Override
+  public List<Entry> withIdentities(Set<Hash> identities) {
+    LogIndex index = parts.groups().log().local();
+    return identities.isEmpty()
+        ? List.of()
+        : index.locate(identities).values().stream()
+            .flatMap(List::stream)
+            .flatMap(at -> entry(new EntryRef(at.origin(), at.version())).stream())
+            .toList();
+  }
+
+  /**
+   * The {@link Message#id} of a correction's event. Empty if that depends on a body that is gone.
+   */
+  Optional<String> idOfEvent(Entry correction) {
+    Correction event = Correction.in(correction).orElseThrow();
+    Predicate<Entry> isEvent =
+        one ->
+            one.hasBody()
+                && one.stream().equals(correction.stream())
+                && Originals.subject(one).equals(event.subject())
+                && event.covers(one);
+    return Message.idOfPlainEvent(correction)
+        .or(
+            () ->
+                Optional.ofNullable(event.original())
+                    .flatMap(ref -> entryIn(parts.groups().log().index(), ref))
+                    .filter(isEvent)
+                    .or(
+                        () ->
+                            withIdentities(Set.of(event.subject())).stream()
+                                .filter(isEvent)
+                                .findFirst())
+                    .map(one -> new Message(one, false).id()));
+  }
+
+  private Optional<Entry> entryIn(LogIndex index, EntryRef ref) {
+    return ref.isCoveredBy(state().version())
+        ? index
+            .entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1)
+            .stream()
+            .findFirst()
+        : Optional.empty();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Corrections;
 import io.parley.sink.Message;
 import io.parley.sink.NodeLog;
 import io.parley.sink.SinkDefinition;
@@ -38,6 +39,18 @@ public final class SqlTarget implements Target {
     DataSource get(String name) throws NamingException;
   }
 
+  /**
+   * What one transaction writes.
+   *
+   * @param copies the view's rows with the identities of the events
+   * @param revisions null if no correction concerns the table
+   */
+  private record Batch(
+      List<Rows.Source> events,
+      List<Message> corrections,
+      Map<Key, List<ViewRow>> copies,
+      @Nullable Revisions revisions) {}
+
   private final SinkDefinition.Sql sql;
   private final TableAccess access;
   private final Rows rows;
@@ -64,6 +77,9 @@ public final class SqlTarget implements Target {
 
   /** Whether the table has rows of a fork's given-up side. */
   private boolean moved;
+
+  /** Whether corrections concern the table. Until they do, no event is looked up for them. */
+  private boolean corrected;
 
   private @Nullable Loss loss;
 
@@ -94,6 +110,11 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public Corrections corrections() {
+    return Corrections.FOLLOWED;
+  }
+
+  @Override
   public void expectEntriesUpTo(VersionVector delivered) {
     deliveredEarlier = delivered;
   }
@@ -111,10 +132,12 @@ public final class SqlTarget implements Target {
               if (!state.cursors().containsKey(epoch)) {
                 state = beginEpoch(session, past);
               }
+              state = followView(session, state);
               Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
               if (detached || !cursor.equals(expected)) {
                 countDetached(session, state);
               }
+              corrected = new Voids(access.positions(session)).exist();
               return cursor;
             });
     refused = expected.refused();
@@ -162,6 +185,34 @@ public final class SqlTarget implements Target {
     }
     countDetached(session, state);
     return state;
+  }
+
+  /** Goes back to the entries that a change of the view concerns. Returns the new state. */
+  private State followView(Session session, State state) throws SQLException, TargetException {
+    ViewDefinition before = access.outdated(session).orElse(null);
+    if (before == null) {
+      return state;
+    }
+    ViewDefinition view = Objects.requireNonNull(rows.view);
+    Rewriting rewriting = new Rewriting(before, view, rows, log);
+    // Before the lock is taken, because the view has to fill again.
+    if (rewriting.firstEntries().entrySet().stream()
+        .anyMatch(first -> first.getValue() <= deliveredEarlier.get(first.getKey()))) {
+      throw new TargetException(
+          TargetException.Kind.EMPTIED, access.about("has rows to rewrite from before a rewind"));
+    }
+    VersionVector here = log.state().version();
+    if (!access.locked(session).cursors().values().stream()
+            .allMatch(one -> here.covers(one.reached()))
+        || !access.outdated(session).equals(Optional.of(before))) {
+      throw access.overtaken();
+    }
+    Positions positions = access.positions(session);
+    rewriting.run(access.table(session), positions);
+    positions.putView(view.stored());
+    State next = positions.read().orElseThrow();
+    session.connection.commit();
+    return next;
   }
 
   private void countDetached(Session session, State state) throws SQLException {
@@ -229,19 +280,48 @@ public final class SqlTarget implements Target {
     if (messages.isEmpty() && next.equals(expected)) {
       return;
     }
-    List<Rows.Source> all = messages.stream().flatMap(one -> rows.of(one).stream()).toList();
     // Before the lock is taken, because the view may have to catch up.
-    List<Entry> identified = all.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
-    Map<Key, List<ViewRow>> copies =
-        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
+    Batch batch = batchOf(messages);
     expected =
         access.connected(
             session -> {
-              while (!write(session, all, copies, next, past)) {
+              while (!write(session, batch, next, past)) {
                 session.connection.rollback();
               }
               return next;
             });
+  }
+
+  private Batch batchOf(List<Message> messages) throws TargetException {
+    // The table may have had a later correction that this node lacks.
+    VersionVector reached = expected.reached();
+    if (corrected
+        && !log.state().version().covers(reached)
+        && messages.stream()
+            .anyMatch(one -> one.isCorrection() || EntryRef.of(one.entry()).isCoveredBy(reached))) {
+      throw access.overtaken();
+    }
+    List<Message> corrections = messages.stream().filter(Message::isCorrection).toList();
+    List<Rows.Source> events =
+        messages.stream()
+            .filter(one -> !one.isCorrection())
+            .flatMap(one -> rows.of(one).stream())
+            .toList();
+    List<Entry> identified =
+        events.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
+    Map<Key, List<ViewRow>> copies =
+        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
+    corrected |=
+        !corrections.isEmpty()
+            || copies.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(row -> !row.voidedBy().isEmpty());
+    Revisions revisions = null;
+    if (corrected && !messages.isEmpty()) {
+      revisions =
+          rows.areOfView() ? Revisions.inView(log, messages) : Revisions.inLog(log, messages);
+    }
+    return new Batch(events, corrections, copies, revisions);
   }
 
   private VersionVector timesOf(VersionVector cursor) {
@@ -252,24 +332,26 @@ public final class SqlTarget implements Target {
   }
 
   /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
-  private boolean write(
-      Session session,
-      List<Rows.Source> all,
-      Map<Key, List<ViewRow>> copies,
-      Cursor next,
-      Past past)
+  private boolean write(Session session, Batch batch, Cursor next, Past past)
       throws SQLException, TargetException {
     State state = access.locked(session);
-    if (!expected.equals(state.cursors().get(epoch)) || restores.isOverdue(state)) {
+    if (!expected.equals(state.cursors().get(epoch))
+        || restores.isOverdue(state)
+        || access.outdated(session).isPresent()) {
       throw access.overtaken();
     }
     access.positions(session).put(epoch, next);
     Upkeep.inserting(state.owner(), past, access.positions(session));
     Table table = access.table(session);
-    boolean careful = overlaps || !uniqueIds || all.stream().anyMatch(rows::hasRivals);
+    boolean careful = overlaps || !uniqueIds || batch.events().stream().anyMatch(rows::hasRivals);
+    Revisions revisions = batch.revisions();
+    Correcting correcting =
+        revisions == null ? null : new Correcting(table, rows, revisions, past.moved());
     try {
+      List<Rows.Source> all =
+          correcting == null ? batch.events() : correcting.admit(batch.events());
       if (careful) {
-        Placing placing = new Placing(table, rows, log, copies, next.reached());
+        Placing placing = new Placing(table, rows, log, batch.copies(), next.reached());
         overlaps = placing.write(all);
         // The row that has kept an entry out may be one that an erasure is about to delete.
         if (placing.hasOverruledView()
@@ -279,6 +361,10 @@ public final class SqlTarget implements Target {
         }
       } else {
         table.insert(all.stream().filter(Rows.Source::isReadable).toList());
+      }
+      if (correcting != null) {
+        correcting.apply(batch.corrections(), next.reached());
+        new Voids(access.positions(session)).add(Objects.requireNonNull(revisions));
       }
       // Deferred constraints are checked only now.
       session.connection.commit();
