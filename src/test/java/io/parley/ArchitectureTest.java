@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.correction", "node.impact"),
+          List.of("node.impact"),
           List.of(
               "node.admin",
               "node.export",
@@ -81,6 +81,7 @@ class ArchitectureTest {
               "node.site",
               "node.statement"),
           List.of("node.transfer"),
+          List.of("node.correction"),
           List.of(
               "node.archive",
               "node.fork",

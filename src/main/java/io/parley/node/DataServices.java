@@ -8,6 +8,7 @@ import io.parley.node.group.GroupService;
 import io.parley.node.group.Overruns;
 import io.parley.node.group.PollService;
 import io.parley.node.retention.RetentionService;
+import io.parley.node.site.Sites;
 import io.parley.node.state.ArchivedRepeats;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
@@ -68,7 +69,7 @@ public record DataServices(
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
     EventLog log = new EventLog(appends, index, keys, limits);
-    CorrectionService corrections = new CorrectionService(writer, store, whole, log);
+    CorrectionService corrections = new CorrectionService(writer, store, whole, log, Sites.KIND);
     return new DataServices(
         settings,
         log,

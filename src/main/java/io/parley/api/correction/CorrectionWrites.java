@@ -59,7 +59,7 @@ public final class CorrectionWrites {
       throw new ForbiddenException(
           "Correcting an event needs the role %s.".formatted(Role.CORRECTOR.label()));
     }
-    String mediaType = MediaTypes.ofBody(contentType);
+    String mediaType = MediaTypes.ofBody(Objects.requireNonNullElse(contentType, ""));
     this.data = data;
     this.caller = caller;
     this.stream = stream;

@@ -6,7 +6,6 @@ import io.parley.merkle.Hash;
 import io.parley.node.correction.Outcome.State;
 import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.retention.EventCorrections;
-import io.parley.node.site.Sites;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
 import io.parley.node.view.Views;
@@ -32,9 +31,13 @@ public final class CorrectionService implements EventCorrections.Finder {
   private final Store store;
   private final WholeLog whole;
   private final EventLog log;
+  private final String siteKind;
   private volatile Consumer<Entry> guard = event -> {};
 
-  public CorrectionService(Writes writer, Store store, WholeLog whole, EventLog log) {
+  /** {@code siteKind} is the kind of the definitions of sites. */
+  public CorrectionService(
+      Writes writer, Store store, WholeLog whole, EventLog log, String siteKind) {
+    this.siteKind = siteKind;
     this.writer = writer;
     this.store = store;
     this.whole = whole;
@@ -111,8 +114,8 @@ public final class CorrectionService implements EventCorrections.Finder {
   }
 
   /** Includes deleted sites, whose entries stay. */
-  private static List<String> sites(List<? extends NamedCell> definitions) {
-    String prefix = Sites.KIND + "/";
+  private List<String> sites(List<? extends NamedCell> definitions) {
+    String prefix = siteKind + "/";
     return definitions.stream()
         .map(NamedCell::name)
         .filter(name -> name.startsWith(prefix))

@@ -2,6 +2,7 @@ package io.parley.node.state;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.writer.FeedRules;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;

@@ -1,4 +1,4 @@
-package io.parley.node.state;
+package io.parley.node.writer;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.LostWrites;
