@@ -25,12 +25,14 @@ import java.util.function.Predicate;
  */
 record AccountCheck(
     Model model,
+    CorrectionCheck corrections,
     Set<Copy> present,
     List<JsonObject> periods,
     List<Item> billed,
     JsonObject totals) {
   private static final List<String> FATES =
-      List.of("billed", "unbilled", "repeated", "rejected", "conflicts", "erased", "lost");
+      List.of(
+          "billed", "unbilled", "repeated", "rejected", "conflicts", "voided", "erased", "lost");
 
   void check() {
     periods.forEach(this::checkAccount);
@@ -42,11 +44,12 @@ record AccountCheck(
     checkSum(account);
     Answers.list(account, "sites").forEach(AccountCheck::checkSum);
     Bounds bounds = Bounds.of(period);
-    List<Copy> copies = select(model.copies, one -> bounds.has(model.time(one)));
+    List<Copy> copies = select(model.copies, one -> !one.isVoid && bounds.has(model.time(one)));
     List<Copy> certain =
         select(copies, one -> present.contains(one) || !isReportedWhereAppended(one, period));
     long inStatements =
-        billed.stream().filter(one -> one.bounds().equals(bounds)).mapToLong(Item::count).sum();
+        billed.stream().filter(one -> one.bounds().equals(bounds)).mapToLong(Item::count).sum()
+            - period.getInt("credits", 0);
     List<Copy> unreadable = select(copies, one -> !model.isReadable(one.sale));
     List<Copy> inLog = select(copies, present::contains);
     List<Copy> gone = select(copies, one -> !present.contains(one));
@@ -65,13 +68,27 @@ record AccountCheck(
                     live.contains(one)
                         && certain.contains(one)
                         && one.stored > 0
+                        && !model.isVoided(one)
                         && !hasTwinBeyond(one, copies))),
         stored(unreadable),
         copies);
     require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);
     require(period, "lost", 0, model.allowsLoss ? atMost(gone) : 0, copies);
     require(period, "repeated", 0, stored(select(copies, this::hasTwin)), copies);
-    require(period, "conflicts", 0, stored(select(copies, this::hasRival)), copies);
+    require(
+        period,
+        "conflicts",
+        0,
+        stored(select(copies, one -> hasRival(one) || corrections.mayLackCredit(one))),
+        copies);
+    // Of a correction that is stored twice, the later entry takes the place of the earlier.
+    require(
+        period,
+        "voided",
+        select(inLog, one -> model.isVoided(one) && model.eventOf(one).size() == 1).size(),
+        stored(
+            select(copies, one -> model.isVoided(one) || (one.corrects != null && one.stored > 1))),
+        copies);
   }
 
   private boolean isReportedWhereAppended(Copy copy, JsonObject period) {
@@ -108,14 +125,23 @@ record AccountCheck(
 
   private void checkOmissions() {
     JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
-    List<Copy> unreadable = select(List.copyOf(present), one -> !model.isReadable(one.sale));
+    List<Copy> unreadable =
+        select(
+            List.copyOf(present),
+            one -> !one.isVoid && !model.isReadable(one.sale) && !model.isVoided(one));
     unless(
-        counts(omitted.getInt("rejected", 0), unreadable),
+        counts(omitted.getInt("rejected", 0), unreadable, List.of()),
         "totals count what is rejected",
         unreadable,
         totals);
     List<Copy> beaten = new ArrayList<>();
+    List<Copy> late = new ArrayList<>();
     for (List<Copy> event : model.events()) {
+      if (model.isVoided(event.get(0))) {
+        // A correction settles only the conflicts that have arrived before it.
+        late.addAll(select(event, one -> present.contains(one) && hasRival(one)));
+        continue;
+      }
       Optional<Sale> winner =
           counted(event, billed, "a statement")
               .or(() -> counted(event, Answers.items(totals), "a total"));
@@ -128,15 +154,18 @@ record AccountCheck(
                       && !winner.equals(Optional.of(one.sale))));
     }
     unless(
-        counts(omitted.getInt("conflicts", 0), beaten), "totals count conflicts", beaten, totals);
+        counts(omitted.getInt("conflicts", 0), beaten, late),
+        "totals count conflicts",
+        beaten,
+        totals);
   }
 
   /** A copy may still count as a repeat after the first one has gone. */
-  private boolean counts(int reported, List<Copy> copies) {
+  private boolean counts(int reported, List<Copy> copies, List<Copy> optional) {
     List<Copy> gone = select(model.copies, one -> one.stored > 0 && !present.contains(one));
     List<Copy> whole =
         select(copies, one -> gone.stream().noneMatch(other -> other.sale.equals(one.sale)));
-    return sales(whole) <= reported && reported <= sales(copies);
+    return sales(whole) <= reported && reported <= sales(copies) + sales(optional);
   }
 
   private boolean hasTwin(Copy copy) {

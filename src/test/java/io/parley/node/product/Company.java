@@ -50,7 +50,7 @@ final class Company implements AutoCloseable {
   /** The closings that have not ended, with the node that was asked. */
   final Map<CompletableFuture<?>, Server> closings = new LinkedHashMap<>();
 
-  private final String definition;
+  private final Setup setup;
   private final JdbcConnectionPool database =
       JdbcConnectionPool.create("jdbc:h2:mem:" + UUID.randomUUID(), "", "");
 
@@ -62,17 +62,7 @@ final class Company implements AutoCloseable {
 
   Company(Setup setup, Consumer<Entry> storedAtHq) throws SQLException {
     connection = database.getConnection();
-    definition =
-        json(
-            "{'streams':'sales.*','zone':'%s','period':'day',%s%s'fields':{'sale':'/sale'},"
-                    .formatted(
-                        ChangingZone.ID,
-                        setup.hasTime() ? "'time':'/time'," : "",
-                        setup.hasGrace() ? "'grace':'2h'," : "")
-                + (setup.seed() % 2 == 0
-                    ? "'values':{'count':{'count':true},'amount':{'sum':'/amount'}}}"
-                    : "'computed':{'net':'amount * 3 - amount * 2'},'filter':'sale is not null','text':['/sale'],"
-                        + "'values':{'count':{'count':true},'amount':{'sum':'net'}}}"));
+    this.setup = setup;
     hq = new Cluster(HQ, setup.nodes(), clock, setup.seed());
     hq.settings.put("parley.sinks.data-sources", "jdbc/dwh");
     hq.warehouse = failing(database);
@@ -87,7 +77,7 @@ final class Company implements AutoCloseable {
     hq.start();
     tick();
     hq.signs = false;
-    defineView(hq.first());
+    defineView(hq.first(), 1, null);
     hq.first()
         .commit(
             hq.first()
@@ -133,7 +123,10 @@ final class Company implements AutoCloseable {
     Cluster shop = new Cluster(name, 1, clock, setup.seed() + name.hashCode());
     Sites sites = hq.first().transfers.sites();
     shop.token = sites.newToken(name);
-    hq.first().commit(sites.putting(shop.token, json("{'up':{'streams':['sales.{site}']}}")));
+    hq.first()
+        .commit(
+            sites.putting(
+                shop.token, json("{'up':{'streams':['sales.{site}'],'corrections':true}}")));
     hq.gossip();
     // Headquarters can be restored only while the shops still have what they have sent.
     shop.settings.put("parley.link.margin", setup.has(Step.Kind.RESTORE) ? "30d" : "1s");
@@ -161,9 +154,36 @@ final class Company implements AutoCloseable {
     return node.views.all().stream().anyMatch(one -> one.name().equals(VIEW));
   }
 
-  void defineView(Server node) {
+  /**
+   * @param factor multiplies each amount
+   * @param from null unless it changes the view from this period on
+   */
+  void defineView(Server node, int factor, String from) {
     node.commit(
-        new ViewType(node.views, node.statements, EntryFilter.ALL).putting(VIEW, definition));
+        new ViewType(node.views, node.statements, EntryFilter.ALL)
+            .putting(VIEW, definition(factor), from));
+  }
+
+  private String definition(int factor) {
+    boolean plain = setup.seed() % 2 == 0;
+    return json(
+        "{'streams':'sales.*','zone':'%s','period':'day',".formatted(ChangingZone.ID)
+            + (setup.hasTime() ? "'time':'/time'," : "")
+            + (setup.hasGrace() ? "'grace':'2h'," : "")
+            + "'fields':{'sale':'/sale'%s},".formatted(factor == 1 ? "" : ",'listed':'/amount'")
+            + (plain ? "" : "'filter':'sale is not null','text':['/sale'],")
+            + (plain && factor == 1
+                ? ""
+                : "'computed':{'net':'amount * %d - amount * 2'},".formatted(factor + 2))
+            + "'values':{'count':{'count':true},'amount':{'sum':'%s'}}}"
+                .formatted(plain && factor == 1 ? "/amount" : "net"));
+  }
+
+  /** Whether all nodes have the view, with one definition. */
+  boolean agreesOnView() {
+    return hq.nodes().stream().allMatch(this::hasView)
+        && hq.nodes().stream().map(node -> node.views.get(VIEW).stored().json()).distinct().count()
+            == 1;
   }
 
   /** Orders a statement, which later ticks make. */

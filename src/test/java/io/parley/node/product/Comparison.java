@@ -7,7 +7,6 @@ import io.parley.node.product.Answers.Item;
 import io.parley.node.product.Model.Copy;
 import io.parley.node.product.Model.Sale;
 import io.parley.node.product.Model.State;
-import io.parley.replica.internal.Provenance;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -26,7 +25,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Compares statements, totals, {@code recompute} and the table with the model. */
@@ -55,6 +53,8 @@ final class Comparison {
   private Set<Copy> present;
   private List<JsonObject> periods;
   private List<Item> billed;
+  private PriceCheck prices;
+  private CorrectionCheck corrections;
 
   Comparison(Company company, Model model) {
     this.company = company;
@@ -85,18 +85,7 @@ final class Comparison {
 
   /** The copies whose bodies a cluster still has. */
   Set<Copy> withBodies(Cluster cluster) {
-    return NodeLog.all(cluster.first()).stream()
-        .flatMap(log -> log.entries().stream())
-        .filter(entry -> entry.hasBody() && entry.stream().startsWith("sales."))
-        .map(
-            entry -> {
-              Provenance from = entry.attributes().from();
-              return from == null
-                  ? model.find(cluster.name, entry.timestamp())
-                  : model.find(from.site(), from.timestamp());
-            })
-        .map(Optional::orElseThrow)
-        .collect(Collectors.toSet());
+    return NodeLog.sales(cluster.first(), cluster.name, model).keySet();
   }
 
   /** The names of all days that can have a sale, whatever the zone's offset. */
@@ -135,16 +124,21 @@ final class Comparison {
     for (Copy copy : present) {
       unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
     }
+    corrections = new CorrectionCheck(model, present);
+    corrections.checkArrivals(this::hasGap);
     for (Server node : company.hq.nodes()) {
       Answers answers = new Answers(node);
       periods = days().stream().map(answers::period).toList();
+      prices = new PriceCheck(model, periods);
       checkPeriods();
       checkStatements(answers.allStatements(), allClosed);
       checkTotals(answers, "");
       checkTotals(answers, "&window=day");
-      new AccountCheck(model, present, periods, billed, answers.totals("by=sale,key,site")).check();
+      new AccountCheck(
+              model, corrections, present, periods, billed, answers.totals("by=sale,key,site"))
+          .check();
     }
-    table.check(present);
+    table.check(present, corrections);
     noteRareCases();
     if (allClosed) {
       checkRecomputation();
@@ -164,6 +158,8 @@ final class Comparison {
         "expired",
         model.copies.stream()
             .anyMatch(one -> one.state == State.LIVE && one.stored > 0 && !present.contains(one)));
+    note("credit", billed.stream().anyMatch(one -> one.count() < 0));
+    note("new price", prices.hasSeveral());
     note("partial", periods.stream().anyMatch(Comparison::isPartial));
     note("supplement", periods.stream().anyMatch(one -> one.getJsonArray("statements").size() > 1));
     note("stored twice", events.stream().anyMatch(event -> event.size() > 1));
@@ -206,7 +202,8 @@ final class Comparison {
       List<Item> items = Answers.items(statement);
       unless(
           Answers.value(statement, "amount").compareTo(sum(items)) == 0
-              && statement.getInt("entries") == items.stream().mapToLong(Item::count).sum(),
+              && statement.getInt("entries") - statement.getInt("credited", 0)
+                  == items.stream().mapToLong(Item::count).sum(),
           "a statement's lines add up to its summary",
           statement);
       unless(
@@ -216,6 +213,7 @@ final class Comparison {
       billed.addAll(items);
     }
     requireKnown(billed, "a statement");
+    corrections.checkStatements(billed, periods, allClosed);
     for (List<Copy> event : events) {
       Optional<Sale> sale = counted(event, billed, "a statement");
       if (sale.isPresent()) {
@@ -225,7 +223,7 @@ final class Comparison {
             event);
       } else {
         event.stream().filter(one -> one.state == State.ERASED).forEach(neverToBill::add);
-        if (allClosed && mustCount(event)) {
+        if (allClosed && mustCount(event) && !isHeldBack(event)) {
           unless(isLost(event), "every event is billed", event);
           unless(
               isInPartialPeriod(event), "a period that lacks an event is partial", event, periods);
@@ -257,9 +255,7 @@ final class Comparison {
       unless(
           model.isReadable(sale)
               && sale.key().equals(item.key())
-              && sale.site().equals(Objects.requireNonNullElse(item.site(), Company.HQ))
-              && sale.amount().multiply(BigDecimal.valueOf(item.count())).compareTo(item.amount())
-                  == 0,
+              && sale.site().equals(Objects.requireNonNullElse(item.site(), Company.HQ)),
           where + " has a sale as it was sent",
           item,
           sale);
@@ -269,6 +265,12 @@ final class Comparison {
           where + " has a sale in its period",
           item,
           copies);
+      // A table cannot read an entry again that the log has lost.
+      if (where.equals("the table") && copies.stream().anyMatch(one -> !present.contains(one))) {
+        prices.requireAny(item, sale, where);
+      } else {
+        prices.require(item, copies, where);
+      }
     }
   }
 
@@ -276,9 +278,10 @@ final class Comparison {
   static Optional<Sale> counted(List<Copy> event, List<Item> items, String where) {
     List<Sale> found = new ArrayList<>();
     for (Sale sale : event.stream().map(one -> one.sale).distinct().toList()) {
-      items.stream()
-          .filter(item -> item.sale() == sale.number())
-          .forEach(item -> found.addAll(Collections.nCopies((int) item.count(), sale)));
+      long count =
+          items.stream().filter(item -> item.sale() == sale.number()).mapToLong(Item::count).sum();
+      unless(count >= 0, where + " credits only what was billed", sale);
+      found.addAll(Collections.nCopies((int) count, sale));
     }
     unless(found.size() <= 1, where + " counts an event once", found, "of", event);
     return found.stream().findFirst();
@@ -299,10 +302,18 @@ final class Comparison {
 
   /** A repeat of a billed event need not take the place of its erased copy. */
   boolean mustCount(List<Copy> event) {
-    Predicate<Copy> live = one -> one.state == State.LIVE && model.isReadable(one.sale);
+    Predicate<Copy> live =
+        one -> one.state == State.LIVE && model.isReadable(one.sale) && !corrections.isSettled(one);
     return counted(event, billed, "a statement").isPresent()
         ? candidates(event).stream().allMatch(live)
         : event.stream().anyMatch(live);
+  }
+
+  /** Whether it is a replacement that is left out, because what it replaces cannot be credited. */
+  boolean isHeldBack(List<Copy> event) {
+    Copy first = event.get(0);
+    JsonObject account = periodAt(model.time(first), periods).getJsonObject("account");
+    return corrections.mayLackCredit(first) && account.getInt("conflicts", 1) > 0;
   }
 
   private boolean isLost(List<Copy> event) {
@@ -340,21 +351,25 @@ final class Comparison {
     return !Answers.list(period, "statements").isEmpty();
   }
 
-  private static JsonObject periodAt(long time, List<JsonObject> periods) {
+  static JsonObject periodAt(long time, List<JsonObject> periods) {
     return periods.stream().filter(one -> Bounds.of(one).has(time)).findFirst().orElseThrow();
   }
 
   /** Whether the event never reached headquarters, and the status of its site says so. */
   boolean isInReportedGap(List<Copy> event) {
-    String site = event.get(0).sale.site();
     return event.stream().anyMatch(one -> one.state == State.LIVE && one.stored == 0)
-        && company.hq.first().transfers.sites().status(site).received().hasGap();
+        && hasGap(event.get(0).site);
+  }
+
+  private boolean hasGap(String site) {
+    return company.hq.first().transfers.sites().status(site).received().hasGap();
   }
 
   private void checkTotals(Answers answers, String window) {
     JsonObject totals = answers.totals("by=sale,key,site" + window);
     List<Item> items = Answers.items(totals);
     requireKnown(items, "a total");
+    corrections.checkTotals(items, billed);
     JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
     boolean marked = totals.getBoolean("partial", false) || omitted.getBoolean("expired", false);
     // A day of the new rules is only a part of a period that was closed under the old ones.
@@ -363,7 +378,7 @@ final class Comparison {
       Optional<Sale> sale = counted(event, items, "a total");
       if (sale.isPresent()) {
         checkChoice(event, sale.get(), totals.getBoolean("includesErased", false));
-      } else if (mustCount(event)) {
+      } else if (mustCount(event) && !isHeldBack(event)) {
         boolean isBilled = counted(event, billed, "a statement").isPresent();
         unless(isBilled ? cutsPeriods : isLost(event), "totals have every event", event, totals);
         unless(

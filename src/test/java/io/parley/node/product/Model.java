@@ -3,6 +3,7 @@ package io.parley.node.product;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +44,18 @@ final class Model {
   static final class Copy {
     final Sale sale;
     final long appended;
+
+    /** The cluster that has acknowledged it. */
+    final String site;
+
+    /** The sale as it was first sent, if this is a correction; otherwise null. */
+    final Copy corrects;
+
+    /**
+     * Whether it is a correction without a replacement. Its sale then has only a number and a key.
+     */
+    final boolean isVoid;
+
     State state = State.LIVE;
 
     /** How many entries headquarters has stored for it. */
@@ -52,8 +65,19 @@ final class Model {
     boolean rolledBack;
 
     Copy(Sale sale, long appended) {
+      this(sale, appended, sale.site(), null, false);
+    }
+
+    Copy(Sale sale, long appended, String site, Copy corrects, boolean isVoid) {
       this.sale = sale;
       this.appended = appended;
+      this.site = site;
+      this.corrects = corrects;
+      this.isVoid = isVoid;
+    }
+
+    Copy original() {
+      return corrects == null ? this : corrects;
     }
 
     /** Whether a restore has taken it from every log. */
@@ -63,10 +87,30 @@ final class Model {
 
     @Override
     public String toString() {
-      return "%s %s, appended %s, stored %d times"
-          .formatted(state, sale, Clock.instant(appended), stored);
+      return "%s %s, appended %s, stored %d times%s"
+          .formatted(
+              state,
+              sale,
+              Clock.instant(appended),
+              stored,
+              corrects == null
+                  ? ""
+                  : ", %s sale %d at %s"
+                      .formatted(isVoid ? "voids" : "replaces", corrects.sale.number(), site));
     }
   }
+
+  /**
+   * Headquarters has stored a correction.
+   *
+   * @param correction null if it was erased on its way, and has arrived as a void
+   */
+  record Arrival(long time, Copy original, Copy correction) {}
+
+  /** In the order of the log. */
+  final List<Arrival> arrivals = new ArrayList<>();
+
+  final Prices prices = new Prices();
 
   /** In the order of their appends. */
   final List<Copy> copies = new ArrayList<>();
@@ -86,7 +130,7 @@ final class Model {
 
   /** The time that decides its period. */
   long time(Copy copy) {
-    return hasTime && copy.sale.time() != null ? copy.sale.time() : copy.appended;
+    return hasTime && copy.sale.time() != null ? copy.sale.time() : copy.original().appended;
   }
 
   boolean isSameEvent(Sale one, Sale other) {
@@ -110,7 +154,33 @@ final class Model {
 
   /** The groups of copies of which one counts. */
   List<List<Copy>> events() {
-    return copies.stream().filter(one -> !one.isUndone()).map(this::eventOf).distinct().toList();
+    return copies.stream()
+        .filter(one -> !one.isUndone() && !one.isVoid)
+        .map(this::eventOf)
+        .distinct()
+        .toList();
+  }
+
+  /** An event's copies and all its corrections. */
+  List<Copy> versionsOf(Copy copy) {
+    return copies.stream()
+        .filter(one -> !one.isUndone() && countOnce(copy.original(), one.original()))
+        .toList();
+  }
+
+  List<Arrival> arrivalsOf(Copy copy) {
+    return arrivals.stream().filter(one -> countOnce(copy.original(), one.original())).toList();
+  }
+
+  /** Whether a correction has taken its place. The last one in the log of headquarters wins. */
+  boolean isVoided(Copy copy) {
+    List<Arrival> all = arrivalsOf(copy);
+    return !all.isEmpty() && !copy.equals(all.get(all.size() - 1).correction());
+  }
+
+  void arrived(long time, Copy original, Copy correction) {
+    arrivals.add(new Arrival(time, original, correction));
+    arrivals.sort(Comparator.comparingLong(Arrival::time));
   }
 
   /** The rules do not say what counts if a sale joins only a part of an event, or two events. */
@@ -141,9 +211,13 @@ final class Model {
    * A cluster has gone back to a time. The other end keeps what it has received or erased since.
    */
   void restore(String site, long time) {
+    if (site.equals(Company.HQ)) {
+      arrivals.removeIf(one -> one.time() > time);
+      prices.restore(time);
+    }
     for (Copy copy : copies) {
       boolean own = copy.sale.site().equals(site);
-      copy.rolledBack |= own && copy.appended > time;
+      copy.rolledBack |= copy.site.equals(site) && copy.appended > time;
       if (copy.state == State.ERASED && (own || site.equals(Company.HQ))) {
         copy.state = State.EITHER;
       }
@@ -152,7 +226,7 @@ final class Model {
 
   Optional<Copy> find(String site, long appended) {
     return copies.stream()
-        .filter(one -> one.appended == appended && one.sale.site().equals(site))
+        .filter(one -> one.appended == appended && one.site.equals(site))
         .findFirst();
   }
 }

@@ -11,8 +11,11 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.OriginState;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Provenance;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -27,6 +30,31 @@ record NodeLog(Origin origin, long first, List<Entry> entries) implements Signed
         .filter(one -> one.log().size() > 0)
         .map(one -> of(node, one))
         .toList();
+  }
+
+  /** The sales and corrections whose bodies a node of this cluster has. */
+  static Map<Model.Copy, Entry> sales(Server node, String cluster, Model model) {
+    Map<Model.Copy, Entry> all = new HashMap<>();
+    for (NodeLog log : all(node)) {
+      for (Entry entry : log.entries()) {
+        if (entry.hasBody() && entry.stream().startsWith("sales.") && !standsForErased(entry)) {
+          Provenance from = entry.attributes().from();
+          all.put(
+              (from == null
+                      ? model.find(cluster, entry.timestamp())
+                      : model.find(from.site(), from.timestamp()))
+                  .orElseThrow(),
+              entry);
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Whether it is the void that a link stores in place of an erased correction. */
+  static boolean standsForErased(Entry entry) {
+    return entry.attributes().from() == null
+        && String.valueOf(entry.attributes().writer()).startsWith("site:");
   }
 
   private static NodeLog of(Server node, OriginState state) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInfo;
  *
  * <ul>
  *   <li>{@code parley.sim.without=zone,hard-limit} switches off {@linkplain Step.Kind kinds of
- *       step}.
+ *       step}, and {@code parley.sim.with} switches them on.
  *   <li>{@code parley.sim.ignore=periods-join} looks past the failures of some rules.
  *   <li>{@code parley.sim.shrink=80} is the number of runs that may be spent on a shorter trace.
  * </ul>
@@ -30,17 +30,30 @@ class ProductSimulationTest {
 
   @Test
   void totalsStatementsAndTheTableAgreeWithTheModelOrReportTheDifference(TestInfo test) {
-    Set<Step.Kind> without =
-        Stream.of(System.getProperty("parley.sim.without", "").split(",", -1))
-            .filter(name -> !name.isBlank())
-            .map(Step.Kind::named)
-            .collect(Collectors.toSet());
+    Set<Step.Kind> with = kinds("parley.sim.with");
+    Set<Step.Kind> without = kinds("parley.sim.without");
     Seeds seeds = Seeds.of(test, Trials.of(100));
-    seeds.runInParallel(seed -> simulate(Setup.of(seed, without)));
-    if (seeds.areFixed() && without.isEmpty()) {
+    seeds.runInParallel(seed -> simulate(Setup.of(seed, with, without)));
+    if (seeds.areFixed() && with.isEmpty() && without.isEmpty()) {
       assertEquals(
-          Set.of("archived and cut", "expired", "partial", "stored twice", "supplement"), reached);
+          Set.of(
+              "archived and cut",
+              "credit",
+              "expired",
+              "new price",
+              "partial",
+              "rival corrections",
+              "stored twice",
+              "supplement"),
+          reached);
     }
+  }
+
+  private static Set<Step.Kind> kinds(String property) {
+    return Stream.of(System.getProperty(property, "").split(",", -1))
+        .filter(name -> !name.isBlank())
+        .map(Step.Kind::named)
+        .collect(Collectors.toSet());
   }
 
   private void simulate(Setup setup) {

@@ -19,11 +19,19 @@ record Setup(
   private static final int STEPS = 50;
 
   /** A seed takes only some kinds of step, so that those meet each other often. */
-  static Setup of(long seed, Set<Step.Kind> without) {
+  static Setup of(long seed, Set<Step.Kind> with, Set<Step.Kind> without) {
     SplittableRandom random = new SplittableRandom(seed);
     Set<Step.Kind> kinds = EnumSet.range(Step.Kind.SEND, Step.Kind.CLOSE);
     int percent = 20 + 20 * random.nextInt(3);
-    Stream.of(Step.Kind.values()).filter(kind -> random.nextInt(100) < percent).forEach(kinds::add);
+    EnumSet.range(Step.Kind.SEND, Step.Kind.STANDARD_TIME).stream()
+        .filter(kind -> random.nextInt(100) < percent)
+        .forEach(kinds::add);
+    // Corrections and prices touch everything else, so half of the seeds have each.
+    SplittableRandom changes = new SplittableRandom(-seed);
+    EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE).stream()
+        .filter(kind -> changes.nextBoolean())
+        .forEach(kinds::add);
+    kinds.addAll(with);
     if (seed % 10 == 5) {
       // Ten seeds in a row should include a cut, which is seldom drawn.
       kinds.add(Step.Kind.CUT);

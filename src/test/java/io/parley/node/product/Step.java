@@ -50,7 +50,13 @@ record Step(Kind kind, long seed) {
     /** The zone's daylight saving time changes. */
     ZONE(1),
     /** The offset of a zone without daylight saving time changes. */
-    STANDARD_TIME(1);
+    STANDARD_TIME(1),
+    /** A sale is voided or replaced, at its shop or at headquarters. */
+    CORRECT(12),
+    /** One sale is corrected on both sides of a split. */
+    RIVALS(3),
+    /** The view gets another price from a period on, perhaps while that period is closed. */
+    REPRICE(3);
 
     final int weight;
 

@@ -51,7 +51,7 @@ final class TableCheck {
   }
 
   /** The copies are those whose bodies the log still has. */
-  void check(Set<Copy> present) {
+  void check(Set<Copy> present, CorrectionCheck corrections) {
     noteReports();
     SinkStatus status = company.hq.first().sinks.status(Company.SINK);
     List<Item> rows = new ArrayList<>(company.table());
@@ -59,6 +59,8 @@ final class TableCheck {
     unless(lost.size() <= status.loss().rows(), "the sink reports lost rows", lost, status.loss());
     rows.removeAll(lost);
     comparison.requireKnown(rows, "the table");
+    List<List<Copy>> stale = corrections.staleRows(rows);
+    unless(stale.isEmpty() || hasReportedGap, "the table has no voided sale", stale);
     List<List<Copy>> skipped = new ArrayList<>();
     for (List<Copy> event : model.events()) {
       Optional<Sale> sale = counted(event, rows, "the table");
@@ -67,7 +69,7 @@ final class TableCheck {
             copiesOf(event, sale.get()).stream().anyMatch(one -> one.state != State.ERASED),
             "the table has no erased sale",
             event);
-      } else if (comparison.mustCount(event)) {
+      } else if (comparison.mustCount(event) && !comparison.isHeldBack(event)) {
         if (comparison.isDeliverable(event)) {
           skipped.add(event);
         } else {

@@ -84,6 +84,15 @@ final class Tills {
     return new Sale(next.number(), next.site(), next.id(), key, time, next.amount());
   }
 
+  /** What a correction puts in a sale's place. It has another amount, and perhaps time and key. */
+  Sale replacement(Sale first, Random ofStep) {
+    random = ofStep;
+    Sale other = reuse(first);
+    Long time = random.nextBoolean() && first.time() != null ? first.time() : other.time();
+    Sale next = new Sale(other.number(), other.site(), null, other.key(), time, other.amount());
+    return random.nextInt(10) == 0 ? spoil(next) : next;
+  }
+
   private Sale spoil(Sale sale) {
     return random.nextBoolean()
         ? new Sale(sale.number(), sale.site(), sale.id(), sale.key(), null, sale.amount())

@@ -7,6 +7,7 @@ import io.parley.api.group.GroupFields;
 import io.parley.api.group.GroupRequest;
 import io.parley.api.group.GroupWrites;
 import io.parley.crdt.Origin;
+import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.product.Model.Copy;
 import io.parley.node.product.Model.Sale;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Takes steps in the product, and tells the model what was acknowledged. */
 final class World implements AutoCloseable {
@@ -55,6 +57,7 @@ final class World implements AutoCloseable {
   private final List<String> trace;
   private final Map<Cluster, Saved> backups = new HashMap<>();
   private final Tills tills;
+  private final Clerks clerks;
   private Random random;
 
   private int offset;
@@ -70,6 +73,7 @@ final class World implements AutoCloseable {
     this.company = new Company(setup, this::noteStored);
     this.hq = company.hq;
     this.tills = new Tills(company, model, line -> say("%s", line));
+    this.clerks = new Clerks(company, model, tills, line -> say("%s", line));
     this.comparison = new Comparison(company, model);
     company.clusters().forEach(this::backUp);
   }
@@ -78,7 +82,13 @@ final class World implements AutoCloseable {
   private void noteStored(Entry entry) {
     Provenance from = entry.attributes().from();
     if (from != null) {
-      model.find(from.site(), from.timestamp()).orElseThrow().stored++;
+      Copy copy = model.find(from.site(), from.timestamp()).orElseThrow();
+      copy.stored++;
+      if (copy.corrects != null) {
+        model.arrived(entry.timestamp(), copy.corrects, copy);
+      }
+    } else if (NodeLog.standsForErased(entry)) {
+      model.arrived(entry.timestamp(), clerks.originalOf(entry), null);
     }
   }
 
@@ -91,6 +101,7 @@ final class World implements AutoCloseable {
       } catch (ReplicationException e) {
         say("  refused: %s", e.getMessage());
       }
+      notePrices();
     }
     say("rest, and compare");
     rest();
@@ -153,6 +164,9 @@ final class World implements AutoCloseable {
       case RESTORE_NODE -> restoreNode(node.id);
       case RESTORE_SHOP -> shop.ifPresent(this::restoreShop);
       case ZONE, STANDARD_TIME -> changeZone(kind == Step.Kind.STANDARD_TIME);
+      case CORRECT -> clerks.correct(cluster, any(cluster.nodes()), random);
+      case RIVALS -> correctInSplit(node);
+      case REPRICE -> reprice(node);
     }
   }
 
@@ -175,11 +189,10 @@ final class World implements AutoCloseable {
       restored = false;
     }
     if (!company.hasView(hq.first())) {
-      say("define the view again");
-      comparison.releaseHold();
-      company.defineView(hq.first());
+      defineAgain();
       company.rest();
     }
+    notePrices();
     comparison.compare(false);
   }
 
@@ -310,6 +323,10 @@ final class World implements AutoCloseable {
   }
 
   private void redefine() {
+    if (model.prices.next() > 2) {
+      // Otherwise a concurrent statement could have a definition that the view has lost.
+      company.rest();
+    }
     Server node = hq.first();
     if (company.hasView(node)) {
       say("delete the view");
@@ -317,9 +334,78 @@ final class World implements AutoCloseable {
       comparison.releaseHold();
       model.allowsLoss = true;
     } else {
-      say("define the view again");
+      defineAgain();
+    }
+    if (model.prices.next() > 2) {
+      company.run(2);
+    }
+  }
+
+  /** Takes the latest price that the statements allow. */
+  private void defineAgain() {
+    say("define the view again");
+    comparison.releaseHold();
+    for (int factor = model.prices.next() - 1; ; factor--) {
+      try {
+        company.defineView(hq.first(), factor, null);
+        model.prices.definedAgain(company.clock.now());
+        return;
+      } catch (MergeConflictException e) {
+        Disagreement.unless(factor > 1, "a deleted view can be defined again", e.getMessage());
+      }
+    }
+  }
+
+  private void correctInSplit(Server node) {
+    List<Server> sides =
+        Stream.concat(
+                Stream.of(node), hq.nodes().stream().filter(other -> !other.equals(node)).limit(1))
+            .toList();
+    split(node.id);
+    int before = model.arrivals.size();
+    clerks.correctAtEach(sides, random);
+    if (model.arrivals.size() == before + 2) {
+      comparison.reached.add("rival corrections");
+    }
+  }
+
+  /** Of two concurrent changes only one stays, so it waits until the last one has spread. */
+  private void reprice(Server node) {
+    if (!company.agreesOnView() || !hq.nodes().stream().allMatch(this::canAnswer)) {
+      return;
+    }
+    String from =
+        LocalDate.ofEpochDay(company.clock.now() / DAY + random.nextInt(3) - 1).toString();
+    Server rival = any(hq.nodes());
+    if (random.nextBoolean()) {
+      if (random.nextBoolean()) {
+        split(node.id);
+      }
+      say("close %s at %s by force", from, rival.id);
       comparison.releaseHold();
-      company.defineView(node);
+      var unused = company.close(rival, from, true);
+    }
+    say("multiply amounts by %d from %s on, at %s", model.prices.next(), from, node.id);
+    comparison.releaseHold();
+    try {
+      company.defineView(node, model.prices.next(), from);
+      model.prices.changed(from, company.clock.now());
+    } catch (MergeConflictException e) {
+      say("  refused: %s", e.getMessage());
+      Disagreement.unless(
+          new Answers(node)
+              .periods().stream()
+                  .anyMatch(
+                      one ->
+                          Comparison.isClosed(one) && one.getString("period").compareTo(from) >= 0),
+          "an open period can get a new definition",
+          e.getMessage());
+    }
+  }
+
+  private void notePrices() {
+    if (company.agreesOnView()) {
+      model.prices.knownEverywhere(company.clock.now());
     }
   }
 
