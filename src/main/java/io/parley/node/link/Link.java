@@ -377,6 +377,8 @@ public final class Link {
       cause = "the event's body is gone, and it may have come from headquarters";
     } else if (Patterns.anyCovers(rules.getUpList(), stream) && !rules.getCorrections()) {
       cause = "it goes to headquarters, and this site's rules there lack up.corrections";
+    } else if (Patterns.anyCovers(records.correctionLocks(), stream)) {
+      cause = "it goes to headquarters, which forbids its corrections";
     }
     if (cause != null) {
       throw new ForbiddenException(

@@ -14,6 +14,7 @@ record LinkRecords(Host host) {
   private static final String RULES = "link/rules";
   private static final String STATE = "link/state";
   private static final String PAUSED = "link/paused";
+  private static final String CORRECTION_LOCKS = "link/correction-locks";
   private static final String BARRIER = "link/barrier";
 
   /** Empty until headquarters has given any. */
@@ -28,6 +29,17 @@ record LinkRecords(Host host) {
     }
     host.commit(batch -> SharedRecords.write(batch, RULES, next));
     return true;
+  }
+
+  /** The streams and patterns that go up, and in which headquarters forbids corrections. */
+  List<String> correctionLocks() {
+    return host.records().get(CORRECTION_LOCKS, Prefixes.parser()).latest().<List<String>>map(Prefixes::getAllList).orElse(List.of());
+  }
+
+  void adoptCorrectionLocks(List<String> locks) {
+    if (!correctionLocks().equals(locks)) {
+      host.commit(batch -> SharedRecords.write(batch, CORRECTION_LOCKS, Prefixes.newBuilder().addAllAll(locks).build()));
+    }
   }
 
   LinkState state() {

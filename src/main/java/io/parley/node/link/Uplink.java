@@ -224,6 +224,7 @@ final class Uplink {
             .build();
     link.records.adopt(response.getRules());
     locks.adopt(response.getLocksList());
+    link.records.adoptCorrectionLocks(response.getCorrectionLocksList());
     last = response;
   }
 

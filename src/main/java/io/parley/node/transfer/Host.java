@@ -95,6 +95,11 @@ public record Host(
     return data.wholeLog();
   }
 
+  /** The streams and patterns in which this cluster forbids corrections. It reads the store. */
+  public List<String> correctionLocks() {
+    return CorrectionLocks.read(store::named).names();
+  }
+
   public Reports reports() {
     return new Reports(writer.status(), minNodes);
   }

@@ -33,7 +33,12 @@ public final class Locks {
 
   /** This cluster's locks, narrowed to the streams of some patterns. */
   public List<String> within(List<String> patterns) {
-    return all().stream()
+    return narrowed(all(), patterns);
+  }
+
+  /** The parts of some locks that concern the streams of some patterns. */
+  public static List<String> narrowed(List<String> locks, List<String> patterns) {
+    return locks.stream()
         .flatMap(lock -> patterns.stream().flatMap(one -> common(lock, one).stream()))
         .distinct()
         .toList();

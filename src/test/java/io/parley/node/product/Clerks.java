@@ -123,6 +123,9 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
     Sale written =
         voids ? new Sale(sale.number(), sale.site(), null, sale.key(), null, null) : sale;
     Copy copy = new Copy(written, entry.timestamp(), cluster.name, original, voids);
+    if (model.versionsOf(named).stream().anyMatch(one -> one.takesCorrections)) {
+      copy.state = State.EITHER;
+    }
     model.copies.add(copy);
     tills.places.put(
         copy, new Appended(entry.origin(), entry.sequence(), entry.timestamp(), false));

@@ -64,6 +64,9 @@ final class Model {
     /** Whether a restore has taken it from the cluster that acknowledged it. */
     boolean rolledBack;
 
+    /** Whether its entry was erased. A correction that is written before that is known goes too. */
+    boolean takesCorrections;
+
     Copy(Sale sale, long appended) {
       this(sale, appended, sale.site(), null, false);
     }
@@ -205,6 +208,21 @@ final class Model {
 
   void erase(Predicate<Sale> covered) {
     copies.stream().filter(one -> covered.test(one.sale)).forEach(one -> one.state = State.ERASED);
+  }
+
+  /** The erasure of an event's entry takes its corrections too. */
+  void eraseCorrectionsOf(int number) {
+    for (Copy event : copies) {
+      if (event.corrects == null && event.sale.number() == number) {
+        event.takesCorrections = true;
+        for (Copy one : versionsOf(event)) {
+          if (one.corrects != null && one.state != State.ERASED) {
+            // A correction of a rival belongs to the same event only if both were in the log.
+            one.state = one.corrects.sale.equals(event.sale) ? State.ERASED : State.EITHER;
+          }
+        }
+      }
+    }
   }
 
   /**

@@ -261,6 +261,7 @@ final class World implements AutoCloseable {
             .retention()
             .erasing(origin, sequence, "asked", null, state -> new IllegalStateException("absent")),
         sale -> sale.number() == number);
+    model.eraseCorrectionsOf(number);
   }
 
   private void limit(Cluster cluster, Step.Kind kind) {

@@ -147,6 +147,53 @@ class SiteCorrectionsTest {
     assertEquals(List.of("2"), amounts(hq));
   }
 
+  private void allow(boolean correctable) {
+    hq.node.write(hq.node.data.retention().policies().changing(new PolicyChange("sales.*", PolicyChange.Limits.UNCHANGED, same -> same, correctable), present -> {}));
+  }
+
+  @Test
+  void aStreamThatForbidsCorrectionsAtHeadquartersForbidsThemAtTheShop() {
+    Entry sale = sell(berlin, "sales.berlin", "a", 1);
+    company.run(8);
+    allow(false);
+    correct(berlin, sale, "ann", 2);
+    company.run(8);
+    assertTrue(berlin.link().failure().getMessage().contains("headquarters forbids"));
+    assertTrue(refusal(berlin, sale).contains("forbids its corrections"));
+    assertEquals(List.of("1"), amounts(hq));
+    allow(true);
+    company.run(20);
+    correct(berlin, sale, "ann", 3);
+    company.run(3);
+    assertEquals(List.of("3"), amounts(hq));
+  }
+
+  @Test
+  void theLastCorrectionOfASplitShopWinsEverywhere() {
+    LinkedCluster shop = company.shops.get(0);
+    shop.members.add(shop.new Member("n2"));
+    shop.network.settle();
+    company.hq.network.advanceTo(shop.network.time());
+    company.shops.get(1).network.advanceTo(shop.network.time());
+    Entry sale = sell(berlin, "shared", "a", 1);
+    company.run(8);
+    Member sender = berlin.link().node().equals("n1") ? berlin : shop.members.get(1);
+    Member other = shop.members.get(sender.equals(berlin) ? 1 : 0);
+    // The node that is cut off must not reach headquarters either.
+    other.transfers.stop();
+    shop.network.split(List.of(Set.of("n1")));
+    correct(other, sale, "ann", 2);
+    correct(sender, sale, "ann", 3);
+    company.run(4);
+    assertEquals(List.of("3"), amounts(hq));
+    shop.network.split(List.of());
+    company.run(10);
+    assertEquals(4, company.status("berlin").received().getEntries());
+    for (Member at : List.of(berlin, hq, paris)) {
+      assertEquals(List.of("3"), amounts(at));
+    }
+  }
+
   @Test
   void anOrdinaryEntryCannotPassForACorrection() {
     Entry sale = sell(berlin, "sales.berlin", "a", 1);
