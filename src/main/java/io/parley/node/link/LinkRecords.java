@@ -6,7 +6,9 @@ import io.parley.replica.Stamp;
 import io.parley.site.exchange.SharedRecords;
 import io.parley.site.proto.Flag;
 import io.parley.site.proto.LinkState;
+import io.parley.site.proto.Prefixes;
 import io.parley.site.proto.Rules;
+import java.util.List;
 import java.util.Optional;
 
 /** What the nodes of a site share about its link. Thread-safe. */
@@ -33,12 +35,19 @@ record LinkRecords(Host host) {
 
   /** The streams and patterns that go up, and in which headquarters forbids corrections. */
   List<String> correctionLocks() {
-    return host.records().get(CORRECTION_LOCKS, Prefixes.parser()).latest().<List<String>>map(Prefixes::getAllList).orElse(List.of());
+    return host.records()
+        .get(CORRECTION_LOCKS, Prefixes.parser())
+        .latest()
+        .<List<String>>map(Prefixes::getAllList)
+        .orElse(List.of());
   }
 
   void adoptCorrectionLocks(List<String> locks) {
     if (!correctionLocks().equals(locks)) {
-      host.commit(batch -> SharedRecords.write(batch, CORRECTION_LOCKS, Prefixes.newBuilder().addAllAll(locks).build()));
+      host.commit(
+          batch ->
+              SharedRecords.write(
+                  batch, CORRECTION_LOCKS, Prefixes.newBuilder().addAllAll(locks).build()));
     }
   }
 

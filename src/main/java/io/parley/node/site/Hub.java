@@ -204,7 +204,10 @@ public final class Hub {
             : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
     long wanted = sites.completeness.wanted(site);
     List<String> locked = locks(rules, request.getReport());
-    List<String> uncorrectable = rules.getCorrections() ? Locks.narrowed(host.correctionLocks(), rules.getUpList()) : List.of();
+    List<String> uncorrectable =
+        rules.getCorrections()
+            ? Locks.narrowed(host.correctionLocks(), rules.getUpList())
+            : List.of();
     return stored.thenApply(
         received ->
             UpResponse.newBuilder()
@@ -214,7 +217,8 @@ public final class Hub {
                 .addAllAt(Wire.refs(received.writes()))
                 .addAllStable(Wire.refs(host.reports().stable()))
                 .setWanted(wanted)
-                .addAllLocks(locked).addAllCorrectionLocks(uncorrectable)
+                .addAllLocks(locked)
+                .addAllCorrectionLocks(uncorrectable)
                 .build());
   }
 

@@ -153,7 +153,9 @@ final class ArrivingCorrections {
       return Optional.of("it is a correction, and the site's rules lack up.corrections");
     }
     return Patterns.anyCovers(host.correctionLocks(), stream)
-        ? Optional.of("it is a correction, and %s forbids corrections of this stream".formatted(source.isSite() ? "headquarters" : "the site"))
+        ? Optional.of(
+            "it is a correction, and %s forbids corrections of this stream"
+                .formatted(source.isSite() ? "headquarters" : "the site"))
         : Optional.empty();
   }
 

@@ -8,6 +8,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.correction.CorrectionService;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.group.GroupService;
+import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.retention.RetentionService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;

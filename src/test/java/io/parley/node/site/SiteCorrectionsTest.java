@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.access.ForbiddenException;
 import io.parley.node.correction.Change;
 import io.parley.node.correction.EventName;
+import io.parley.node.retention.PolicyChange;
 import io.parley.node.site.LinkedCluster.Member;
 import io.parley.node.state.PartRefusedException;
 import io.parley.node.state.Value;
@@ -24,6 +25,7 @@ import io.parley.view.Correction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** How corrections cross a link. */
@@ -148,7 +150,15 @@ class SiteCorrectionsTest {
   }
 
   private void allow(boolean correctable) {
-    hq.node.write(hq.node.data.retention().policies().changing(new PolicyChange("sales.*", PolicyChange.Limits.UNCHANGED, same -> same, correctable), present -> {}));
+    hq.node.write(
+        hq.node
+            .data
+            .retention()
+            .policies()
+            .changing(
+                new PolicyChange(
+                    "sales.*", PolicyChange.Limits.UNCHANGED, same -> same, correctable),
+                present -> {}));
   }
 
   @Test
