@@ -155,7 +155,6 @@ public final class Billing {
     // A view that was built again has forgotten what it had matched, but the statement knows.
     if (revision == null
         || correction == null
-        || !correction.first()
         || revision.matched()
         || readerOf(row)
             .filter(one -> !one.summary().account().total().mayHave(Fate.CONFLICT))
@@ -168,14 +167,25 @@ public final class Billing {
           IdentityBlock.find(identities(one), revision.event()).stream()
               .map(Listed::sighting)
               .anyMatch(its -> its == null || correction.covers(its));
-      if (listed
-          || (original != null
-              && original.isCoveredBy(one.summary().cursor())
-              && gone.test(original))) {
+      boolean billed =
+          listed
+              || (original != null
+                  && original.isCoveredBy(one.summary().cursor())
+                  && gone.test(original));
+      if (billed && (correction.first() || (listed && !mayBeCredited(one, row)))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Whether a supplement to a statement has credited anything before a row was read. */
+  private boolean mayBeCredited(Statement billed, ViewRow row) {
+    long read = readerOf(row).map(one -> one.stamp().timestamp()).orElse(Long.MAX_VALUE);
+    return chain.of(billed.period()).stream()
+        .filter(one -> one.summary().figures().credited() > 0)
+        .mapToLong(one -> one.stamp().timestamp())
+        .anyMatch(time -> billed.stamp().timestamp() < time && time < read);
   }
 
   /** As {@link #judge}, but as if there were no corrections. */

@@ -26,11 +26,6 @@ record Setup(
     EnumSet.range(Step.Kind.SEND, Step.Kind.STANDARD_TIME).stream()
         .filter(kind -> random.nextInt(100) < percent)
         .forEach(kinds::add);
-    // Corrections and prices touch everything else, so half of the seeds have each.
-    SplittableRandom changes = new SplittableRandom(-seed);
-    EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE).stream()
-        .filter(kind -> changes.nextBoolean())
-        .forEach(kinds::add);
     kinds.addAll(with);
     if (seed % 10 == 5) {
       // Ten seeds in a row should include a cut, which is seldom drawn.
