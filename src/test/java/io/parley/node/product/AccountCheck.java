@@ -142,6 +142,11 @@ record AccountCheck(
         late.addAll(select(event, one -> present.contains(one) && hasRival(one)));
         continue;
       }
+      if (corrections.mayLackCredit(event.get(0))) {
+        // Only its period's account reports a replacement that is held back.
+        late.addAll(event);
+        continue;
+      }
       Optional<Sale> winner =
           counted(event, billed, "a statement")
               .or(() -> counted(event, Answers.items(totals), "a total"));

@@ -212,4 +212,15 @@ class CreditsTest extends SalesFixture {
     assertEquals("billed 1, conflicts 1", account(JANUARY));
     assertEquals("7", total(a));
   }
+
+  @Test
+  void neitherIsALaterReplacement() {
+    Entry wrong = sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    expire("use.a");
+    replace(wrong, "2027-01-05", 8);
+    replace(wrong, "2027-01-05", 9);
+    assertEquals(0, close(JANUARY).figures().entries());
+    assertEquals("7", total(a));
+  }
 }
