@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.correction", "node.impact"),
+          List.of("node.impact"),
           List.of(
               "node.admin",
               "node.export",
@@ -81,6 +81,7 @@ class ArchitectureTest {
               "node.site",
               "node.statement"),
           List.of("node.transfer"),
+          List.of("node.correction"),
           List.of(
               "node.archive",
               "node.fork",
@@ -98,7 +99,7 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
-          List.of("api.admin", "api.export"),
+          List.of("api.admin", "api.export", "api.load"),
           List.of("api.link", "api.sink", "api.site", "api.statement"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
