@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the node how rows relate to its entries, and replaces entries with rows. */
 final class RowCorrections {
-  /** The most lines that the route takes. */
-  static final int MAX_LINES = 1000;
+  /** The route takes more, but a node's work for each line grows with the lines before it. */
+  static final int MAX_LINES = 250;
 
   /** Stored reasons that begin so tell the corrections of loads from those of people. */
   private static final String LOADED = "Loaded from ";

@@ -6,6 +6,7 @@ import io.parley.load.option.LoadException;
 import io.parley.load.option.Problem;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -21,6 +22,11 @@ final class Undo {
   private final String name;
   private final String reason;
   private final List<String> pending = new ArrayList<>();
+
+  /** The positions of the events that need no void, as the dry run has found. */
+  private final BitSet spared = new BitSet();
+
+  private int position;
   private long voided;
   private long removed;
   private long refused;
@@ -98,6 +104,7 @@ final class Undo {
   }
 
   private void voidAll(boolean dryRun) {
+    position = 0;
     load.forEachEvent(
         stored.source(),
         event -> {
@@ -110,17 +117,17 @@ final class Undo {
   }
 
   private void flush(boolean dryRun) {
-    List<String> lines = List.copyOf(pending);
-    pending.clear();
-    List<JsonObject> answers = post(lines, true);
     List<String> due = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
+    List<JsonObject> answers = dryRun ? post(pending, true) : List.of();
+    for (int i = 0; i < pending.size(); i++, position++) {
       if (dryRun) {
         count(answers.get(i));
-      } else if (isDue(answers.get(i))) {
-        due.add(lines.get(i));
+        spared.set(position, !isDue(answers.get(i)));
+      } else if (!spared.get(position)) {
+        due.add(pending.get(i));
       }
     }
+    pending.clear();
     var unused = post(due, false);
   }
 

@@ -236,7 +236,7 @@ class AppendCorrectionsTest extends ExportsFixture {
       cluster.next("/batch", cluster::swallow);
       parley("append s --batch 2", ids, file).expect(0);
       assertEquals("7 for 7.00", totals());
-      cluster.next(ROUTE, cluster::serve, cluster::serve, cluster::swallow);
+      cluster.next(ROUTE, cluster::serve, cluster::swallow);
       parley("append s --retry 0s --undo", file).expect(3);
       parley("append s --undo", file).expect(0, "Voided 7 entries");
       assertEquals("nothing", totals());
