@@ -130,7 +130,9 @@ class RecomputedCreditsTest extends SalesFixture {
                   all.stream()
                       .map(
                           one ->
-                              (bits >> sales.indexOf(one.stamp()) + 1) % 2 == 1 ? header(one) : one)
+                              (bits >> (sales.indexOf(one.stamp()) + 1)) % 2 == 1
+                                  ? header(one)
+                                  : one)
                       .toList());
       assertFalse(partial.contains("FAILED"), Integer.toBinaryString(set) + ": " + partial);
     }
