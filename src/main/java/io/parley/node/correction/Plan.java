@@ -18,8 +18,10 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.IdWindow;
 import io.parley.view.CorrectionBody;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -54,10 +56,10 @@ record Plan(
     Set<Hash> identities = new HashSet<>();
     events.forEach(all -> all.forEach(event -> identities.addAll(event.correctionIdentities())));
     known.catchUp(identities);
-    List<Version> recent = new ArrayList<>();
+    Map<Hash, List<Version>> recent = new HashMap<>();
     batch.changes().entries().stream()
         .filter(entry -> identities.contains(entry.header().identity()))
-        .forEach(entry -> recent.add(Version.of(entry, IdWindow.EMPTY)));
+        .forEach(entry -> note(recent, Version.of(entry, IdWindow.EMPTY)));
     List<Outcome> outcomes = new ArrayList<>();
     EventLog.together(
         batch,
@@ -75,7 +77,7 @@ record Plan(
   }
 
   List<Outcome> dryRun(Runnable permission) {
-    List<Version> recent = new ArrayList<>();
+    Map<Hash, List<Version>> recent = new HashMap<>();
     List<Outcome> outcomes = new ArrayList<>();
     for (int i = 0; i < changes.size(); i++) {
       Stamp last = new Stamp(NOWHERE, 1, Long.MAX_VALUE - changes.size() + i);
@@ -86,10 +88,13 @@ record Plan(
   }
 
   /**
-   * @param recent the corrections that are not committed yet. It adds its own
+   * @param recent the corrections that are not committed yet, by their subjects. It adds its own
    */
   private Outcome apply(
-      int index, List<Version> recent, Runnable permission, Function<NewEntry, Entry> append) {
+      int index,
+      Map<Hash, List<Version>> recent,
+      Runnable permission,
+      Function<NewEntry, Entry> append) {
     List<Event> found = events.get(index);
     if (found.size() != 1) {
       return found.isEmpty()
@@ -97,7 +102,11 @@ record Plan(
               Kind.UNKNOWN, null, null, null, null, null, unknown(changes.get(index).event()))
           : new Outcome(Kind.REFUSED, null, null, null, null, null, several(found));
     }
-    Event event = found.get(0).with(known.with(found.get(0).correctionIdentities())).with(recent);
+    Event event =
+        found
+            .get(0)
+            .with(known.with(found.get(0).correctionIdentities()))
+            .with(recent.getOrDefault(found.get(0).first().event().subject(), List.of()));
     Version current = event.current();
     CorrectionBody.Place original = placeOf(event);
     CorrectionBody.Place before =
@@ -116,11 +125,17 @@ record Plan(
     Version now = entry == null ? current : Version.of(append.apply(entry), IdWindow.EMPTY);
     Kind kind = Kind.UNCHANGED;
     if (entry != null) {
-      recent.add(now);
+      note(recent, now);
       kind = now.state() == State.VOIDED ? Kind.VOIDED : Kind.REPLACED;
     }
     Entry header = isStored(now) ? now.header() : null;
     return new Outcome(kind, current.state(), current.reason(), original, before, header, null);
+  }
+
+  private static void note(Map<Hash, List<Version>> recent, Version correction) {
+    recent
+        .computeIfAbsent(correction.event().subject(), first -> new ArrayList<>())
+        .add(correction);
   }
 
   private static boolean isStored(Version version) {
