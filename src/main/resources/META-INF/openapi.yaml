@@ -1602,6 +1602,7 @@ paths:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - name: dryRun

@@ -103,7 +103,12 @@ class RolesTest {
   void eachRoleIncludesThoseBeforeIt() {
     assertEquals(
         List.of(
-            "parley-monitor", "parley-auditor", "parley-reader", "parley-writer", "parley-admin"),
+            "parley-monitor",
+            "parley-auditor",
+            "parley-reader",
+            "parley-writer",
+            "parley-corrector",
+            "parley-admin"),
         Arrays.stream(Role.values()).map(Role::label).toList());
     assertTrue(Role.ADMIN.includes(Role.MONITOR));
     assertTrue(Role.READER.includes(Role.READER));
@@ -116,7 +121,7 @@ class RolesTest {
         List.of(Role.AUDITOR),
         Arrays.stream(Role.values()).filter(Role.AUDITOR::includes).toList());
     assertEquals(
-        List.of(Role.AUDITOR, Role.READER, Role.WRITER, Role.ADMIN),
+        List.of(Role.AUDITOR, Role.READER, Role.WRITER, Role.CORRECTOR, Role.ADMIN),
         Arrays.stream(Role.values()).filter(role -> role.includes(Role.AUDITOR)).toList());
     assertTrue(Role.READER.includes(Role.MONITOR));
   }
