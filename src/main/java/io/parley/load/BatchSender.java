@@ -137,6 +137,12 @@ final class BatchSender {
       batch.forEach(row -> pretend(row, pretended));
       return;
     }
+    for (Row row : batch) {
+      // A till may use an id again once the node has forgotten it, and only the append can tell.
+      if (row.differsFromOriginal && isUnwanted(row)) {
+        row.standing = Standing.UNCERTAIN;
+      }
+    }
     int end = 0;
     while (end < batch.size() && !isUnwanted(batch.get(end))) {
       end++;
@@ -194,6 +200,12 @@ final class BatchSender {
     } catch (Target.Failure e) {
       if (!e.isCausedByALine()) {
         throw e.saying(e.reason());
+      }
+      if (batch.size() == 1
+          && e.status == 409
+          && batch.get(0).differsFromOriginal
+          && batch.get(0).needsAppending()) {
+        throw LoadException.refusal(changed(batch.get(0)));
       }
       if (batch.size() == 1) {
         throw e.saying(batch.get(0).line.place() + ": " + e.reason() + advice(batch.get(0), e));

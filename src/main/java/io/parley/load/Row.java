@@ -20,6 +20,9 @@ final class Row {
   /** Why the node would refuse to correct its entry. */
   String obstacle = "";
 
+  /** Whether an entry that was never corrected has its id and other content. */
+  boolean differsFromOriginal;
+
   /** Whether it is counted already, and needs nothing more. */
   boolean settled;
 

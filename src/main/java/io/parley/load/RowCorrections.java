@@ -103,6 +103,7 @@ final class RowCorrections {
           && (options.has(Option.REPLACE) || !options.has(Option.CLOUDEVENTS))) {
         // One CloudEvent can be written in many ways, which only the append sees through.
         row.standing = Standing.CHANGED;
+        row.differsFromOriginal = was.equals("original");
       }
     }
   }

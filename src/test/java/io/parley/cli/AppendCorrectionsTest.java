@@ -62,6 +62,15 @@ class AppendCorrectionsTest extends ExportsFixture {
   }
 
   @Test
+  void anIdThatTheNodeHasForgottenCanBeUsedForAnotherSale() throws IOException {
+    parley("append s", IDS, write("march.csv", HEADER + "1,acme,2026-03-02,1.00\n")).expect(0);
+    cluster.advance(Duration.ofDays(8));
+    parley("append s", IDS, write("april.csv", HEADER + "1,acme,2026-04-02,2.00\n"))
+        .expect(0, "Appended 1 entry");
+    assertEquals("2 for 3.00", totals("--key", "acme"));
+  }
+
+  @Test
   void aCorrectedExportReplacesItsChangedRowsOnlyOnRequest() throws IOException {
     parley("append s", IDS, export("wrong.csv")).expect(0);
     parley("append s", IDS, export("corrected.csv"))
