@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  */
 final class Prices {
   private static final class Change {
-    /** The first period; null if the view was defined again, which keeps only what was billed. */
+    /** The first period. */
     final String from;
 
     final int factor;
@@ -41,10 +41,6 @@ final class Prices {
     changes.add(new Change(from, ++highest, time));
   }
 
-  void definedAgain(long time) {
-    changes.add(new Change(null, highest, time));
-  }
-
   void knownEverywhere(long time) {
     changes.forEach(one -> one.known = Math.min(one.known, time));
   }
@@ -68,9 +64,7 @@ final class Prices {
   Set<Integer> of(String period, long closed) {
     Set<Integer> possible = new TreeSet<>(Set.of(1));
     for (Change one : changes) {
-      if (one.from == null && closed > one.time) {
-        IntStream.rangeClosed(1, one.factor).forEach(possible::add);
-      } else if (one.from != null && period.compareTo(one.from) >= 0 && closed > one.time) {
+      if (period.compareTo(one.from) >= 0 && closed > one.time) {
         if (closed > one.known) {
           possible.clear();
         }

@@ -26,6 +26,10 @@ record Setup(
     EnumSet.range(Step.Kind.SEND, Step.Kind.STANDARD_TIME).stream()
         .filter(kind -> random.nextInt(100) < percent)
         .forEach(kinds::add);
+    if (seed % 10 >= 2 && seed % 10 <= 4) {
+      // Corrections and changed definitions meet each other, and whatever else the seed takes.
+      kinds.addAll(EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE));
+    }
     kinds.addAll(with);
     if (seed % 10 == 5) {
       // Ten seeds in a row should include a cut, which is seldom drawn.

@@ -324,37 +324,23 @@ final class World implements AutoCloseable {
   }
 
   private void redefine() {
-    if (model.prices.next() > 2) {
-      // Otherwise a concurrent statement could have a definition that the view has lost.
-      company.rest();
-    }
     Server node = hq.first();
-    if (company.hasView(node)) {
+    if (!company.hasView(node)) {
+      defineAgain();
+    } else if (model.prices.next() == 2) {
+      // A deleted view loses the changes that no statement has, and its sink then stops and says
+      // so.
       say("delete the view");
       node.commit(node.views.deleting(Company.VIEW));
       comparison.releaseHold();
       model.allowsLoss = true;
-    } else {
-      defineAgain();
-    }
-    if (model.prices.next() > 2) {
-      company.run(2);
     }
   }
 
-  /** Takes the latest price that the statements allow. */
   private void defineAgain() {
     say("define the view again");
     comparison.releaseHold();
-    for (int factor = model.prices.next() - 1; ; factor--) {
-      try {
-        company.defineView(hq.first(), factor, null);
-        model.prices.definedAgain(company.clock.now());
-        return;
-      } catch (MergeConflictException e) {
-        Disagreement.unless(factor > 1, "a deleted view can be defined again", e.getMessage());
-      }
-    }
+    company.defineView(hq.first(), 1, null);
   }
 
   private void correctInSplit(Server node) {
