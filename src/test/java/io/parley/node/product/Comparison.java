@@ -53,7 +53,7 @@ final class Comparison {
   private Set<Copy> present;
   private List<JsonObject> periods;
   private List<Item> billed;
-  private PriceCheck prices;
+  private Prices.Check prices;
   private CorrectionCheck corrections;
 
   Comparison(Company company, Model model) {
@@ -129,7 +129,7 @@ final class Comparison {
     for (Server node : company.hq.nodes()) {
       Answers answers = new Answers(node);
       periods = days().stream().map(answers::period).toList();
-      prices = new PriceCheck(model, periods);
+      prices = new Prices.Check(model, periods);
       checkPeriods();
       checkStatements(answers.allStatements(), allClosed);
       checkTotals(answers, "");

@@ -36,7 +36,16 @@ class ProductSimulationTest {
     seeds.runInParallel(seed -> simulate(Setup.of(seed, with, without)));
     if (seeds.areFixed() && with.isEmpty() && without.isEmpty()) {
       assertEquals(
-          Set.of("archived and cut", "expired", "partial", "stored twice", "supplement"), reached);
+          Set.of(
+              "archived and cut",
+              "credit",
+              "expired",
+              "new price",
+              "partial",
+              "rival corrections",
+              "stored twice",
+              "supplement"),
+          reached);
     }
   }
 
