@@ -214,7 +214,7 @@ class SiteAccessTest {
   @Test
   void aSiteOfAnotherVersionIsToldSo() {
     Member shop = company.open("berlin");
-    company.tamper = request -> request.toBuilder().setVersion(2).build();
+    company.tamper = request -> request.toBuilder().setVersion(3).build();
     company.run(5);
     assertFails(shop, "invalid-request", "Upgrade headquarters");
   }
