@@ -48,7 +48,6 @@ final class CorrectionDoubts {
   boolean mayLackCredit(ViewRow row, Copies copies, LoggedRows rows) {
     Correction correction = row.correction();
     return correction != null
-        && correction.first()
         && !Objects.requireNonNull(row.revision()).matched()
         && summary.previous() != null
         && mayHave(Fate.CONFLICT)

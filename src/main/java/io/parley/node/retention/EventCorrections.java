@@ -22,6 +22,8 @@ public final class EventCorrections {
   @FunctionalInterface
   public interface Finder {
     /**
+     * Finds the corrections of an entry.
+     *
      * @param thorough whether to search the archive for corrections that the node has forgotten
      */
     List<Found> correctionsOf(Entry header, boolean thorough);
