@@ -1,6 +1,5 @@
 package io.parley.client;
 
-import io.parley.view.query.Shape;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
