@@ -101,7 +101,7 @@ class ApiLogIT extends ApiTest {
     List<JsonObject> byPages = new ArrayList<>();
     String next = "";
     do {
-      JsonObject page = api.get("/log/entries?limit=3" + next).is(200).json();
+      JsonObject page = api.get("/log/entries?limit=3&corrections=true" + next).is(200).json();
       page.getJsonArray("items").forEach(item -> byPages.add(item.asJsonObject()));
       next = page.containsKey("next") ? "&after=" + page.getString("next") : null;
     } while (next != null);
@@ -110,7 +110,7 @@ class ApiLogIT extends ApiTest {
     JsonObject page;
     String cursor = "";
     do {
-      page = api.get("/log/feed?limit=4" + cursor).is(200).json();
+      page = api.get("/log/feed?limit=4&corrections=true" + cursor).is(200).json();
       page.getJsonArray("items").forEach(item -> byFeed.add(item.asJsonObject()));
       cursor = "&after=" + page.getString("next");
     } while (page.getBoolean("more"));
