@@ -26,6 +26,8 @@ public final class ValueFields {
   }
 
   /**
+   * Reads the value of a line.
+   *
    * @param usual the media type of a line that names none, if it suits the line's kind of value
    */
   public static Value read(JsonFields fields, Settings settings, String usual) {
