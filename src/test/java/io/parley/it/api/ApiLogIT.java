@@ -125,9 +125,14 @@ class ApiLogIT extends ApiTest {
     assertEquals("later", later.getJsonObject(0).getString("text"));
 
     String origin = api.get("/replica").is(200).json().getString("origin");
-    JsonObject own = api.get("/log/entries?limit=2&origin=" + origin).is(200).json();
+    JsonObject own =
+        api.get("/log/entries?corrections=true&limit=2&origin=" + origin).is(200).json();
     JsonObject rest =
-        api.get("/log/entries?limit=1&origin=" + origin + "&after=" + own.getString("next"))
+        api.get(
+                "/log/entries?corrections=true&limit=1&origin="
+                    + origin
+                    + "&after="
+                    + own.getString("next"))
             .is(200)
             .json();
     assertEquals(0, own.getJsonArray("items").getJsonObject(0).getInt("sequence"));
