@@ -142,7 +142,7 @@ class StatementFileTest {
     check(sample.file(1, sample.billed), VERIFIED, "its 5 entries again gives the same totals");
     String sameTime = call("\"2027-01-01T00:00:00+01:00\"", "1");
     checkWith(sample.append("usage.eu", "ada", "id-0", sameTime), "the same identity");
-    sample.rules = 4;
+    sample.rules = 5;
     check(sample.file(1, sample.billed), "Not checked", "a later release");
   }
 
