@@ -20,7 +20,7 @@ public record Words(List<Phrase> phrases) {
 
   private static final int MAX_WORDS = 32;
 
-  /** Only so much of a word counts. */
+  /** The index keeps only so much of a word, so a search must ask for less. */
   private static final int WORD_CHARS = 128;
 
   private static final Pattern PART =
@@ -50,6 +50,12 @@ public record Words(List<Phrase> phrases) {
       if (written.matches("(?s).*\\*.*[\\p{L}\\p{N}].*") || (prefix && words.size() > 1)) {
         throw DefinitionJson.wrong(
             "q", written, "a * only at the end of a single word, as in Delete*");
+      }
+      if (words.stream().anyMatch(word -> word.codePointCount(0, word.length()) >= WORD_CHARS)) {
+        throw DefinitionJson.wrong(
+            "q",
+            written,
+            "words of fewer than %s characters, or a prefix with *".formatted(WORD_CHARS));
       }
       if (!words.isEmpty()) {
         phrases.add(new Phrase(words, prefix));

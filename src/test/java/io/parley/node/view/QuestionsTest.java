@@ -171,7 +171,7 @@ class QuestionsTest {
     assertEquals(List.of("b"), found("q=東京"));
     assertEquals(List.of("c"), found("q=needle"));
     assertEquals(List.of("b"), found("q=cafe&filter=item > 'a'"));
-    for (String wrong : List.of("\"open", "*fe", "a.b*", "!?")) {
+    for (String wrong : List.of("\"open", "*fe", "a.b*", "!?", "x".repeat(128))) {
       assertTrue(
           assertThrows(InvalidInputException.class, () -> found("q=" + wrong))
               .getMessage()
