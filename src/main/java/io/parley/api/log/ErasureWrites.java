@@ -9,7 +9,7 @@ import io.parley.node.DataServices;
 import io.parley.node.impact.AssessedErasures;
 import io.parley.node.impact.Impact;
 import io.parley.node.impact.KeyRequest;
-import io.parley.node.retention.RetentionService;
+import io.parley.node.retention.ErasureTargets;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
 import io.parley.replica.StreamPattern;
@@ -45,8 +45,9 @@ public final class ErasureWrites {
     Origin origin = Origin.parse(originText);
     long sequence = EntryAccess.sequence(sequenceText);
     String reason = reason(Optional.ofNullable(reasonText));
-    RetentionService.Target target =
+    ErasureTargets.Target target =
         data.retention()
+            .targets()
             .target(
                 origin,
                 sequence,

@@ -1,8 +1,8 @@
 package io.parley.node.impact;
 
 import io.parley.node.impact.Impact.ViewPeriod;
+import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.retention.RetentionService;
-import io.parley.node.retention.RetentionService.Target;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.WholeLog;
 import io.parley.node.statement.Statements;
@@ -95,7 +95,7 @@ public record AssessedErasures(
     List<Target> targets =
         mentions.chosen.stream()
             .filter(one -> !mentions.afterKey.contains(one))
-            .map(one -> retention.mention(one, mentions.voided.contains(one)))
+            .map(one -> retention.targets().mention(one, mentions.voided.contains(one)))
             .toList();
 
     Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
@@ -125,7 +125,7 @@ public record AssessedErasures(
         retention.erasingKey(request.key(), request.stream(), targets, reason, by);
     List<Write<Erasures.Result>> later =
         mentions.afterKey.stream()
-            .map(line -> retention.erasing(retention.mention(line, false), reason, by))
+            .map(line -> retention.erasing(retention.targets().mention(line, false), reason, by))
             .toList();
     return new Assessed(
         later.isEmpty() ? write : followed(write, later),

@@ -1,10 +1,11 @@
 package io.parley.node.retention;
 
-import io.parley.archive.ArchiveException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.erasure.ErasedErrors;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.retention.ErasureTargets.Found;
+import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
@@ -13,7 +14,6 @@ import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
@@ -27,7 +27,6 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,7 +34,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +54,7 @@ public final class RetentionService {
   private final StoredHeaders headers;
   private final EqualCopies copies;
   private final ExpiredRows rows;
+  private final ErasureTargets targets;
   private final EventCorrections corrections;
   private final DroppedBodies dropped = new DroppedBodies();
   private volatile Function<Entry, Consumer<WriteBatch>> describer = entry -> batch -> {};
@@ -76,6 +75,13 @@ public final class RetentionService {
     this.headers = new StoredHeaders(store);
     this.copies = new EqualCopies(writer, store, whole);
     this.rows = new ExpiredRows(writer, whole, entry -> describer.apply(entry));
+    this.targets =
+        new ErasureTargets(
+            writer, whole, headers, copies, corrections, entry -> describer.apply(entry));
+  }
+
+  public ErasureTargets targets() {
+    return targets;
   }
 
   public ExpiredRows expiredRows() {
@@ -95,162 +101,14 @@ public final class RetentionService {
     return policies;
   }
 
-  /** An entry, its equal copies and its corrections, as they were read before their erasure. */
-  public static final class Target {
-    private final List<Found> found;
-    private final Supplier<Found> missing;
-
-    /**
-     * @param found the entry and its copies; empty if the log did not have the entry yet
-     * @param missing then looks for it again on the writer
-     */
-    private Target(List<Found> found, Supplier<Found> missing) {
-      this.found = found;
-      this.missing = missing;
-    }
-
-    /** The headers of those that have a body here or in the archive, the requested one first. */
-    public List<Entry> entries() {
-      return found.stream().map(Found::header).filter(RetentionService::mayHaveBody).toList();
-    }
-  }
-
-  /**
-   * @param notes the further writes for the commit that erases it
-   */
-  private record Found(Entry header, Consumer<WriteBatch> notes) {}
-
-  private static boolean mayHaveBody(Entry header) {
-    return header.absence() == null || header.isArchived();
-  }
-
-  /**
-   * Finds an entry, its equal copies and its corrections. This call may read the archive.
-   *
-   * @param absent the refusal if the log does not have the entry
-   */
-  public Target target(
-      Origin origin, long sequence, Function<ReplicaState, RuntimeException> absent) {
-    return target(origin, sequence, absent, this::withCorrections);
-  }
-
-  /** The same, for an entry that this node has had. */
-  public Target target(EntryRef entry) {
-    return target(entry, this::withCorrections);
-  }
-
-  /**
-   * The same, for an entry that mentions an erased key. Its replacements stay, because they may be
-   * events of somebody else. Those that mention the key too are found by themselves.
-   *
-   * @param voided whether a correction has voided it
-   */
-  public Target mention(EntryRef entry, boolean voided) {
-    return target(entry, voided ? this::withVoids : this::withCopies);
-  }
-
-  private Target target(EntryRef entry, Function<Entry, List<Found>> read) {
-    return new Target(
-        header(entry).stream().flatMap(header -> read.apply(header).stream()).toList(),
-        () -> {
-          throw new ReplicationException("An entry was cut during its erasure; try again");
-        });
-  }
-
-  private Target target(
-      Origin origin,
-      long sequence,
-      Function<ReplicaState, RuntimeException> absent,
-      Function<Entry, List<Found>> read) {
-    return new Target(
-        headers
-            .at(writer.state().of(origin), sequence)
-            .or(() -> whole.cutHeader(origin, sequence))
-            .map(read)
-            .orElse(List.of()),
-        () -> {
-          ReplicaState state = writer.state();
-          return alone(
-              headers.at(state.of(origin), sequence).orElseThrow(() -> absent.apply(state)));
-        });
-  }
-
-  private Optional<Entry> header(EntryRef entry) {
-    return whole
-        .index()
-        .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
-        .stream()
-        .findFirst();
-  }
-
-  private Found alone(Entry header) {
-    return new Found(header, describer.apply(header));
-  }
-
-  private List<Found> withCorrections(Entry header) {
-    return Stream.concat(
-            withCopies(header).stream(), corrections.of(header, true).stream().map(this::alone))
-        .toList();
-  }
-
-  private List<Found> withVoids(Entry header) {
-    Stream<Found> events =
-        withCopies(header).stream()
-            .map(
-                one ->
-                    new Found(
-                        one.header(),
-                        one.notes()
-                            .andThen(
-                                batch -> EventCorrections.keepReplacements(batch, one.header()))));
-    return Stream.concat(events, corrections.of(header, false).stream().map(this::alone)).toList();
-  }
-
-  private List<Found> withCopies(Entry header) {
-    if (header.header().identity() == null || !mayHaveBody(header)) {
-      return List.of(alone(header));
-    }
-    try {
-      // Even without a copy in the log, its content names the rows of expired copies in tables.
-      return withEqualCopies(header);
-    } catch (ArchiveException e) {
-      // An archived entry is stable, so all its copies are here. Without any, the erasure need not
-      // wait.
-      if (header.isArchived() && copies.candidates(header, Long.MAX_VALUE).isEmpty()) {
-        return List.of(alone(header));
-      }
-      throw e;
-    }
-  }
-
-  private List<Found> withEqualCopies(Entry header) {
-    return whole
-        .entry(EntryRef.of(header), EntryFilter.ALL)
-        .flatMap(EqualCopies::traceOf)
-        .map(
-            trace ->
-                Stream.concat(Stream.of(trace.entry()), copies.of(trace, Long.MAX_VALUE).stream())
-                    .map(this::traced)
-                    .toList())
-        .orElseGet(() -> List.of(alone(header)));
-  }
-
-  private Found traced(Entry entry) {
-    Entry header = new Entry(entry.stamp(), entry.header(), null);
-    EqualCopies.Trace trace =
-        new EqualCopies.Trace(header, EqualCopies.traceOf(entry).orElseThrow().content());
-    return new Found(
-        header, describer.apply(entry).andThen(batch -> EqualCopies.leave(batch, trace)));
-  }
-
-  /** Erases the bodies of an entry and its equal copies. See {@link #target}. */
+  /** Erases the bodies of an entry and its equal copies. See {@link ErasureTargets#target}. */
   public Write<Erasures.Result> erasing(
       Origin origin,
       long sequence,
       String reason,
       @Nullable String by,
       Function<ReplicaState, RuntimeException> absent) {
-    return erasing(target(origin, sequence, absent), reason, by);
+    return erasing(targets.target(origin, sequence, absent), reason, by);
   }
 
   /** The same without the copies, for a caller that searches for those itself. */
@@ -260,7 +118,7 @@ public final class RetentionService {
       String reason,
       @Nullable String by,
       Function<ReplicaState, RuntimeException> absent) {
-    return erasing(target(origin, sequence, absent, header -> List.of(alone(header))), reason, by);
+    return erasing(targets.withoutCopies(origin, sequence, absent), reason, by);
   }
 
   public Write<Erasures.Result> erasing(Target target, String reason, @Nullable String by) {
@@ -275,7 +133,7 @@ public final class RetentionService {
   /** The others are in the entry's stream, so only the first can be refused. */
   private Erasures.Result erase(
       WriteBatch batch, Target target, String reason, @Nullable String by) {
-    List<Found> all = target.found.isEmpty() ? List.of(target.missing.get()) : target.found;
+    List<Found> all = target.all();
     Erasures.Result result = erase(batch, all.get(0), reason, by);
     for (Found copy : all.subList(1, all.size())) {
       result = plus(result, erase(batch, copy, reason, by));
@@ -326,7 +184,7 @@ public final class RetentionService {
       return allArrived;
     }
     long time = erasure.absence().time();
-    List<Found> late = copies.of(trace, time).stream().map(this::traced).toList();
+    List<Found> late = copies.of(trace, time).stream().map(targets::traced).toList();
     // The tables come second, because a copy may expire meanwhile.
     boolean last =
         allArrived && rows.erase(List.of(trace.query(time)), erasure.reason(), erasure.by(), time);
@@ -352,10 +210,10 @@ public final class RetentionService {
     List<Found> late =
         Stream.of(entry)
             .filter(ref -> ref.isCoveredBy(writer.state().version()))
-            .flatMap(ref -> header(ref).stream())
+            .flatMap(ref -> targets.header(ref).stream())
             .filter(erasure::coversHeader)
             .flatMap(header -> corrections.late(header, erasure.absence().time()).stream())
-            .map(this::alone)
+            .map(targets::alone)
             .toList();
     return late.isEmpty()
         || submit(

@@ -129,7 +129,7 @@ class SiteRemainsTest {
     var retention = hq.data.retention();
     assertEquals(
         2,
-        hq.commit(retention.erasing(retention.target(EntryRef.of(first)), "asked", null))
+        hq.commit(retention.erasing(retention.targets().target(EntryRef.of(first)), "asked", null))
             .entries());
     company.rest();
     assertEquals(List.of(), new Answers(hq).search());
@@ -299,7 +299,7 @@ class SiteRemainsTest {
 
   private static void erase(Server node, Entry entry) {
     var retention = node.data.retention();
-    node.commit(retention.erasing(retention.target(EntryRef.of(entry)), "asked", null));
+    node.commit(retention.erasing(retention.targets().target(EntryRef.of(entry)), "asked", null));
   }
 
   private static long keptHashes(Server node) {

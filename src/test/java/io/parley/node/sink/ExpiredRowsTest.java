@@ -71,7 +71,8 @@ class ExpiredRowsTest {
             List.of(
                 a.node.append("use", "ann", "1", "{'n':1}"),
                 a.node.append("use", "ann", "3", "{'n':4}"))) {
-          a.node.write(retention.erasing(retention.target(EntryRef.of(again)), "asked", null));
+          a.node.write(
+              retention.erasing(retention.targets().target(EntryRef.of(again)), "asked", null));
         }
         List<ErasureCell> asked = retention.erasures();
         assertEquals(2, asked.size(), "the first entries have expired");
@@ -113,7 +114,8 @@ class ExpiredRowsTest {
 
         a.node.write(a.sinks.deleting("dwh", true));
         Entry again = a.node.append("use", "ann", "1", "{'n':1}");
-        a.node.write(retention.erasing(retention.target(EntryRef.of(again)), "asked", null));
+        a.node.write(
+            retention.erasing(retention.targets().target(EntryRef.of(again)), "asked", null));
         assertTrue(finish(retention.erasures()));
         a.put("dwh", sink.replace("'t'", "'other'"));
         run();

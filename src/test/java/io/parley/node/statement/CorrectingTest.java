@@ -107,7 +107,7 @@ class CorrectingTest extends SalesFixture {
   }
 
   private List<Long> unbilledOfErasing(Entry entry) {
-    var target = data.retention().target(EntryRef.of(entry));
+    var target = data.retention().targets().target(EntryRef.of(entry));
     return List.copyOf(commit(erasures().ofEntry(target, "asked", null)).unbilled().values());
   }
 
