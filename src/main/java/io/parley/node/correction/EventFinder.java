@@ -6,12 +6,15 @@ import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import io.parley.retention.internal.Originals;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -45,7 +48,11 @@ final class EventFinder {
    * @param thorough whether an unknown identity is worth a search in the archive
    */
   List<List<Event>> find(List<EventName> names, List<String> sites, boolean thorough) {
-    List<Optional<Version>> placed = names.stream().map(this::at).toList();
+    Map<EventName, Version> inRuns = readRuns(names);
+    List<Optional<Version>> placed =
+        names.stream()
+            .map(name -> Optional.ofNullable(inRuns.get(name)).or(() -> at(name)))
+            .toList();
     List<EventName.ByIdentity> open =
         names.stream()
             .filter(EventName.ByIdentity.class::isInstance)
@@ -78,6 +85,28 @@ final class EventFinder {
         Stream.ofNullable(known.read(header)).filter(one -> !one.isCorrection()).toList();
     readRelated(named, thorough);
     return events(named).stream().flatMap(event -> event.corrections().stream()).toList();
+  }
+
+  /** Finding a place takes several queries, so only the first one of each run is searched for. */
+  private Map<EventName, Version> readRuns(List<EventName> names) {
+    List<EventName.ByPlace> places =
+        names.stream()
+            .filter(EventName.ByPlace.class::isInstance)
+            .map(EventName.ByPlace.class::cast)
+            .toList();
+    Map<EventName, Version> found = new HashMap<>();
+    for (List<EventName.ByPlace> run :
+        Runs.among(places, EventName.ByPlace::origin, EventName.ByPlace::sequence)) {
+      OriginState its = state.of(run.get(0).origin());
+      new StoredHeaders(store)
+          .at(its, run.get(0).sequence()).stream()
+              .flatMap(
+                  first -> known.readRun(EntryRef.of(first), its.version(), run.size()).stream())
+              .forEach(
+                  one ->
+                      found.put(new EventName.ByPlace(its.origin(), one.header().sequence()), one));
+    }
+    return found;
   }
 
   private Optional<Version> at(EventName name) {
@@ -124,17 +153,20 @@ final class EventFinder {
   /** Reads the other copies of these entries' events, and all their corrections. */
   private void readRelated(List<Version> named, boolean thorough) {
     Set<Hash> subjects = new HashSet<>();
+    named.forEach(one -> subjects.add(one.event().subject()));
+    known.lookUp(subjects);
     for (Version version : named) {
-      subjects.add(version.event().subject());
       EntryRef original = version.event().original();
-      if (version.isCorrection() && original != null && original.isCoveredBy(state.version())) {
+      if (version.isCorrection()
+          && original != null
+          && !known.has(original)
+          && original.isCoveredBy(state.version())) {
         log.index()
             .headers(
                 EntryFilter.ALL, original.origin(), original.version() - 1, original.version(), 1)
             .forEach(known::read);
       }
     }
-    known.lookUp(subjects);
     List<Version> related = Stream.concat(named.stream(), known.with(subjects).stream()).toList();
     Set<Hash> corrections = new HashSet<>();
     related.forEach(one -> corrections.addAll(one.corrections()));

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of one stream that a request has read, by their identities. */
@@ -30,6 +31,7 @@ final class KnownEntries {
   private static final int MAX_SCANNED = 1 << 18;
 
   private static final int SCAN_PAGE = 1024;
+  private static final int PAGE_BYTES = 1 << 20;
 
   private final WholeLog log;
   private final String stream;
@@ -118,10 +120,50 @@ final class KnownEntries {
   }
 
   private void readAll(LogIndex index, Set<Hash> identities) {
-    index.locate(identities).values().stream()
-        .flatMap(List::stream)
-        .filter(at -> !byPlace.containsKey(new EntryRef(at.origin(), at.version())))
-        .forEach(at -> index.find(at).ifPresent(this::add));
+    List<LogIndex.Location> unread =
+        index.locate(identities).values().stream()
+            .flatMap(List::stream)
+            .filter(this::lacks)
+            .toList();
+    for (List<LogIndex.Location> run :
+        Runs.among(unread, LogIndex.Location::origin, LogIndex.Location::sequence)) {
+      LogIndex.Location first = run.get(0);
+      var unused =
+          readRun(
+              new EntryRef(first.origin(), first.version()),
+              run.get(run.size() - 1).version(),
+              run.size());
+    }
+    unread.stream().filter(this::lacks).forEach(at -> index.find(at).ifPresent(this::add));
+  }
+
+  private boolean lacks(LogIndex.Location at) {
+    return !has(new EntryRef(at.origin(), at.version()));
+  }
+
+  boolean has(EntryRef entry) {
+    return byPlace.containsKey(entry);
+  }
+
+  /**
+   * Reads consecutive entries in pages. It leaves out those that only the archive has whole.
+   *
+   * @param upTo the last version that it may read
+   */
+  List<Version> readRun(EntryRef first, long upTo, int count) {
+    List<Version> read = new ArrayList<>();
+    long after = first.version() - 1;
+    for (int left = count; left > 0 && after < upTo; ) {
+      List<Entry> page =
+          log.local().entries(EntryFilter.ALL, first.origin(), after, upTo, left, PAGE_BYTES);
+      page.stream()
+          .filter(entry -> !entry.isArchived())
+          .flatMap(entry -> Stream.ofNullable(add(entry)))
+          .forEach(read::add);
+      left -= page.size();
+      after = page.isEmpty() ? upTo : page.get(page.size() - 1).version();
+    }
+    return read;
   }
 
   /** Reads the body of a header, if there still is one. Null for an entry of another stream. */
