@@ -31,6 +31,16 @@ class AppendJsonTest extends FilesFixture {
   }
 
   @Test
+  void differingRowsWithOneIdAreRefusedAfterTheRowsBeforeThem() throws IOException {
+    String first = "{\"id\":1,\"n\":1}\n";
+    String both = first + "{\"id\":1,\"n\":2}\n";
+    parley("append s --id-field id", write("t.jsonl", both)).expect(6, "line 2: line 1 has the id");
+    assertEquals(first, payloads());
+    piped(both, "append t --id-field id").expect(6, "Appended 1 entry");
+    piped("id,n\n1,1\n1,2\n", "append u --csv --id-field id").expect(6, "Appended 1 entry");
+  }
+
+  @Test
   void equalNumbersAndTheirStringGiveOneKey() {
     appendIds("42 \"42\" 42.0 4.2e1 420E-1 0.42e+2");
     assertEquals(List.of("42", "42", "42", "42", "42", "42"), keys());

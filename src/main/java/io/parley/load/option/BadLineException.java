@@ -19,6 +19,11 @@ public class BadLineException extends LoadException {
     super(problems, false);
   }
 
+  /** {@code refusal} says whether it is reported as a {@link LoadException#refusal}. */
+  public BadLineException(Problem problem, boolean refusal) {
+    super(List.of(problem), refusal);
+  }
+
   /** Notes that the reader has found the line's end, so that a dry run can read on. */
   public BadLineException skippable() {
     skippable = true;

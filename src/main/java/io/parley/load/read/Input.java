@@ -272,7 +272,7 @@ public final class Input implements Closeable {
       limits.requireRows(++rows);
       Line line = format.line(pieces.place(), text, pieces.isUnterminated(), ids::numbered);
       String id = options.has(Option.ID_FIELD) && !options.has(Option.ROW_IDS) ? line.id() : null;
-      repeated = id == null ? null : ids.repeated(line, id);
+      repeated = id == null ? null : ids.repeated(line, id, isFile() && format.isTable());
       List<String> paths = wrapped();
       if (!paths.isEmpty()) {
         listener.warning(

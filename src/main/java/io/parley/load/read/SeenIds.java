@@ -26,8 +26,14 @@ final class SeenIds {
     return count == 1 && !id.matches("(?s).*#[0-9]+") ? id : id + "#" + count;
   }
 
-  /** The place of an earlier line with this id and content; null if the id is new. */
-  @Nullable String repeated(Line line, String id) {
+  /**
+   * The place of an earlier line with this id and content; null if the id is new.
+   *
+   * @param tableFile whether the input is a table in a file. Other content is then a fault of the
+   *     file. Otherwise it is a refusal, since scripts rely on the exit code that the node's 409
+   *     gives
+   */
+  @Nullable String repeated(Line line, String id, boolean tableFile) {
     if (endless && seen.size() >= PIPE_IDS) {
       seen = new HashTable();
     }
@@ -46,7 +52,8 @@ final class SeenIds {
                   "%s has the id \"%s\" too, with other content. Name columns that are unique together, as in --id-field receipt,line, or add --row-ids to number such rows"
                       .formatted(place, id))
               .settledBy(Option.ID_FIELD)
-              .or("Number the rows that share an id", Option.ROW_IDS, true));
+              .or("Number the rows that share an id", Option.ROW_IDS, true),
+          !tableFile);
     }
     return place;
   }
