@@ -8078,6 +8078,7 @@ components:
         voided: {type: integer, format: int64, description: Entries that are voided now}
         removed: {type: integer, format: int64, description: Entries that were erased or voided before}
         replaced: {type: integer, format: int64, description: 'Entries that the load has replaced, which stay so'}
+        overlapping: {type: array, items: {type: string}, description: Later files that may have some of the voided rows too. Loading them again brings those rows back}
         undoneBefore: {type: boolean}
     Problem:
       type: object

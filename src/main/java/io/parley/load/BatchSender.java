@@ -139,7 +139,7 @@ final class BatchSender {
     }
     for (Row row : batch) {
       // A till may use an id again once the node has forgotten it, and only the append can tell.
-      if (row.differsFromOriginal && isUnwanted(row)) {
+      if (row.differsFromOriginal && !options.has(Option.REPLACE)) {
         row.standing = Standing.UNCERTAIN;
       }
     }
@@ -156,15 +156,29 @@ final class BatchSender {
   }
 
   private boolean isUnwanted(Row row) {
-    return row.standing == Standing.CHANGED && !corrections.applies(row);
+    return row.standing == Standing.CHANGED
+        && (!corrections.applies(row) || !row.obstacle.isEmpty());
   }
 
   private static Problem changed(Row row) {
+    if (!row.obstacle.isEmpty()) {
+      return Problem.at(
+          row.line.place(),
+          "the stream has the id %s with other content. That entry cannot be replaced: %s"
+              .formatted(JsonText.shown(String.valueOf(row.line.id())), row.obstacle));
+    }
     return Problem.at(
             row.line.place(),
             "the stream has the id %s with other content. If this row corrects that entry, add --replace"
                 .formatted(JsonText.shown(String.valueOf(row.line.id()))))
         .or("Replace the entries of changed rows", Option.REPLACE, true);
+  }
+
+  private static Problem reused(Row row) {
+    return Problem.at(
+        row.line.place(),
+        "an old entry has the id %s with other content, and this row is stored beside it. If the row corrects that entry, first void the new entry and then replace the old one, both with parley correct --entry. Next time, add --replace"
+            .formatted(JsonText.shown(String.valueOf(row.line.id()))));
   }
 
   private void pretend(Row row, HashTable earlier) {
@@ -281,6 +295,8 @@ final class BatchSender {
         rows.get(i).standing = Standing.ERASED;
       } else if (result.getBoolean("duplicate", false) && attempts.get() == 1) {
         rows.get(i).standing = Standing.KNOWN;
+      } else if (rows.get(i).differsFromOriginal) {
+        report.warning(reused(rows.get(i)));
       }
       results.add(result);
     }

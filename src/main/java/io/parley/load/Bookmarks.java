@@ -97,6 +97,19 @@ final class Bookmarks {
     }
   }
 
+  /** Fails unless the user may write these registers. It changes none of their values. */
+  void requireWritable() {
+    try {
+      saveRecent(recent());
+    } catch (Target.Failure e) {
+      throw e.status == 403
+          ? e.saying(
+              "nothing was changed, because the user needs the right to write names under \"%s\""
+                  .formatted(prefix))
+          : e;
+    }
+  }
+
   private String put(String name, JsonObject value) {
     return JsonText.object("op", "put", "name", prefix + name, "json", value) + "\n";
   }

@@ -171,8 +171,8 @@ public final class Loader {
 
   /**
    * Voids the entries that a load has added. The result has the members {@code load}, {@code file},
-   * {@code voided}, {@code removed} (erased or voided before), {@code replaced} (which stay so) and
-   * {@code undoneBefore}.
+   * {@code voided}, {@code removed} (erased or voided before), {@code replaced} (which stay so),
+   * {@code overlapping} (later files that may have some of its rows) and {@code undoneBefore}.
    *
    * @param name a load's name, or a file or a source, which stands for its latest load. That may be
    *     undone already, so a repeated call never reaches an earlier load
@@ -190,7 +190,9 @@ public final class Loader {
                         Problem.of(
                             "the stream %s remembers no load of %s; --loads lists those that can be undone"
                                 .formatted(stream, name))));
-    JsonObject result = new Undo(target, found.stored, found.load, reason).run(bookmarks, dryRun);
+    JsonObject result =
+        new Undo(target, found.stored, found.load, reason)
+            .run(bookmarks, recent().relyingOn(found.stored, found.load), dryRun);
     boolean allUndone = found.stored.history().loads().stream().allMatch(load -> load.undone);
     if (!dryRun && allUndone && recent().forget(found.stored.source())) {
       bookmarks.saveRecent(recent().json());

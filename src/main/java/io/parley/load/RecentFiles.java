@@ -8,6 +8,8 @@ import io.parley.load.read.Input;
 import io.parley.load.read.Line;
 import io.parley.load.table.ColumnNames;
 import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,7 +35,8 @@ final class RecentFiles {
 
   private static final int HASH_CHARS = 12;
 
-  private record File(String source, String path, String ids, String rows) {}
+  /** {@code met} is when it last met entries of another load, in microseconds since 1970; or 0. */
+  private record File(String source, String path, String ids, String rows, long met) {}
 
   private final Set<String> columns = new LinkedHashSet<>();
   private final List<File> files = new ArrayList<>();
@@ -46,7 +49,8 @@ final class RecentFiles {
               file.getString("source", ""),
               file.getString("path", ""),
               file.getString("ids", ""),
-              file.getString("rows", "")));
+              file.getString("rows", ""),
+              JsonText.number(file, "met")));
     }
   }
 
@@ -66,12 +70,29 @@ final class RecentFiles {
                         "ids",
                         file.ids,
                         "rows",
-                        file.rows))
+                        file.rows,
+                        "met",
+                        file.met))
             .toList());
   }
 
   Set<String> columns() {
     return columns;
+  }
+
+  /** The files that have skipped or replaced entries which may be those of this load. */
+  List<String> relyingOn(Bookmarks.Stored stored, Load load) {
+    return files.stream()
+        .filter(
+            file -> !file.source.equals(stored.source()) && file.ids.equals(stored.history().ids()))
+        .filter(file -> file.met >= micros(Instant.parse(load.time)))
+        .map(File::path)
+        .distinct()
+        .toList();
+  }
+
+  private static long micros(Instant time) {
+    return ChronoUnit.MICROS.between(Instant.EPOCH, time);
   }
 
   /** Returns whether it knew the source. */
@@ -158,6 +179,14 @@ final class RecentFiles {
       added.stream().limit(Math.max(0, MAX_COLUMNS - columns.size())).forEach(columns::add);
       if (first >= 0) {
         lowest.addAll(List.of(first, last));
+        long met =
+            report.hasMetOthers()
+                ? micros(Instant.now())
+                : files.stream()
+                    .filter(file -> file.source.equals(source))
+                    .mapToLong(File::met)
+                    .max()
+                    .orElse(0);
         forget(source);
         files.add(
             new File(
@@ -166,7 +195,8 @@ final class RecentFiles {
                 ids,
                 lowest.stream()
                     .map(hash -> HexFormat.of().toHexDigits(hash, HASH_CHARS))
-                    .collect(Collectors.joining())));
+                    .collect(Collectors.joining()),
+                met));
         files.subList(0, Math.max(0, files.size() - MAX_FILES)).clear();
       }
     }

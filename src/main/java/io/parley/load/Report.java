@@ -61,6 +61,7 @@ public final class Report {
   private String format = "";
   private long rows;
   private boolean compared = true;
+  private boolean metOthers;
   private @Nullable String source;
   private @Nullable String load;
   private @Nullable String lastPlace;
@@ -107,6 +108,10 @@ public final class Report {
           default -> row.standing;
         };
     counts.merge(counted, 1L, Long::sum);
+    metOthers |=
+        options.hasIds()
+            && !row.wasAppended()
+            && (counted == Standing.KNOWN || counted == Standing.CHANGED);
     if (row.standing == Standing.CORRECTED && !(corrects && row.wasAppended())) {
       warning(
           Problem.at(
@@ -130,6 +135,11 @@ public final class Report {
         problem(problem);
       }
     }
+  }
+
+  /** Whether a row has found an entry that another load had stored under its id. */
+  boolean hasMetOthers() {
+    return metOthers;
   }
 
   void known(long count) {

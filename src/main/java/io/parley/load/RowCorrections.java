@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the node how rows relate to its entries, and replaces entries with rows. */
 final class RowCorrections {
-  /** The route takes more, but a node's work for each line grows with the lines before it. */
+  /** The route takes more, but other writes wait while the node stages a request. */
   static final int MAX_LINES = 250;
 
   /** Stored reasons that begin so tell the corrections of loads from those of people. */
@@ -96,7 +96,7 @@ final class RowCorrections {
       row.standing = Standing.KNOWN;
     } else if (outcome.equals("unknown") && !row.wasAppended()) {
       row.standing = Standing.NEW;
-    } else if (outcome.equals("replaced")) {
+    } else if (outcome.equals("replaced") || (outcome.equals("refused") && differs(was))) {
       if (was.equals("replaced") && (row.wasAppended() || !earlier.startsWith(LOADED))) {
         row.standing = Standing.CORRECTED;
       } else if (!row.wasAppended()
@@ -106,6 +106,14 @@ final class RowCorrections {
         row.differsFromOriginal = was.equals("original");
       }
     }
+  }
+
+  /**
+   * Whether a row whose correction would be refused counts as changed. Otherwise it is appended,
+   * and may then count beside its entry. {@code was} is empty if several events have the id.
+   */
+  private boolean differs(String was) {
+    return was.isEmpty() ? options.has(Option.REPLACE) : !was.equals("expired");
   }
 
   /** Whether the row is to be stored as a correction. */

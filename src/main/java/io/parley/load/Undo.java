@@ -41,7 +41,7 @@ final class Undo {
   }
 
   /** It is safe to repeat after a failure. */
-  JsonObject run(Bookmarks bookmarks, boolean dryRun) {
+  JsonObject run(Bookmarks bookmarks, List<String> overlapping, boolean dryRun) {
     boolean repeated = load.undone;
     if (!repeated) {
       requirePossible();
@@ -54,6 +54,8 @@ final class Undo {
       }
     }
     if (!repeated && !dryRun) {
+      // A user who may not mark the load as undone must fail before anything is voided.
+      bookmarks.requireWritable();
       voidAll(false);
       load.undone = true;
       load.removed = removed;
@@ -79,6 +81,8 @@ final class Undo {
         removed,
         "replaced",
         load.replaced,
+        "overlapping",
+        voided == 0 ? List.of() : overlapping,
         "undoneBefore",
         repeated);
   }

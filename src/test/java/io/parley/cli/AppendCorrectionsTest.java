@@ -48,7 +48,7 @@ class AppendCorrectionsTest extends ExportsFixture {
     assertEquals(201, response.statusCode(), response.body());
   }
 
-  private void eraseEntryWith(String text) {
+  private String entryWith(String text) {
     String line =
         parley("tail s --json")
             .out()
@@ -57,8 +57,7 @@ class AppendCorrectionsTest extends ExportsFixture {
             .findFirst()
             .orElseThrow();
     Fields entry = Fields.parse(line).orElseThrow();
-    parley("erase --reason wrong --entry", entry.text("origin") + "/" + entry.text("sequence"))
-        .expect(0);
+    return entry.text("origin") + "/" + entry.text("sequence");
   }
 
   @Test
@@ -68,6 +67,67 @@ class AppendCorrectionsTest extends ExportsFixture {
     parley("append s", IDS, write("april.csv", HEADER + "1,acme,2026-04-02,2.00\n"))
         .expect(0, "Appended 1 entry");
     assertEquals("2 for 3.00", totals("--key", "acme"));
+  }
+
+  @Test
+  void aLateCorrectedExportWithoutReplaceGetsAWarningWhoseAdviceWorks() throws IOException {
+    parley("append s", IDS, export("wrong.csv")).expect(0);
+    cluster.advance(Duration.ofDays(8));
+    parley("append s", IDS, export("corrected.csv"))
+        .expect(0, "line 3: an old entry has the id \"100-02\"");
+    parley("correct s --void --reason late --entry", entryWith("\"19.00")).expect(0);
+    parley("correct s --set Total=19.00 --reason late --entry", entryWith("91.00")).expect(0);
+    assertEquals("2 for 29.00", totals("--key", "acme"));
+  }
+
+  @Test
+  void aRowThatMayNotReplaceItsEntryIsNotStoredBesideIt() throws IOException {
+    parley("append s", IDS, write("a.csv", HEADER + "1,acme,2026-03-02,1.00\n")).expect(0);
+    parley("streams set s --no-correctable").expect(0);
+    cluster.advance(Duration.ofDays(8));
+    Path corrected = write("b.csv", HEADER + "1,acme,2026-03-03,2.00\n");
+    parley("append s --replace --dry-run", IDS, corrected).expect(2, "0 new", "1 changed");
+    parley("append s --replace", IDS, corrected).expect(6, "line 2: ", "forbids corrections");
+    assertEquals("1 for 1.00", totals());
+  }
+
+  @Test
+  void aRowCannotReplaceOneOfSeveralEventsWithItsId() throws IOException {
+    for (String month : List.of("03", "04")) {
+      parley("append s", IDS, write(month + ".csv", HEADER + "1,acme,2026-" + month + "-02,1.00\n"))
+          .expect(0);
+      cluster.advance(Duration.ofDays(8));
+    }
+    parley("append s --replace", IDS, write("b.csv", HEADER + "1,acme,2026-04-03,2.00\n"))
+        .expect(6, "2 events have this id");
+    assertEquals("2 for 2.00", totals());
+  }
+
+  @Test
+  void anUndoThatCannotBeRecordedVoidsNothing() throws IOException {
+    parley("append s", IDS, export("wrong.csv")).expect(0);
+    cluster.next("/batch", problem(403, "forbidden", "writeNames"));
+    parley("append s --undo wrong.csv").expect(3, "nothing was changed", "append/s/");
+    assertEquals("3 for 106.00", totals());
+  }
+
+  @Test
+  void anUndoNamesTheLaterFilesThatSkippedKnownRows() throws IOException {
+    Path overlapping = write("b.csv", HEADER + rows(3, 4));
+    parley("append s", IDS, write("a.csv", HEADER + rows(1, 3)), overlapping).expect(0);
+    parley("append s", IDS, write("c.csv", HEADER + rows(5, 6)), overlapping).expect(0);
+    assertEquals("", parley("append s --dry-run --undo c.csv").expect(0).err());
+    parley("append s --undo a.csv")
+        .expect(0, "after the undo: " + overlapping + System.lineSeparator());
+  }
+
+  @Test
+  void neighboursThatFillSeveralPagesAreAllVoided() throws IOException {
+    String wide = rows(1, 40).replace("\n", "," + "x".repeat(30_000) + "\n");
+    parley("append s", IDS, write("a.csv", HEADER.replace("\n", ",Note\n") + wide)).expect(0);
+    parley("append s", IDS, write("b.csv", HEADER + rows(41, 42))).expect(0);
+    parley("append s --undo a.csv").expect(0, "Voided 40 entries");
+    assertEquals("2 for 2.00", totals());
   }
 
   @Test
@@ -122,7 +182,7 @@ class AppendCorrectionsTest extends ExportsFixture {
   @Test
   void anErasedRowIsNamedAndComesBackOnlyOnRequest() throws IOException {
     parley("append s", IDS, export("wrong.csv")).expect(0);
-    eraseEntryWith("100-02");
+    parley("erase --reason wrong --entry", entryWith("100-02")).expect(0);
     parley("append s --replace", IDS, export("corrected.csv"))
         .expect(
             6,

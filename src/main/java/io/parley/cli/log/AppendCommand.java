@@ -228,6 +228,12 @@ public final class AppendCommand extends NodeCommand {
     Fields result =
         NodeTarget.fields(loader.undo(isPath ? name(Path.of(undo)) : undo, reason, dryRun));
     print(result, LoadText.undone(result, dryRun));
+    if (!result.texts("overlapping").isEmpty()) {
+      terminal()
+          .error(
+              "warning: later files may have some of these rows too. To keep those rows, load the files again after the undo: "
+                  + String.join(", ", result.texts("overlapping")));
+    }
     return Exit.OK;
   }
 
