@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -123,6 +124,33 @@ public record MissedEntries(List<Missed> all) {
     while (next.size() > MAX) {
       if (!joinOldest(next, MissedEntries::series, MissedEntries::joined)) {
         joinOldest(next, one -> List.of(one.getErased()), MissedEntries::blurred);
+      }
+    }
+    return new MissedEntries(next);
+  }
+
+  /**
+   * Takes back the single entries that have arrived after all, as after a site's restore. A range
+   * does not name its entries, so its count becomes unknown unless all of them have come.
+   */
+  public MissedEntries without(List<Missed> arrived) {
+    List<Missed> next = new ArrayList<>();
+    for (Missed range : all) {
+      LongSummaryStatistics times =
+          arrived.stream()
+              .filter(
+                  one ->
+                      range.getFrom() <= one.getTo()
+                          && one.getTo() <= range.getTo()
+                          && log(one).equals(log(range)))
+              .mapToLong(Missed::getTo)
+              .summaryStatistics();
+      if (times.getCount() == 0) {
+        next.add(range);
+      } else if (times.getCount() != range.getCount()
+          || times.getMin() != range.getFrom()
+          || times.getMax() != range.getTo()) {
+        next.add(range.toBuilder().clearCount().build());
       }
     }
     return new MissedEntries(next);

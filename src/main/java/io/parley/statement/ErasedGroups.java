@@ -12,10 +12,12 @@ import io.parley.view.index.Cell;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.index.Trace;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -50,6 +52,9 @@ public final class ErasedGroups {
   /** The erasures of keys that are older than the statement, which may not have known them. */
   private final List<ErasureCell> unheardKeys;
 
+  /** At a site, the erasures of other sites, whose entries are among those from headquarters. */
+  private final List<ErasureCell> relayed = new ArrayList<>();
+
   private final ReadHeaders headers;
   private final boolean ownKeys;
   private final long earliest;
@@ -80,6 +85,9 @@ public final class ErasedGroups {
     for (ErasureCell one : later) {
       Provenance.Scope scope = one.scope();
       EntryRef entry = one.entry();
+      if (scope != null && !scope.site().equals(Provenance.HQ)) {
+        relayed.add(one);
+      }
       if (scope == null) {
         untraced |= unread && (entry != null || !ownKeys);
         if (!untraced && entry != null && !traced.contains(entry)) {
@@ -208,10 +216,20 @@ public final class ErasedGroups {
     return untraced
         || untracedSites.contains(group.site())
         || (!untracedPlaces.isEmpty() && untracedPlaces.contains(placeOf(group)))
+        || (Provenance.HQ.equals(group.site())
+            && relayed.stream().anyMatch(one -> mayReach(one, group)))
         || unheardUntil(group) > 0
         || (line.detail() == Line.Detail.FIELDS
             ? count(group) > 0 || (!doubtful.isEmpty() && doubtful.contains(Trace.groupOf(group)))
             : !counts.isEmpty() || !doubtful.isEmpty());
+  }
+
+  private boolean mayReach(ErasureCell erasure, Cell group) {
+    String key = group.key();
+    return (erasure.stream() == null || group.stream().equals(erasure.stream()))
+        && (!ownKeys
+            || Objects.requireNonNull(erasure.scope()).ofEntry()
+            || (key != null && ErasureCell.hashOf(key).equals(erasure.target())));
   }
 
   /** Takes note of a line that still exists. */

@@ -206,7 +206,8 @@ public final class Receiver {
               .setLatest(Math.max(next.getGap().getLatest(), gap)));
     }
     if (source.isSite()) {
-      Shortfalls.stage(batch, source.name(), present, page, dropped);
+      List<Entry> late = kept.stream().filter(one -> !one.first()).map(Arrival::original).toList();
+      Shortfalls.stage(batch, source.name(), present, page, dropped, late);
       if (next.hasGap()) {
         next.getGapBuilder().setCounted(true);
       }

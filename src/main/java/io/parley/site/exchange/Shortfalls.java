@@ -58,13 +58,19 @@ public final class Shortfalls {
    *
    * @param before the site's progress before the page
    * @param dropped what the page has, but this cluster does not store
+   * @param late what this cluster stores, although an earlier page has passed it
    */
   public static void stage(
-      WriteBatch batch, String site, Received before, Page page, List<Missed> dropped) {
+      WriteBatch batch,
+      String site,
+      Received before,
+      Page page,
+      List<Missed> dropped,
+      List<Entry> late) {
     List<Missed> news = new ArrayList<>(dropped);
     news.addAll(page.getMissedList());
     boolean older = before.progress().hasGap() && !before.progress().getGap().getCounted();
-    if (news.isEmpty() && page.getGap() == 0 && !older) {
+    if (news.isEmpty() && late.isEmpty() && page.getGap() == 0 && !older) {
       return;
     }
     Position position = before.position();
@@ -83,6 +89,7 @@ public final class Shortfalls {
         MissedEntries.of(SharedRecords.read(batch, record(site), MissedList.parser()).all());
     MissedEntries next =
         stored
+            .without(late.stream().map(one -> single(one, false)).toList())
             .withGapOf(before.progress())
             .with(
                 news,

@@ -2,6 +2,7 @@ package io.parley.node.product;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.link.Transport;
@@ -288,6 +289,55 @@ class SiteRemainsTest {
     company.sql("ALTER TABLE SALES ADD (" + columns + ")");
     company.rest();
     assertEquals(List.of(), hq.sinks.warnings());
+  }
+
+  @Test
+  void anEntryIsNoLongerLostOnceARestoredShopHasSentIt() throws Exception {
+    open(false);
+    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    Cluster shop = company.shops.get(0);
+    company.offline.add("berlin");
+    sell(berlin, "berlin", 1, "ann", "1001");
+    Cluster.Backup backup = shop.backup();
+    expireAtShop();
+    sell(berlin, "berlin", 2, "ann", "1002");
+    company.rest();
+    assertEquals(1, new Answers(hq).period(day).getJsonObject("account").getInt("lost"));
+
+    shop.restore(backup);
+    company.rest();
+    assertEquals(2, new Answers(hq).search().size());
+    assertEquals(0, new Answers(hq).period(day).getJsonObject("account").getInt("lost"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aShopsClosedTotalsSayThatAnotherShopHasErasedAnExpiredEntry(boolean byKey) throws Exception {
+    open(true);
+    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    Cluster shop = company.shops.get(1);
+    Server paris = shop.first();
+    hq.commit(
+        hq.transfers.sites().putting(shop.token, "{\"down\":{\"streams\":[\"sales.berlin\"]}}"));
+    company.hq.signs = true;
+    company.defineView(paris, 1, null);
+    Entry sale = sell(berlin, "berlin", 1, "ann", null);
+    company.rest();
+    var unused = company.close(paris, day, true);
+    company.rest();
+    paris.change(new StreamPolicy("sales.*", SOON, NONE, true)::write);
+    expire(false);
+    assertEquals(List.of(), new Answers(paris).search(), "expired at the shop");
+    assertFalse(new Answers(paris).totals("by=key").containsKey("includesErased"));
+
+    if (byKey) {
+      berlin.commit(berlin.data.retention().erasingKey("ann", null, "asked", null));
+    } else {
+      erase(berlin, sale);
+    }
+    company.rest();
+    var totals = new Answers(paris).totals("by=key,site");
+    assertTrue(totals.containsKey("includesErased"), totals.toString());
   }
 
   private Entry repeat(Server node, Entry first) {
