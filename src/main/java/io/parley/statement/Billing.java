@@ -2,12 +2,13 @@ package io.parley.statement;
 
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
+import io.parley.statement.IdentityBlock.Kind;
 import io.parley.statement.IdentityBlock.Listed;
-import io.parley.view.Correction;
 import io.parley.view.Fate;
 import io.parley.view.Period;
 import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.PeriodRows;
 import io.parley.view.index.Revision;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Identified;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,7 @@ public final class Billing {
   private final Map<EntryRef, List<IdentityBlock>> identities = new HashMap<>();
   private final Map<EntryRef, Range> ranges = new HashMap<>();
   private @Nullable Period lastPeriod;
-  private Predicate<EntryRef> gone = entry -> false;
+  private @Nullable MissedCredits missed;
 
   /**
    * @param upTo rows beyond it are ignored
@@ -81,9 +81,9 @@ public final class Billing {
     this.source = source;
   }
 
-  /** Tells it which entries have no body any more. */
-  Billing knowing(Predicate<EntryRef> withoutBody) {
-    gone = withoutBody;
+  /** Lets it hold back the corrections of billed entries that these rows no longer have. */
+  Billing knowing(History history, PeriodRows rows) {
+    missed = new MissedCredits(history, rows, this::identities);
     return this;
   }
 
@@ -140,52 +140,27 @@ public final class Billing {
         && row.isVoidedAt(corrections)) {
       return new Verdict(Status.VOIDED, verdict.fixed(), false);
     }
-    return verdict.status() != Status.REJECTED && lacksCredit(row)
+    return row.isUncreditedVoid() || (verdict.status() == Status.COUNTED && isHeldBack(row))
         ? new Verdict(Status.CONFLICT, true, false)
         : verdict;
   }
 
-  /**
-   * Whether a row corrects an entry that may be billed, and that was gone before it could be
-   * credited.
-   */
-  private boolean lacksCredit(ViewRow row) {
-    Revision revision = row.revision();
-    Correction correction = row.correction();
-    // A view that was built again has forgotten what it had matched, but the statement knows.
-    if (revision == null
-        || correction == null
-        || revision.matched()
-        || readerOf(row)
-            .filter(one -> !one.summary().account().total().mayHave(Fate.CONFLICT))
-            .isPresent()) {
+  /** Whether a row is a replacement that must not be billed on top of what it replaces. */
+  private boolean isHeldBack(ViewRow row) {
+    if (missed == null || row.correction() == null) {
       return false;
     }
-    EntryRef original = correction.original();
-    for (Statement one : lacking) {
-      boolean listed =
-          IdentityBlock.find(identities(one), revision.event()).stream()
-              .map(Listed::sighting)
-              .anyMatch(its -> its == null || correction.covers(its));
-      boolean billed =
-          listed
-              || (original != null
-                  && original.isCoveredBy(one.summary().cursor())
-                  && gone.test(original));
-      if (billed && (correction.first() || (listed && !mayBeCredited(one, row)))) {
-        return true;
-      }
-    }
-    return false;
+    Statement reader = readerOf(row).orElse(null);
+    return reader == null
+        ? owing(row).isPresent()
+        : reader.summary().account().total().mayHave(Fate.CONFLICT)
+            && IdentityBlock.sightings(identities(reader), Kind.REPLACEMENTS, row.event())
+                .noneMatch(Listed.sightingOf(row)::equals);
   }
 
-  /** Whether a supplement to a statement has credited anything before a row was read. */
-  private boolean mayBeCredited(Statement billed, ViewRow row) {
-    long read = readerOf(row).map(one -> one.stamp().timestamp()).orElse(Long.MAX_VALUE);
-    return chain.of(billed.period()).stream()
-        .filter(one -> one.summary().figures().credited() > 0)
-        .mapToLong(one -> one.stamp().timestamp())
-        .anyMatch(time -> billed.stamp().timestamp() < time && time < read);
+  /** See {@link MissedCredits#periodOf}. */
+  Optional<Period> owing(ViewRow correction) {
+    return missed == null ? Optional.empty() : missed.periodOf(correction);
   }
 
   /** As {@link #judge}, but as if there were no corrections. */
@@ -219,6 +194,9 @@ public final class Billing {
           others.add(row.sighting());
         }
       }
+      if (statement.heading().rules() >= Heading.CORRECTION_RULES) {
+        elsewhere &= !others.addAll(voidedRivals(statement, row, present));
+      }
     }
     boolean beaten = identified.status(others) != Status.COUNTED;
     present.stream()
@@ -227,10 +205,25 @@ public final class Billing {
     Status status = identified.status(others);
     boolean read = isRead(row);
     if (status == Status.COUNTED) {
-      // The statement has left it out for a rival that is gone now.
-      status = read && alone == Status.COUNTED ? Status.CONFLICT : alone;
+      // A statement has left it out for a rival that is gone now, or that rival was corrected.
+      status =
+          (read || outlivesCorrectedRival(row, copies)) && alone == Status.COUNTED
+              ? Status.CONFLICT
+              : alone;
     }
     return new Verdict(status, read || beaten, beaten && elsewhere && status == Status.DUPLICATE);
+  }
+
+  private static boolean outlivesCorrectedRival(ViewRow row, List<ViewRow> copies) {
+    return Revision.isRival(row) && copies.stream().allMatch(one -> one.voidedBy().isEmpty());
+  }
+
+  /** A voided entry that is gone still stands for its event, as a billed one does. */
+  private List<Sighting> voidedRivals(Statement statement, ViewRow row, List<ViewRow> present) {
+    return IdentityBlock.sightings(identities(statement), Kind.VOIDED, row.event())
+        .filter(voided -> present.stream().noneMatch(one -> voided.isSameAppend(one.sighting())))
+        .filter(voided -> voided.appended() < row.sighting().appended() || !isRead(row))
+        .toList();
   }
 
   private boolean isCovered(ViewRow row) {

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /**
  * A view's statements, and what it takes to compare rows with them.
  *
- * @param lacking the statements that may have billed entries which are gone
+ * @param lacking the statements that may have billed or voided entries which are gone
  */
 public record History(ViewDefinition view, Chain chain, List<Statement> lacking, Source source) {
   /** Port: reads the entries of statements. */
@@ -45,7 +45,7 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
   /**
    * Can judge only these rows and their copies, so that memory does not grow with the statements.
    */
-  public Billing billing(Chunks rows, VersionVector upTo) {
+  public Billing billing(PeriodRows all, Chunks rows, VersionVector upTo) {
     AtomicReference<IdentitySet> known = new AtomicReference<>();
     return new Billing(
             view,
@@ -58,7 +58,7 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
               }
               return source.identitiesAmong(statement, Objects.requireNonNull(known.get()));
             })
-        .knowing(source::isGoneUnlisted);
+        .knowing(this, all);
   }
 
   private IdentitySet identitiesOf(Chunks rows) {
@@ -115,7 +115,7 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
       Consumer<ViewRow> action) {
     Chunks chunks =
         each -> all.forEach(chunk -> each.accept(chunk.stream().filter(wanted).toList()));
-    Billing billing = billing(chunks, statement.summary().cursor());
+    Billing billing = billing(rows, chunks, statement.summary().cursor());
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> copies = rows.copies(chunk);
@@ -157,7 +157,7 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
       return;
     }
     Chunks chunks = each -> rows.forEachRevised(period, each);
-    Billing billing = billing(chunks, upTo);
+    Billing billing = billing(rows, chunks, upTo);
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> copies = rows.copies(chunk);

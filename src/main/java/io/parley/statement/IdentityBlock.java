@@ -1,5 +1,6 @@
 package io.parley.statement;
 
+import io.parley.view.Correction;
 import io.parley.view.Sighting;
 import io.parley.view.index.ViewRow;
 import io.parley.view.rows.Key;
@@ -12,7 +13,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,17 +27,40 @@ public final class IdentityBlock {
   /** The most identities in a block. */
   public static final int SIZE = 8192;
 
+  /** Which entries a block lists. The names are stored. */
+  public enum Kind {
+    /** The billed entries that have an identity. */
+    BILLED,
+    /** The billed replacements. */
+    REPLACEMENTS,
+    /** The originals that the statement credits, or leaves out as voided. */
+    VOIDED,
+    /** The replacements that the statement credits, or leaves out as voided. */
+    VOIDED_REPLACEMENTS
+  }
+
   /**
-   * One billed entry.
+   * One entry.
    *
    * @param sighting null in a statement of an earlier release
    */
   public record Listed(long hash, @Nullable Sighting sighting) {
-    /** For a row with an identity. */
+    /** Lists a row under its event. */
     public static Listed of(ViewRow row) {
-      return new Listed(IdentitySet.hash(Objects.requireNonNull(row.identity())), row.sighting());
+      return new Listed(IdentitySet.hash(row.event()), sightingOf(row));
+    }
+
+    /** A replacement has its original's sighting, with its own timestamp as the event. */
+    static Sighting sightingOf(ViewRow row) {
+      Correction of = row.correction();
+      if (of != null) {
+        return new Sighting(row.stamp().timestamp(), of.content(), of.node(), of.appended());
+      }
+      return row.identified() == null ? new Sighting(0, 0, 0, 0) : row.sighting();
     }
   }
+
+  private final Kind kind;
 
   /** Ascending. An id that was reused occurs once for each event. */
   private final long[] hashes;
@@ -44,22 +68,28 @@ public final class IdentityBlock {
   /** In the order of the hashes; empty in a statement of an earlier release. */
   private final byte[] sightings;
 
-  private IdentityBlock(long[] hashes, byte[] sightings) {
+  private IdentityBlock(Kind kind, long[] hashes, byte[] sightings) {
     if (sightings.length > 0 && sightings.length != hashes.length * Sighting.BYTES) {
       throw new IllegalArgumentException(
           "a list of identities has more or fewer events than hashes");
     }
+    this.kind = kind;
     this.hashes = hashes;
     this.sightings = sightings;
   }
 
   public static IdentityBlock of(List<Listed> entries) {
+    return of(Kind.BILLED, entries);
+  }
+
+  public static IdentityBlock of(Kind kind, List<Listed> entries) {
     List<Listed> sorted = entries.stream().sorted(Comparator.comparingLong(Listed::hash)).toList();
     ByteBuffer out = ByteBuffer.allocate(sorted.size() * Sighting.BYTES);
     sorted.stream()
         .flatMap(one -> Stream.ofNullable(one.sighting()))
         .forEach(one -> one.write(out));
     return new IdentityBlock(
+        kind,
         sorted.stream().mapToLong(Listed::hash).toArray(),
         Arrays.copyOf(out.array(), out.position()));
   }
@@ -75,7 +105,10 @@ public final class IdentityBlock {
         throw new IllegalArgumentException("a list of identities is not sorted");
       }
     }
-    return new IdentityBlock(hashes, Base64.getDecoder().decode(json.getString("events", "")));
+    return new IdentityBlock(
+        Kind.valueOf(json.getString("of", "billed").toUpperCase(Locale.ROOT)),
+        hashes,
+        Base64.getDecoder().decode(json.getString("events", "")));
   }
 
   public JsonObjectBuilder json(String statement) {
@@ -84,9 +117,16 @@ public final class IdentityBlock {
     JsonObjectBuilder json =
         Records.of(Records.IDENTITIES, statement)
             .add("hashes", Base64.getEncoder().encodeToString(bytes.array()));
+    if (kind != Kind.BILLED) {
+      json.add("of", kind.name().toLowerCase(Locale.ROOT));
+    }
     return sightings.length == 0
         ? json
         : json.add("events", Base64.getEncoder().encodeToString(sightings));
+  }
+
+  public Kind kind() {
+    return kind;
   }
 
   /** Not a copy; do not change it. */
@@ -94,12 +134,16 @@ public final class IdentityBlock {
     return hashes;
   }
 
-  /** What some blocks list of an identity. */
+  /** What some blocks list as billed of an identity. */
   public static List<Listed> find(List<IdentityBlock> blocks, Key identity) {
+    return find(blocks, Kind.BILLED, identity);
+  }
+
+  private static List<Listed> find(List<IdentityBlock> blocks, Kind kind, Key identity) {
     long hash = IdentitySet.hash(identity);
     List<Listed> found = new ArrayList<>(0);
     for (IdentityBlock block : blocks) {
-      int at = Arrays.binarySearch(block.hashes, hash);
+      int at = block.kind == kind ? Arrays.binarySearch(block.hashes, hash) : -1;
       while (at > 0 && block.hashes[at - 1] == hash) {
         at--;
       }
@@ -110,8 +154,13 @@ public final class IdentityBlock {
     return found;
   }
 
+  static Stream<Sighting> sightings(List<IdentityBlock> blocks, Kind kind, Key event) {
+    return find(blocks, kind, event).stream().flatMap(one -> Stream.ofNullable(one.sighting()));
+  }
+
   IdentityBlock filter(LongPredicate wanted) {
     return of(
+        kind,
         IntStream.range(0, hashes.length)
             .filter(at -> wanted.test(hashes[at]))
             .mapToObj(this::get)

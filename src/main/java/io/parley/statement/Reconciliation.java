@@ -6,6 +6,7 @@ import io.parley.replica.EntryRef;
 import io.parley.view.Period;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.PeriodState;
+import io.parley.view.index.Revision;
 import io.parley.view.index.Ruling;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Status;
@@ -87,6 +88,10 @@ public final class Reconciliation {
         compared = VersionVector.EMPTY;
       }
     }
+    if (statement.summary().figures().credited() > 0 && rows.hasConflicts()) {
+      // A correction may have been held back while its credit was provisional.
+      compared = VersionVector.EMPTY;
+    }
     rows.forEachTrace(
         period,
         chunk ->
@@ -118,7 +123,7 @@ public final class Reconciliation {
    * @return how many of the entries that it has billed are among them
    */
   private long pin(History.Chunks chunks, @Nullable Statement settling) {
-    Billing billing = history.billing(chunks, upTo);
+    Billing billing = history.billing(rows, chunks, upTo);
     Map<EntryRef, ViewRow> pins = new LinkedHashMap<>();
     long[] billed = {0};
     chunks.forEach(
@@ -127,6 +132,12 @@ public final class Reconciliation {
           for (ViewRow row : chunk) {
             List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
             boolean its = settling != null && billing.isReadBy(settling, row);
+            if (row.correction() != null && row.ref().isCoveredBy(upTo)) {
+              ViewRow ruled = ruleOnCorrection(billing, row);
+              if (ruled.status() != row.status()) {
+                pins.put(row.ref(), ruled);
+              }
+            }
             // A row without copies was compared when its own statement was settled.
             if (!row.copied() && !its && billing.isRead(row)) {
               continue;
@@ -144,6 +155,18 @@ public final class Reconciliation {
         });
     flush(pins);
     return billed[0];
+  }
+
+  /** A correction is a conflict if an entry that it takes back cannot be credited. */
+  private ViewRow ruleOnCorrection(Billing billing, ViewRow row) {
+    if (row.status() == Status.VOIDED) {
+      return row;
+    }
+    if (row.hasEvent()) {
+      return isListed(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;
+    }
+    return row.withoutEvent(
+        billing.owing(row).filter(any -> Revision.isLast(row, rows.versionsOf(row))).orElse(null));
   }
 
   private void collect(

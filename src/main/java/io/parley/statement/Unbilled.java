@@ -25,6 +25,9 @@ public final class Unbilled {
   public interface Observer {
     /** The rules are the earliest by which the row counts; see {@link Heading#rules}. */
     void accept(ViewRow row, int rules);
+
+    /** Gets each row that the statement is the first to see voided. */
+    default void voided(ViewRow row) {}
   }
 
   /**
@@ -56,7 +59,7 @@ public final class Unbilled {
     this.base = history.chain().cursor(period);
     this.upTo = upTo;
     this.chunks = History.after(rows, period, base);
-    this.billing = history.billing(chunks, upTo);
+    this.billing = history.billing(rows, chunks, upTo);
   }
 
   /** Gives an observer the rows that count, and accounts for all others. */
@@ -77,6 +80,7 @@ public final class Unbilled {
         upTo,
         (row, before) -> {
           if (before != Status.DUPLICATE) {
+            observer.voided(row);
             Fate was = before == Status.COUNTED ? Fate.BILLED : before.fate();
             account.add(row.site(), Fates.of(was, -1).plus(Fates.of(Fate.VOIDED, 1)));
           }
@@ -134,6 +138,9 @@ public final class Unbilled {
           if (verdict.status() != Status.CORRECTION) {
             account.add(row.site(), Fates.of(verdict.status().fate(), 1));
           }
+          if (verdict.status() == Status.VOIDED) {
+            observer.voided(row);
+          }
           repeats += verdict.elsewhere() ? 1 : 0;
           if (verdict.status() == Status.COUNTED) {
             requireSameCopies(row, copies);
@@ -179,9 +186,17 @@ public final class Unbilled {
     Tally tally = new Tally(view, after, maxKeys);
     Found found =
         forEach(
-            (row, rules) -> {
-              observer.accept(row, rules);
-              tally.add(row);
+            new Observer() {
+              @Override
+              public void accept(ViewRow row, int rules) {
+                observer.accept(row, rules);
+                tally.add(row);
+              }
+
+              @Override
+              public void voided(ViewRow row) {
+                observer.voided(row);
+              }
             },
             tally::credit);
     if (earlier.isEmpty()
@@ -189,7 +204,7 @@ public final class Unbilled {
       return new Pass(tally, tally.lines(key -> 0), found);
     }
     long[] present = {0};
-    Billing voided = history.billing(action -> rows.forEachRevised(period, action), upTo);
+    Billing voided = history.billing(rows, action -> rows.forEachRevised(period, action), upTo);
     rows.forEach(
         period,
         null,

@@ -9,6 +9,7 @@ import io.parley.view.EventTime;
 import io.parley.view.Measure;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Revision;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
@@ -115,6 +116,9 @@ public final class ViewJson {
 
   /** Why a listed row is not counted. */
   static String reason(ViewRow row) {
+    if (row.status() == ViewRow.Status.CONFLICT && row.correction() != null) {
+      return Revision.NO_CREDIT;
+    }
     String rejection = row.reading().rejection();
     return row.status() == ViewRow.Status.CONFLICT || rejection == null ? CONFLICT : rejection;
   }

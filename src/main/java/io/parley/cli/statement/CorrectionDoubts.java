@@ -8,7 +8,6 @@ import io.parley.view.Fate;
 import io.parley.view.Fates;
 import io.parley.view.index.Revision;
 import io.parley.view.index.ViewRow;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,14 +43,13 @@ final class CorrectionDoubts {
     return mayHave(Fate.VOIDED) && coverage.hasUnseenAfter(row, rows);
   }
 
-  /** Whether it may have left out a replacement because it could not credit the original. */
+  /** Whether it may have left out a replacement because it could not credit an earlier version. */
   boolean mayLackCredit(ViewRow row, Copies copies, LoggedRows rows) {
     Correction correction = row.correction();
     return correction != null
-        && !Objects.requireNonNull(row.revision()).matched()
         && summary.previous() != null
         && mayHave(Fate.CONFLICT)
-        && mayLackOriginal(copies, rows);
+        && (!copies.gone().isEmpty() || coverage.unseen(rows) > 0);
   }
 
   /** Whether it lists a voided row that may have arrived after its corrections had expired. */

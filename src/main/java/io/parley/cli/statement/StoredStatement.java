@@ -76,7 +76,11 @@ final class StoredStatement {
       return false;
     }
     if (Records.is(json, Records.IDENTITIES, summary.id())) {
-      identities.add(IdentityBlock.parse(json));
+      IdentityBlock block = IdentityBlock.parse(json);
+      // What corrections have done is recomputed from the log.
+      if (block.kind() == IdentityBlock.Kind.BILLED) {
+        identities.add(block);
+      }
       return true;
     }
     if (!Records.is(json, Records.LINE, summary.id())) {

@@ -10,6 +10,7 @@ import io.parley.statement.Account;
 import io.parley.statement.Chain;
 import io.parley.statement.Heading;
 import io.parley.statement.IdentityBlock;
+import io.parley.statement.IdentityBlock.Kind;
 import io.parley.statement.Line;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
@@ -17,19 +18,22 @@ import io.parley.statement.Unbilled;
 import io.parley.view.Fate;
 import io.parley.view.Measure;
 import io.parley.view.Period;
+import io.parley.view.index.PeriodRows;
 import io.parley.view.index.Sums;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the next statement of a period. A crash leaves entries that count for nothing. */
-final class Closing {
+final class Closing implements Unbilled.Observer {
   /**
    * Who wants a statement.
    *
@@ -43,7 +47,7 @@ final class Closing {
   private final Order order;
   private final List<Statement> earlier;
   private final Forgotten forgotten;
-  private final List<IdentityBlock.Listed> identities = new ArrayList<>();
+  private final Map<Kind, List<IdentityBlock.Listed>> identities = new EnumMap<>(Kind.class);
   private int rules = Heading.FIRST_RULES;
   private @Nullable StatementWriter output;
   private long earliest = Long.MAX_VALUE;
@@ -82,19 +86,23 @@ final class Closing {
       ReplicaState state, ViewReader rows, List<String> missing, BooleanSupplier unchanged) {
     Period period = order.period();
     VersionVector erasers = erasers(state);
+    if (new PeriodRows(rows).hasCorrections()) {
+      // Only then is a void that gets no credit among the period's rows.
+      ledger.follow(rows, chain, true);
+    }
     if (rows.hasRevisedRows(period)) {
       rules = Heading.CORRECTION_RULES;
     } else if (rows.hasLenientRows(period)) {
       rules = Heading.LENIENT_RULES;
     }
     Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
-    Unbilled.Pass pass = unbilled.tally(null, Integer.MAX_VALUE, this::note);
+    Unbilled.Pass pass = unbilled.tally(null, Integer.MAX_VALUE, this);
     if (abandoned) {
       abandoned = false;
       output = null;
       identities.clear();
       earliest = Long.MAX_VALUE;
-      pass = unbilled.tally(null, Integer.MAX_VALUE, this::note);
+      pass = unbilled.tally(null, Integer.MAX_VALUE, this);
     }
     Unbilled.Found found = pass.found();
     Account account =
@@ -147,7 +155,8 @@ final class Closing {
     return Optional.of(summary.id());
   }
 
-  private void note(ViewRow row, int needed) {
+  @Override
+  public void accept(ViewRow row, int needed) {
     if (earlier.isEmpty() && forgotten.mayHold(row)) {
       throw new MergeConflictException(
           "view \"%s\": statements that may hold entries of %s have expired, so closing could bill"
@@ -157,19 +166,32 @@ final class Closing {
     abandoned |= needed > rules && output != null;
     rules = Math.max(rules, needed);
     earliest = Math.min(earliest, row.stamp().timestamp());
-    if (row.identity() != null && !abandoned) {
-      identities.add(IdentityBlock.Listed.of(row));
-      if (identities.size() == IdentityBlock.SIZE) {
+    if (row.identity() != null) {
+      list(Kind.BILLED, row);
+    } else if (row.correction() != null) {
+      list(Kind.REPLACEMENTS, row);
+    }
+  }
+
+  @Override
+  public void voided(ViewRow row) {
+    list(row.correction() == null ? Kind.VOIDED : Kind.VOIDED_REPLACEMENTS, row);
+  }
+
+  private void list(Kind kind, ViewRow row) {
+    if (!abandoned) {
+      List<IdentityBlock.Listed> block =
+          identities.computeIfAbsent(kind, first -> new ArrayList<>());
+      block.add(IdentityBlock.Listed.of(row));
+      if (block.size() == IdentityBlock.SIZE) {
         writeIdentities();
       }
     }
   }
 
   private void writeIdentities() {
-    if (!identities.isEmpty()) {
-      output().add(IdentityBlock.of(identities));
-      identities.clear();
-    }
+    identities.forEach((kind, block) -> output().add(IdentityBlock.of(kind, block)));
+    identities.clear();
   }
 
   /** Returns their number. */

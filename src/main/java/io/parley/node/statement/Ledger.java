@@ -153,8 +153,9 @@ final class Ledger {
         chain.all().stream()
             .filter(
                 one ->
-                    one.summary().figures().entries() > 0
-                        && one.summary().figures().earliest() <= gone)
+                    (one.summary().figures().entries() > 0
+                            && one.summary().figures().earliest() <= gone)
+                        || (gone > 0 && one.summary().account().total().count(Fate.VOIDED) > 0))
             .toList();
     return new History(definition(), chain, lacking, reader);
   }

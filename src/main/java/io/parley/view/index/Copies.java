@@ -82,8 +82,11 @@ final class Copies {
     for (Copy copy : copies) {
       Identified identified = Objects.requireNonNull(copy.row.identified());
       Status pinned = copy.pinned;
-      copy.row =
-          copy.row.with(pinned == null ? identified.status(earlier) : pinned, copies.size() > 1);
+      Status status = identified.status(earlier);
+      if (status == Status.COUNTED && Revision.isRival(copy.row)) {
+        status = Status.CONFLICT;
+      }
+      copy.row = copy.row.with(pinned == null ? status : pinned, copies.size() > 1);
       earlier.add(identified.sighting());
     }
   }

@@ -15,7 +15,7 @@ final class Keys {
    * Views that were built with another format are built again. Raise it when the encoding changes,
    * or what is read from an entry.
    */
-  static final int FORMAT = 8;
+  static final int FORMAT = 9;
 
   static final int LONG_HASH = 16;
   private static final int SHORT_HASH = 8;

@@ -2,6 +2,7 @@ package io.parley.view.index;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.view.Fate;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -174,6 +176,41 @@ public final class PeriodRows {
   public boolean hasRivals() {
     return build.counts.values().stream()
         .anyMatch(one -> one.duplicates() + one.conflicts() + one.voided() > 0);
+  }
+
+  public boolean hasConflicts() {
+    return build.counts(stream -> true).conflicts() > 0;
+  }
+
+  public boolean hasCorrections() {
+    return build.hasCorrections;
+  }
+
+  /** The rows with the {@link ViewRow#event} of a correction, which is among them. */
+  public List<ViewRow> versionsOf(ViewRow correction) {
+    long[] hash = {Keys.bits(correction.event())};
+    List<ViewRow> found = new ArrayList<>();
+    read(snapshot -> found.addAll(Documents.rows(snapshot.withIdentities(hash))));
+    found.removeIf(row -> !row.event().equals(correction.event()));
+    return found;
+  }
+
+  /** The period of an entry that was gone before a final statement had read it. */
+  public Optional<Period> periodOfTrace(EntryRef entry) {
+    Key row = Keys.row(entry.origin(), entry.version());
+    return spans().stream()
+        .filter(span -> span.origin().equals(entry.origin()) && !span.gone().equals(Fates.NONE))
+        .map(Span::period)
+        .distinct()
+        .filter(
+            start ->
+                !build
+                    .index
+                    .read(
+                        scanned, snapshot -> snapshot.named(List.of(Keys.traces(start).plus(row))))
+                    .isEmpty())
+        .findFirst()
+        .map(build.view::periodAt);
   }
 
   /** Of all periods, the earliest first. */

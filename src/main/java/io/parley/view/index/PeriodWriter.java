@@ -70,6 +70,14 @@ final class PeriodWriter {
     }
   }
 
+  /** If a row leaves while it waits for its credit, its corrections must be judged again. */
+  void leaving(ViewRow row) {
+    if (view.period() != null && row.status() == ViewRow.Status.VOIDED && mayBeInTotals(row)) {
+      PeriodState state = build.state;
+      build.state = state.following(state.statement(), state.serial(), VersionVector.EMPTY);
+    }
+  }
+
   void erased(ViewRow row, ErasureCell erasure) {
     gone(row, Fate.ERASED);
     // The erasure of a line's key hides the line without any trace.

@@ -5,6 +5,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.Stamp;
 import io.parley.retention.internal.Originals;
 import io.parley.view.Correction;
+import io.parley.view.Sighting;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +28,17 @@ import org.jspecify.annotations.Nullable;
  * @param event is the same for the rows of an event and of its corrections. It is the {@link
  *     ViewRow#identity} of an event that has one
  * @param correction null unless the row is that of a correction
- * @param matched whether the view has had a row of that correction's event
  * @param voidedBy the first correction of each origin that takes the row's place. It stays when
  *     that is gone
+ * @param corrected the {@link Sighting#event}s of the rows that a correction has voided, which stay
+ *     when those are gone. A later rival of such a row has them too
  */
 public record Revision(
-    Key event, @Nullable Correction correction, boolean matched, List<Stamp> voidedBy) {
+    Key event, @Nullable Correction correction, List<Stamp> voidedBy, Set<Long> corrected) {
+  /** Why the row of a correction is a conflict. */
+  public static final String NO_CREDIT =
+      "it corrects an entry that a statement may have billed, and that was gone before it could be credited";
+
   private static final Comparator<Stamp> LOG_ORDER =
       Comparator.comparingLong(Stamp::timestamp).thenComparing(Stamp::origin);
 
@@ -48,7 +55,7 @@ public record Revision(
       return null;
     }
     Hash subject = correction == null ? Originals.subject(entry) : correction.subject();
-    return new Revision(eventOf(subject, entry.stream()), correction, false, List.of());
+    return new Revision(eventOf(subject, entry.stream()), correction, List.of(), Set.of());
   }
 
   /**
@@ -72,30 +79,56 @@ public record Revision(
           BitSet voided = (BitSet) events.clone();
           covered.forEach(
               (other, its) ->
-                  voided.set(other, follows(own, rows.get(other), events.intersects(its))));
+                  voided.set(
+                      other,
+                      rows.get(other).status() != ViewRow.Status.CORRECTION
+                          && follows(own, rows.get(other), events.intersects(its))));
           voided.stream()
               .forEach(
                   one ->
                       result.set(
                           one, change(result.get(one), revision -> revision.voided(own.stamp()))));
-          if (!events.isEmpty()) {
-            result.set(
-                index,
-                change(
-                    result.get(index),
-                    revision ->
-                        new Revision(
-                            revision.event, revision.correction, true, revision.voidedBy)));
-          }
+          markRivals(result, index, events);
         });
     return result;
+  }
+
+  /** A correction's header lacks its event's time, so its row keeps what tells a rival. */
+  private static void markRivals(List<ViewRow> rows, int correction, BitSet covered) {
+    ViewRow own = rows.get(correction);
+    Set<Long> events = new HashSet<>(Objects.requireNonNull(own.revision()).corrected);
+    covered.stream()
+        .mapToObj(rows::get)
+        .filter(row -> row.identified() != null && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0)
+        .forEach(row -> events.add(row.sighting().event()));
+    for (int i = 0; i < rows.size(); i++) {
+      ViewRow row = rows.get(i);
+      if (i == correction
+          || (!covered.get(i)
+              && row.identified() != null
+              && events.contains(row.sighting().event()))) {
+        rows.set(
+            i, change(row, its -> new Revision(its.event, its.correction, its.voidedBy, events)));
+      }
+    }
+  }
+
+  /** Whether a row with an identity has other content for an event that is corrected. */
+  public static boolean isRival(ViewRow row) {
+    Revision revision = row.revision();
+    return revision != null && !revision.corrected.isEmpty();
+  }
+
+  /** Whether none of these rows is a later correction of the same event as a correction's. */
+  public static boolean isLast(ViewRow correction, List<ViewRow> rows) {
+    return rows.stream()
+        .noneMatch(one -> one.correction() != null && follows(one, correction, false));
   }
 
   private static boolean follows(ViewRow later, ViewRow earlier, boolean shareRows) {
     Correction one = Objects.requireNonNull(later.correction());
     Correction other = Objects.requireNonNull(earlier.correction());
-    return earlier.status() != ViewRow.Status.CORRECTION
-        && LOG_ORDER.compare(earlier.stamp(), later.stamp()) < 0
+    return LOG_ORDER.compare(earlier.stamp(), later.stamp()) < 0
         && (shareRows || one.isOfEventOf(other) || other.isOfEventOf(one));
   }
 
@@ -127,7 +160,8 @@ public record Revision(
   private static ViewRow change(ViewRow row, UnaryOperator<Revision> change) {
     Revision before = row.revision();
     return row.revised(
-        change.apply(before == null ? new Revision(row.event(), null, false, List.of()) : before));
+        change.apply(
+            before == null ? new Revision(row.event(), null, List.of(), Set.of()) : before));
   }
 
   private Revision voided(Stamp by) {
@@ -139,22 +173,22 @@ public record Revision(
     return new Revision(
         event,
         correction,
-        matched,
-        Stream.concat(others, Stream.of(by)).sorted(LOG_ORDER).toList());
+        Stream.concat(others, Stream.of(by)).sorted(LOG_ORDER).toList(),
+        corrected);
   }
 
   void write(Bytes.Writer out) {
     out.bytes(event.bytes())
         .bytes(correction == null ? null : correction.encode())
-        .natural(matched ? 1 : 0)
         .natural(voidedBy.size());
     voidedBy.forEach(one -> out.origin(one.origin()).natural(one.version()).fixed(one.timestamp()));
+    out.natural(corrected.size());
+    corrected.forEach(out::fixed);
   }
 
   static Revision read(Bytes.Reader in) {
     Key event = in.key();
     byte[] correction = in.bytes();
-    boolean matched = in.count() == 1;
     List<Stamp> voidedBy = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       voidedBy.add(new Stamp(in.origin(), in.natural(), in.fixed()));
@@ -162,7 +196,7 @@ public record Revision(
     return new Revision(
         event,
         correction == null ? null : Correction.decode(correction),
-        matched,
-        List.copyOf(voidedBy));
+        List.copyOf(voidedBy),
+        Stream.generate(in::fixed).limit(in.count()).collect(Collectors.toSet()));
   }
 }

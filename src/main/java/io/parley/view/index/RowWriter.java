@@ -17,6 +17,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,6 @@ final class RowWriter {
     }
     load(added);
     added.forEach(row -> take(Copy.added(row)));
-    identities.values().forEach(Copies::decide);
     for (Map<Stamp, Copy> event : events.values()) {
       if (event.size() > 1) {
         Iterator<ViewRow> revised =
@@ -72,6 +72,7 @@ final class RowWriter {
         event.values().forEach(copy -> copy.row = revised.next());
       }
     }
+    identities.values().forEach(Copies::decide);
   }
 
   /** Reads the corrected rows that have no identity by which they could be found. */
@@ -107,7 +108,7 @@ final class RowWriter {
     // A row without copies needs no lookup.
     load(removed.stream().map(PendingRemovals.Removal::row).filter(ViewRow::copied).toList());
     for (PendingRemovals.Removal removal : removed) {
-      if (removal.erasure() != null && removal.row().status() == Status.CORRECTION) {
+      if (removal.erasure() != null && !removal.row().hasEvent()) {
         continue;
       }
       Optional<Copies> copies = copiesOf(removal.row()).filter(all -> removal.row().copied());
@@ -123,6 +124,7 @@ final class RowWriter {
       if (erasure == null && row.status() == Status.CORRECTION) {
         continue;
       }
+      periods.leaving(row);
       if (erasure == null) {
         boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
         periods.gone(row, repeated ? Fate.REPEATED : expired(row, unguarded));
@@ -131,7 +133,7 @@ final class RowWriter {
         if (row.correction() != null) {
           // Copies of its event may still arrive, and must stay voided.
           copy.removed = false;
-          copy.row = row.withoutEvent();
+          copy.row = row.withoutEvent(null);
         }
       }
     }
@@ -157,12 +159,30 @@ final class RowWriter {
   /** See {@link Ruling.Pin}. A row may have been removed meanwhile. */
   void pin(List<ViewRow> rows) {
     load(rows);
+    pinCorrections(rows);
     for (ViewRow row : rows) {
       copiesOf(row)
           .flatMap(copies -> copies.find(row.stamp()))
           .ifPresent(copy -> copy.pinned = row.status());
     }
     identities.values().forEach(Copies::decide);
+  }
+
+  /** A correction has no copies that could change its status again. */
+  private void pinCorrections(List<ViewRow> rows) {
+    Map<Key, ViewRow> ruled = new HashMap<>();
+    rows.stream()
+        .filter(row -> row.correction() != null)
+        .forEach(row -> ruled.put(Keys.row(row.stamp()), row));
+    List<Key> names = List.copyOf(ruled.keySet());
+    for (ViewRow stored : Documents.rows(build.index.read(snapshot -> snapshot.named(names)))) {
+      ViewRow row = Objects.requireNonNull(ruled.get(Keys.row(stored.stamp())));
+      // It may have been erased or voided since it was judged.
+      if (row.hasEvent() == stored.hasEvent()
+          && Objects.equals(row.revision(), stored.revision())) {
+        alone(stored).row = row;
+      }
+    }
   }
 
   private Optional<Copies> copiesOf(ViewRow row) {
@@ -218,7 +238,7 @@ final class RowWriter {
 
   private @Nullable String wordsOf(Copy copy) {
     if (copy.stored != null) {
-      return build.view.isSearchable() && copy.row.status() != Status.CORRECTION
+      return build.view.isSearchable() && copy.row.hasEvent()
           ? build.index.words(Keys.row(copy.row.stamp()))
           : null;
     }

@@ -15,6 +15,7 @@ import io.parley.view.Correction;
 import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
 import io.parley.view.Fate;
+import io.parley.view.Period;
 import io.parley.view.Reading;
 import io.parley.view.Sighting;
 import io.parley.view.ViewDefinition;
@@ -172,30 +173,31 @@ public record ViewRow(
         null,
         Status.CORRECTION,
         false,
-        unread(entry.stamp()),
+        unread(entry.timestamp(), null),
         Revision.of(entry));
   }
 
-  /** What stays of the row of a correction that is erased. */
-  ViewRow withoutEvent() {
+  /**
+   * The row of a correction as a void. It is a conflict of the period that owes a credit, if any.
+   */
+  public ViewRow withoutEvent(@Nullable Period owing) {
+    Status next = owing == null ? Status.CORRECTION : Status.CONFLICT;
+    Reading none =
+        owing == null ? unread(stamp.timestamp(), null) : unread(owing.start(), Revision.NO_CREDIT);
     return new ViewRow(
-        stamp,
-        sequence,
-        stream,
-        site,
-        digest,
-        null,
-        null,
-        null,
-        Status.CORRECTION,
-        false,
-        unread(stamp),
-        revision);
+        stamp, sequence, stream, site, digest, null, null, null, next, false, none, revision);
   }
 
-  private static Reading unread(Stamp stamp) {
-    return new Reading(
-        Math.min(EventTime.MAX - 1, stamp.timestamp()), null, List.of(), List.of(), null);
+  public boolean isUncreditedVoid() {
+    return Revision.NO_CREDIT.equals(reading.rejection());
+  }
+
+  public boolean hasEvent() {
+    return status != Status.CORRECTION && !isUncreditedVoid();
+  }
+
+  private static Reading unread(long time, @Nullable String reason) {
+    return new Reading(Math.min(EventTime.MAX - 1, time), null, List.of(), List.of(), reason);
   }
 
   /**

@@ -54,8 +54,9 @@ record AccountCheck(
     List<Copy> inLog = select(copies, present::contains);
     List<Copy> gone = select(copies, one -> !present.contains(one));
     List<Copy> live = select(copies, one -> one.state == State.LIVE);
+    long voids = atMost(corrections.doubtfulVoids());
     // An entry that has never left its site may be counted too.
-    require(period, "received", stored(certain), atMost(copies), copies);
+    require(period, "received", stored(certain), atMost(copies) + voids, copies);
     require(period, "billed", inStatements, inStatements, copies);
     require(period, "unbilled", 0, sales(inLog), copies);
     require(
@@ -79,7 +80,7 @@ record AccountCheck(
         period,
         "conflicts",
         0,
-        stored(select(copies, one -> hasRival(one) || corrections.mayLackCredit(one))),
+        stored(select(copies, one -> hasRival(one) || corrections.mayLackCredit(one))) + voids,
         copies);
     // Of a correction that is stored twice, the later entry takes the place of the earlier.
     require(
@@ -87,7 +88,9 @@ record AccountCheck(
         "voided",
         select(inLog, one -> model.isVoided(one) && model.eventOf(one).size() == 1).size(),
         stored(
-            select(copies, one -> model.isVoided(one) || (one.corrects != null && one.stored > 1))),
+                select(
+                    copies, one -> model.isVoided(one) || (one.corrects != null && one.stored > 1)))
+            + voids,
         copies);
   }
 
@@ -134,17 +137,12 @@ record AccountCheck(
         "totals count what is rejected",
         unreadable,
         totals);
-    List<Copy> beaten = new ArrayList<>();
-    List<Copy> late = new ArrayList<>();
+    List<Copy> beaten = new ArrayList<>(corrections.uncreditedVoids(billed));
+    List<Copy> late = new ArrayList<>(corrections.doubtfulVoids());
     for (List<Copy> event : model.events()) {
       if (model.isVoided(event.get(0))) {
         // A correction settles only the conflicts that have arrived before it.
         late.addAll(select(event, one -> present.contains(one) && hasRival(one)));
-        continue;
-      }
-      if (corrections.mayLackCredit(event.get(0))) {
-        // Only its period's account reports a replacement that is held back.
-        late.addAll(event);
         continue;
       }
       Optional<Sale> winner =

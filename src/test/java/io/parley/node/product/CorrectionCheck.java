@@ -34,6 +34,23 @@ record CorrectionCheck(Model model, Set<Copy> present) {
             .anyMatch(one -> !one.equals(copy) && !present.contains(one));
   }
 
+  /** The corrections without an event that may be reported, because they get no credit. */
+  List<Copy> doubtfulVoids() {
+    return model.copies.stream()
+        .filter(one -> (one.isVoid || one.state != State.LIVE) && mayLackCredit(one))
+        .toList();
+  }
+
+  /** The voids that the log still has, and that cannot get the credit of a billed sale. */
+  List<Copy> uncreditedVoids(List<Item> billed) {
+    return voidedAmong(billed, "a statement").stream()
+        .filter(event -> event.stream().allMatch(this::isGone))
+        .flatMap(event -> model.versionsOf(event.get(0)).stream())
+        .filter(one -> one.isVoid && present.contains(one) && !model.isVoided(one))
+        .distinct()
+        .toList();
+  }
+
   private List<List<Copy>> voidedAmong(List<Item> items, String where) {
     return model.events().stream()
         .filter(event -> model.isVoided(event.get(0)) && counted(event, items, where).isPresent())

@@ -123,7 +123,11 @@ final class Model {
 
   private final boolean hasTime;
 
-  Model(boolean hasTime) {
+  /** Whether a hard limit may take entries that no statement has read. */
+  private final boolean losesUnread;
+
+  Model(boolean hasTime, boolean losesUnread) {
+    this.losesUnread = losesUnread;
     this.hasTime = hasTime;
   }
 
@@ -189,14 +193,15 @@ final class Model {
   /** The rules do not say what counts if a sale joins only a part of an event, or two events. */
   boolean isAmbiguous(Sale sale, long now) {
     List<Copy> joined = eventOf(new Copy(sale, now));
-    // A correction does not hold its event's time, so other content under a forgotten id is a rival
-    // only while the first entry is in the log.
-    if (joined.stream()
-        .anyMatch(
-            one ->
-                !one.sale.equals(sale)
-                    && now - one.appended > Clock.micros(ID_RETENTION)
-                    && versionsOf(one).size() > joined.size())) {
+    // Nothing knows the time of a corrected event that has gone, together with its corrections,
+    // before a statement has read it.
+    if (losesUnread
+        && joined.stream()
+            .anyMatch(
+                one ->
+                    !one.sale.equals(sale)
+                        && now - one.appended > Clock.micros(ID_RETENTION)
+                        && versionsOf(one).size() > joined.size())) {
       return true;
     }
     // A restored shop has forgotten an id that headquarters still has, and may rightly use it

@@ -69,7 +69,10 @@ final class World implements AutoCloseable {
   World(Setup setup, List<String> trace) throws SQLException {
     ChangingZone.set(0, true);
     this.trace = trace;
-    this.model = new Model(setup.hasTime());
+    this.model =
+        new Model(
+            setup.hasTime(),
+            setup.has(Step.Kind.HARD_LIMIT) || setup.has(Step.Kind.SHOP_HARD_LIMIT));
     this.company = new Company(setup, this::noteStored);
     this.hq = company.hq;
     this.tills = new Tills(company, model, line -> say("%s", line));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.replica.Entry;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.IdWindow;
 import io.parley.statement.Heading;
@@ -213,14 +214,138 @@ class CreditsTest extends SalesFixture {
     assertEquals("7", total(a));
   }
 
-  @Test
-  void neitherIsALaterReplacement() {
-    Entry wrong = sale("1", "2027-01-05", 7);
+  private int omittedConflicts() {
+    var omitted = totals(a, "values=n").getJsonObject("omitted");
+    return omitted == null ? 0 : omitted.getInt("conflicts");
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void neitherIsALaterReplacementWhateverElseWasCredited(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    Entry other = sale("2", "2027-01-05", 1);
+    close(JANUARY);
+    cancel(other);
     close(JANUARY);
     expire("use.a");
     replace(wrong, "2027-01-05", 8);
     replace(wrong, "2027-01-05", 9);
     assertEquals(0, close(JANUARY).figures().entries());
     assertEquals("7", total(a));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void neitherIsOneWhoseOriginalIsErasedBeforeTheSupplement(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    close(JANUARY);
+    correct(a, wrong, "bob", "2027-01-05", 8);
+    assertEquals("8", total(a));
+    a.node.erase("acme");
+    assertEquals(0, close(JANUARY).figures().entries());
+    assertEquals("billed 1, conflicts 1", account(JANUARY));
+    assertEquals(1, omittedConflicts());
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void neitherIsOneThatFollowsABilledReplacementWhichIsGone(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    correct(a, wrong, "bob", "2027-01-05", 8);
+    close(JANUARY);
+    a.node.erase("bob");
+    replace(wrong, "2027-01-05", 9);
+    assertEquals(0, close(JANUARY).figures().entries());
+    assertEquals(1, omittedConflicts());
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void aReplacementIsBilledIfItsOriginalWasErasedUnbilled(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    sale("2", "2027-02-05", 1);
+    close(FEBRUARY);
+    correct(a, wrong, "bob", "2027-01-05", 8);
+    a.advance();
+    a.node.erase("acme");
+    assertEquals("8", billed(JANUARY));
+    correct(a, wrong, "bob", "2027-01-05", 9);
+    assertEquals("1", billed(JANUARY));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void totalsReportAReplacementThatIsHeldBack(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    close(JANUARY);
+    expire("use.a");
+    replace(wrong, "2027-02-05", 8);
+    assertEquals("7", total(a));
+    assertEquals(1, omittedConflicts());
+    assertEquals("conflicts 1", account(FEBRUARY));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void aVoidThatGetsNoCreditIsAConflictOfTheBilledPeriod(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    close(JANUARY);
+    expire("use.a");
+    cancel(wrong);
+    assertEquals(1, omittedConflicts());
+    assertEquals("billed 1, conflicts 1", account(JANUARY));
+    pass(Duration.ofMinutes(2));
+    assertEquals(0, stored("use.a"));
+    assertEquals("conflicts 1", close(JANUARY).account().total().toString());
+    assertEquals("7", total(a));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void soIsOneWhoseOriginalIsErasedBeforeTheSupplement(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    close(JANUARY);
+    cancel(wrong);
+    assertEquals(0, omittedConflicts());
+    erase(wrong);
+    assertEquals("conflicts 1", close(JANUARY).account().total().toString());
+    rebuild();
+    assertEquals(1, omittedConflicts());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {SUMS, "{'streams':'use.*','time':'/t','values':{'n':{'sum':'/n'}}}"})
+  void otherContentStaysAConflictWithoutAStatementToo(String view) {
+    define(view);
+    replace(sale("1", "2027-01-05", 7), "2027-01-05", 8);
+    a.advance();
+    a.limit("use.a", RetentionLimits.NONE, new RetentionLimits(0, 1, 0));
+    pass(Duration.ofMinutes(2));
+    assertEquals(1, stored("use.a"));
+    a.limit("use.a", RetentionLimits.NONE, RetentionLimits.NONE);
+    sale("1", "2027-01-05", 6);
+    assertEquals("8", total(a));
+    assertEquals(1, omittedConflicts());
+    if (view.equals(SUMS)) {
+      assertEquals("8", billed(JANUARY));
+    }
+  }
+
+  @Test
+  void otherContentStaysAConflictOnceTheCorrectedOriginalHasExpired() {
+    replace(sale("1", "2027-01-05", 7), "2027-01-05", 8);
+    close(JANUARY);
+    expire("use.a");
+    sale("1", "2027-01-05", 6);
+    assertEquals("8", total(a));
+    assertEquals(1, omittedConflicts());
+    assertEquals(0, close(JANUARY).figures().entries());
   }
 }
