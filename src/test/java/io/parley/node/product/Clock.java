@@ -3,7 +3,9 @@ package io.parley.node.product;
 import io.parley.gossip.ClockReading;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 
@@ -35,5 +37,9 @@ final class Clock {
 
   ClockReading reading() {
     return new ClockReading(now, now - START);
+  }
+
+  String today() {
+    return LocalDate.ofInstant(instant(now()), ZoneOffset.UTC).toString();
   }
 }

@@ -7,6 +7,7 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.node.group.PollService.Item;
 import io.parley.node.state.WholeLog;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.OriginState;
@@ -105,5 +106,12 @@ record NodeLog(Origin origin, long first, List<Entry> entries) implements Signed
 
   private static Gap gap(Entry entry) {
     return Gap.valueOf(entry.absence().cause().name());
+  }
+
+  static long keptHashes(Server node) {
+    var records = CellKinds.records();
+    return node.disk.store().all(records.kind()).stream()
+        .filter(one -> one.name().matches("(content|trace)/.*") && records.value(one).length > 0)
+        .count();
   }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.link.Transport;
 import io.parley.node.transfer.Host;
-import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
@@ -21,7 +20,6 @@ import io.parley.site.proto.ErasureBatch;
 import io.parley.site.proto.UpRequest;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +52,7 @@ class SiteRemainsTest {
   @Test
   void aKeyGoesFromTheTableAndTheClosedTotalsOnlyForThatShop() throws Exception {
     open(true);
-    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    String day = company.clock.today();
     sell(berlin, "berlin", 1, "ann", null);
     sell(berlin, "berlin", 2, "bob", null);
     sell(company.shops.get(1).first(), "paris", 3, "ann", null);
@@ -148,13 +146,13 @@ class SiteRemainsTest {
     company.offline.add("berlin");
     erase(berlin, repeat(berlin, first));
     company.run(4);
-    assertEquals(1, keptHashes(berlin));
+    assertEquals(1, NodeLog.keptHashes(berlin));
 
     company.rest();
     assertEquals(1, new Answers(hq).search().size());
     assertEquals(List.of(2), sales(company.table()));
     company.run(4);
-    assertEquals(0, keptHashes(berlin) + keptHashes(hq));
+    assertEquals(0, NodeLog.keptHashes(berlin) + NodeLog.keptHashes(hq));
   }
 
   @ParameterizedTest
@@ -177,11 +175,11 @@ class SiteRemainsTest {
     erase(node, repeat(node, first));
     company.run(6);
     assertEquals(List.of(1, 2, 3), sales(company.table()));
-    assertEquals(1, keptHashes(node));
+    assertEquals(1, NodeLog.keptHashes(node));
     company.rest();
     company.run(4);
     assertEquals(List.of(2, 3), sales(company.table()));
-    assertEquals(0, keptHashes(berlin) + keptHashes(hq));
+    assertEquals(0, NodeLog.keptHashes(berlin) + NodeLog.keptHashes(hq));
 
     company.sql("DELETE FROM SALES; INSERT INTO SALES SELECT * FROM OLD");
     company.sql(
@@ -222,7 +220,7 @@ class SiteRemainsTest {
     hq = company.hq.first();
     sell(hq, "hq", 1, "ann", null);
     company.hq.isolate(hq.id);
-    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    String day = company.clock.today();
     var unused = company.close(hq, day, true);
     company.run(4);
     Server other = company.hq.nodes().get(1);
@@ -294,17 +292,16 @@ class SiteRemainsTest {
   @Test
   void anEntryIsNoLongerLostOnceARestoredShopHasSentIt() throws Exception {
     open(false);
-    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
-    Cluster shop = company.shops.get(0);
+    String day = company.clock.today();
     company.offline.add("berlin");
     sell(berlin, "berlin", 1, "ann", "1001");
-    Cluster.Backup backup = shop.backup();
+    Cluster.Backup backup = company.shops.get(0).backup();
     expireAtShop();
     sell(berlin, "berlin", 2, "ann", "1002");
     company.rest();
     assertEquals(1, new Answers(hq).period(day).getJsonObject("account").getInt("lost"));
 
-    shop.restore(backup);
+    company.shops.get(0).restore(backup);
     company.rest();
     assertEquals(2, new Answers(hq).search().size());
     assertEquals(0, new Answers(hq).period(day).getJsonObject("account").getInt("lost"));
@@ -314,7 +311,7 @@ class SiteRemainsTest {
   @CsvSource({"true", "false"})
   void aShopsClosedTotalsSayThatAnotherShopHasErasedAnExpiredEntry(boolean byKey) throws Exception {
     open(true);
-    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    String day = company.clock.today();
     Cluster shop = company.shops.get(1);
     Server paris = shop.first();
     hq.commit(
@@ -336,8 +333,7 @@ class SiteRemainsTest {
       erase(berlin, sale);
     }
     company.rest();
-    var totals = new Answers(paris).totals("by=key,site");
-    assertTrue(totals.containsKey("includesErased"), totals.toString());
+    assertTrue(new Answers(paris).totals("by=key").containsKey("includesErased"));
   }
 
   private Entry repeat(Server node, Entry first) {
@@ -350,13 +346,6 @@ class SiteRemainsTest {
   private static void erase(Server node, Entry entry) {
     var retention = node.data.retention();
     node.commit(retention.erasing(retention.target(EntryRef.of(entry)), "asked", null));
-  }
-
-  private static long keptHashes(Server node) {
-    var records = CellKinds.records();
-    return node.disk.store().all(records.kind()).stream()
-        .filter(one -> one.name().matches("(content|trace)/.*") && records.value(one).length > 0)
-        .count();
   }
 
   private void expireAtShop() {
