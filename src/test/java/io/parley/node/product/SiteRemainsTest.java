@@ -2,11 +2,11 @@ package io.parley.node.product;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.link.Transport;
 import io.parley.node.transfer.Host;
-import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
@@ -20,7 +20,6 @@ import io.parley.site.proto.ErasureBatch;
 import io.parley.site.proto.UpRequest;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -53,7 +52,7 @@ class SiteRemainsTest {
   @Test
   void aKeyGoesFromTheTableAndTheClosedTotalsOnlyForThatShop() throws Exception {
     open(true);
-    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    String day = company.clock.today();
     sell(berlin, "berlin", 1, "ann", null);
     sell(berlin, "berlin", 2, "bob", null);
     sell(company.shops.get(1).first(), "paris", 3, "ann", null);
@@ -147,13 +146,13 @@ class SiteRemainsTest {
     company.offline.add("berlin");
     erase(berlin, repeat(berlin, first));
     company.run(4);
-    assertEquals(1, keptHashes(berlin));
+    assertEquals(1, NodeLog.keptHashes(berlin));
 
     company.rest();
     assertEquals(1, new Answers(hq).search().size());
     assertEquals(List.of(2), sales(company.table()));
     company.run(4);
-    assertEquals(0, keptHashes(berlin) + keptHashes(hq));
+    assertEquals(0, NodeLog.keptHashes(berlin) + NodeLog.keptHashes(hq));
   }
 
   @ParameterizedTest
@@ -176,11 +175,11 @@ class SiteRemainsTest {
     erase(node, repeat(node, first));
     company.run(6);
     assertEquals(List.of(1, 2, 3), sales(company.table()));
-    assertEquals(1, keptHashes(node));
+    assertEquals(1, NodeLog.keptHashes(node));
     company.rest();
     company.run(4);
     assertEquals(List.of(2, 3), sales(company.table()));
-    assertEquals(0, keptHashes(berlin) + keptHashes(hq));
+    assertEquals(0, NodeLog.keptHashes(berlin) + NodeLog.keptHashes(hq));
 
     company.sql("DELETE FROM SALES; INSERT INTO SALES SELECT * FROM OLD");
     company.sql(
@@ -221,7 +220,7 @@ class SiteRemainsTest {
     hq = company.hq.first();
     sell(hq, "hq", 1, "ann", null);
     company.hq.isolate(hq.id);
-    String day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+    String day = company.clock.today();
     var unused = company.close(hq, day, true);
     company.run(4);
     Server other = company.hq.nodes().get(1);
@@ -290,6 +289,53 @@ class SiteRemainsTest {
     assertEquals(List.of(), hq.sinks.warnings());
   }
 
+  @Test
+  void anEntryIsNoLongerLostOnceARestoredShopHasSentIt() throws Exception {
+    open(false);
+    String day = company.clock.today();
+    company.offline.add("berlin");
+    sell(berlin, "berlin", 1, "ann", "1001");
+    Cluster.Backup backup = company.shops.get(0).backup();
+    expireAtShop();
+    sell(berlin, "berlin", 2, "ann", "1002");
+    company.rest();
+    assertEquals(1, new Answers(hq).period(day).getJsonObject("account").getInt("lost"));
+
+    company.shops.get(0).restore(backup);
+    company.rest();
+    assertEquals(2, new Answers(hq).search().size());
+    assertEquals(0, new Answers(hq).period(day).getJsonObject("account").getInt("lost"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aShopsClosedTotalsSayThatAnotherShopHasErasedAnExpiredEntry(boolean byKey) throws Exception {
+    open(true);
+    String day = company.clock.today();
+    Cluster shop = company.shops.get(1);
+    Server paris = shop.first();
+    hq.commit(
+        hq.transfers.sites().putting(shop.token, "{\"down\":{\"streams\":[\"sales.berlin\"]}}"));
+    company.hq.signs = true;
+    company.defineView(paris, 1, null);
+    Entry sale = sell(berlin, "berlin", 1, "ann", null);
+    company.rest();
+    var unused = company.close(paris, day, true);
+    company.rest();
+    paris.change(new StreamPolicy("sales.*", SOON, NONE, true)::write);
+    expire(false);
+    assertEquals(List.of(), new Answers(paris).search(), "expired at the shop");
+    assertFalse(new Answers(paris).totals("by=key").containsKey("includesErased"));
+
+    if (byKey) {
+      berlin.commit(berlin.data.retention().erasingKey("ann", null, "asked", null));
+    } else {
+      erase(berlin, sale);
+    }
+    company.rest();
+    assertTrue(new Answers(paris).totals("by=key").containsKey("includesErased"));
+  }
+
   private Entry repeat(Server node, Entry first) {
     passIdRetention();
     NewEntry again =
@@ -300,13 +346,6 @@ class SiteRemainsTest {
   private static void erase(Server node, Entry entry) {
     var retention = node.data.retention();
     node.commit(retention.erasing(retention.targets().target(EntryRef.of(entry)), "asked", null));
-  }
-
-  private static long keptHashes(Server node) {
-    var records = CellKinds.records();
-    return node.disk.store().all(records.kind()).stream()
-        .filter(one -> one.name().matches("(content|trace)/.*") && records.value(one).length > 0)
-        .count();
   }
 
   private void expireAtShop() {
