@@ -8079,6 +8079,7 @@ components:
         removed: {type: integer, format: int64, description: Entries that were erased or voided before}
         replaced: {type: integer, format: int64, description: 'Entries that the load has replaced, which stay so'}
         overlapping: {type: array, items: {type: string}, description: Later files that may have some of the voided rows too. Loading them again brings those rows back}
+        reused: {type: integer, format: int64, description: 'Rows that used the id of an old entry. Where both have the same time, a view voids both'}
         undoneBefore: {type: boolean}
     Problem:
       type: object

@@ -25,10 +25,11 @@ export function historyPanel(view, stream, loads, onUndone) {
       field('Reason', input('reason', {maxlength: 200}), 'Readers see it with your name.'),
     ];
     view.dialog({title: `Undo ${file}`, verb: 'Undo load', danger: true, content}, async form => {
-      const {voided, overlapping} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()});
+      const {voided, overlapping, reused} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()});
       onUndone();
       const advice = overlapping.length > 0 ? ` Later files may have some of these rows too. To keep those rows, load ${overlapping.join(', ')} again.` : '';
-      return `Voided ${count(voided, 'entry', 'entries')}.${advice}`;
+      const rivals = reused > 0 ? ` ${reused} of them used the ID of an old entry. Where both have the same time, a view voids both. Replace the old entry to bring it back.` : '';
+      return `Voided ${count(voided, 'entry', 'entries')}.${advice}${rivals}`;
     });
   }
 

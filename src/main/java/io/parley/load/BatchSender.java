@@ -297,6 +297,9 @@ final class BatchSender {
         rows.get(i).standing = Standing.KNOWN;
       } else if (rows.get(i).differsFromOriginal) {
         report.warning(reused(rows.get(i)));
+        if (resumption != null) {
+          resumption.load().reused++;
+        }
       }
       results.add(result);
     }

@@ -40,6 +40,9 @@ final class Load {
   /** The identities of the entries whose response has not come. */
   final List<String> unconfirmed = new ArrayList<>();
 
+  /** How many of its rows are stored beside an old entry with their id. */
+  long reused;
+
   long replaced;
   boolean finished;
   boolean undone;
@@ -76,6 +79,7 @@ final class Load {
                     new ArrayList<>(ends.asJsonArray().getValuesAs(JsonNumber::longValue))));
     unconfirmed.addAll(JsonText.texts(json, "unconfirmed"));
     this.replaced = JsonText.number(json, "replaced");
+    this.reused = JsonText.number(json, "reused");
     this.finished = json.getBoolean("finished", false);
     this.undone = json.getBoolean("undone", false);
     this.overflowed = json.getBoolean("overflowed", false);
@@ -106,6 +110,8 @@ final class Load {
         unconfirmed,
         "replaced",
         replaced,
+        "reused",
+        reused,
         "finished",
         finished,
         "undone",

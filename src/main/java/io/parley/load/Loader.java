@@ -172,7 +172,8 @@ public final class Loader {
   /**
    * Voids the entries that a load has added. The result has the members {@code load}, {@code file},
    * {@code voided}, {@code removed} (erased or voided before), {@code replaced} (which stay so),
-   * {@code overlapping} (later files that may have some of its rows) and {@code undoneBefore}.
+   * {@code overlapping} (later files that may have some of its rows), {@code reused} (rows with the
+   * id of an old entry) and {@code undoneBefore}.
    *
    * @param name a load's name, or a file or a source, which stands for its latest load. That may be
    *     undone already, so a repeated call never reaches an earlier load

@@ -83,6 +83,8 @@ final class Undo {
         load.replaced,
         "overlapping",
         voided == 0 ? List.of() : overlapping,
+        "reused",
+        voided == 0 ? 0 : load.reused,
         "undoneBefore",
         repeated);
   }

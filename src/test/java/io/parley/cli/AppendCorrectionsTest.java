@@ -75,6 +75,8 @@ class AppendCorrectionsTest extends ExportsFixture {
     cluster.advance(Duration.ofDays(8));
     parley("append s", IDS, export("corrected.csv"))
         .expect(0, "line 3: an old entry has the id \"100-02\"");
+    parley("append s --undo corrected.csv --dry-run")
+        .expect(0, "1 of these rows used the id of an old entry");
     parley("correct s --void --reason late --entry", entryWith("\"19.00")).expect(0);
     parley("correct s --set Total=19.00 --reason late --entry", entryWith("91.00")).expect(0);
     assertEquals("2 for 29.00", totals("--key", "acme"));

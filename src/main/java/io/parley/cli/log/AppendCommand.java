@@ -234,6 +234,12 @@ public final class AppendCommand extends NodeCommand {
               "warning: later files may have some of these rows too. To keep those rows, load the files again after the undo: "
                   + String.join(", ", result.texts("overlapping")));
     }
+    if (result.number("reused") > 0) {
+      terminal()
+          .error(
+              "warning: %d of these rows used the id of an old entry. Where both have the same time, a view takes them for one event and voids both. Replace the old entry to bring it back"
+                  .formatted(result.number("reused")));
+    }
     return Exit.OK;
   }
 

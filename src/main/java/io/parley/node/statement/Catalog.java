@@ -254,7 +254,7 @@ final class Catalog {
   static @Nullable String obstacle(Chain chain, ViewDefinition definition) {
     if (!chain.fits(definition)) {
       return "its statements were made with another definition, of which only the grace can change."
-          + " Keep that definition, or change it only for later periods, with from=PERIOD: "
+          + " Keep that definition, or change it only for later periods, with from=PERIOD (--from in the command): "
           + chain.last().orElseThrow().heading().definition().stored();
     }
     return chain.all().stream()
