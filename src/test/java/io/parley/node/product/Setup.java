@@ -26,7 +26,7 @@ record Setup(
     EnumSet.range(Step.Kind.SEND, Step.Kind.STANDARD_TIME).stream()
         .filter(kind -> random.nextInt(100) < percent)
         .forEach(kinds::add);
-    if (Set.of(2L, 3L, 4L, 8L).contains(seed % 10)) {
+    if (Set.of(2L, 3L, 4L, 6L, 8L).contains(seed % 10)) {
       // Corrections and changed definitions meet each other, and whatever else the seed takes.
       kinds.addAll(EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE));
     }
