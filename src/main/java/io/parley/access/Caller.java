@@ -10,11 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @param name the user name, or the subject of the token
  * @param current whether the login is still valid; false once the user is changed or removed, or
  *     the token expires
+ * @param scope null unless the caller has come with a link
  */
-public record Caller(String name, Set<Role> roles, Rights rights, BooleanSupplier current) {
+public record Caller(
+    String name, Set<Role> roles, Rights rights, BooleanSupplier current, @Nullable Scope scope) {
   /** Copies the roles. */
   public Caller {
     roles = Set.copyOf(roles);
+  }
+
+  /** A caller without a link. */
+  public Caller(String name, Set<Role> roles, Rights rights, BooleanSupplier current) {
+    this(name, roles, rights, current, null);
   }
 
   /** A caller whom only roles limit. */

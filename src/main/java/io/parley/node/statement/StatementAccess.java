@@ -52,7 +52,8 @@ public final class StatementAccess {
         caller.name(),
         caller.roles(),
         caller.rights().withStatements(this::streams),
-        () -> caller.isCurrent() && isCurrent());
+        () -> caller.isCurrent() && isCurrent(),
+        caller.scope());
   }
 
   private synchronized List<String> streams() {
