@@ -123,7 +123,13 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
     Sale written =
         voids ? new Sale(sale.number(), sale.site(), null, sale.key(), null, null) : sale;
     Copy copy = new Copy(written, entry.timestamp(), cluster.name, original, voids);
-    if (model.versionsOf(named).stream().anyMatch(one -> one.takesCorrections)) {
+    // A shop's erasure of a key also takes the replacements that headquarters writes while it is on
+    // its way.
+    boolean erasedAtShop =
+        !original.site.equals(cluster.name)
+            && original.state != State.LIVE
+            && original.sale.key().equals(sale.key());
+    if (erasedAtShop || model.versionsOf(named).stream().anyMatch(one -> one.takesCorrections)) {
       copy.state = State.EITHER;
     }
     model.copies.add(copy);
