@@ -8139,6 +8139,18 @@ components:
                 $ref: '#/components/schemas/Role'
             rights:
               $ref: '#/components/schemas/Rights'
+            scope:
+              type: object
+              description: What the caller's link opens. An empty list of keys or sites stands for all
+              required: [views, keys, sites, expires]
+              properties:
+                views: {type: array, items: {type: string}}
+                keys: {type: array, items: {type: string}}
+                sites: {type: array, items: {type: string}}
+                expires: {type: string, format: date-time}
+        issuer:
+          type: string
+          description: The setting `parley.issuer-name`, if it is set
         playground:
           type: array
           description: All nodes of a cluster for learning, else none
@@ -9725,7 +9737,7 @@ components:
         decimals: {type: integer, minimum: 0, maximum: 38, description: The decimal places to display. Responses stay exact}
     View:
       type: object
-      description: The counts cover only the streams that the caller may read
+      description: The counts cover only the streams that the caller may read. For a link they cover its keys and sites, `duplicates` is always 0, and the definition has no streams, paths, conditions or formulas
       required: [name, definition, defined, state, lag, progress, entries, duplicates, conflicts, rejected]
       properties:
         name: {type: string}
@@ -9852,6 +9864,7 @@ components:
           sites: {type: array, items: {$ref: '#/components/schemas/SiteAccount'}, description: Only where one period or one statement is fetched}
     Period:
       type: object
+      description: For a link, the counts and statements are those of its keys and sites. It gets no `account` or `due`, `missing` is empty, and `overdue` is false
       required: [period, start, end, state, billed, unbilled, rejected, overdue, missing, statements]
       properties:
         period: {type: string}
@@ -9877,6 +9890,7 @@ components:
         more: {type: boolean}
     Statement:
       type: object
+      description: For a link, the figures are those of its keys and sites. It gets no `account` or `by`, `missing` and `logs` are empty, and `rejected`, `repeats` and `erased` are always 0
       required: [view, period, number, status, id, start, end, closed, node, forced, missing, partial, entries, keys, rejected, repeats, values, origin, sequence]
       properties:
         view: {type: string}

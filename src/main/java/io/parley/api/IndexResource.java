@@ -1,6 +1,7 @@
 package io.parley.api;
 
 import io.parley.access.Caller;
+import io.parley.access.Scope;
 import io.parley.api.admin.RightsJson;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
@@ -22,6 +23,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
 
 /** The index of the API. */
 @Path("")
@@ -38,21 +40,37 @@ public class IndexResource {
     JsonArrayBuilder roles = Json.array();
     caller.roles().forEach(role -> roles.add(role.label()));
     JsonObjectBuilder paths = Json.object();
-    Routes.index().forEach(path -> paths.add(path, uri.getBaseUri().resolve(path).toString()));
+    Scope scope = caller.scope();
+    List<String> open = scope == null ? Routes.index() : List.of("views");
+    open.forEach(path -> paths.add(path, uri.getBaseUri().resolve(path).toString()));
     JsonArrayBuilder playground = Json.array();
     settings.get().get(AccessSettings.PLAYGROUND).forEach(playground::add);
+    String issuer = settings.get().get(AccessSettings.ISSUER_NAME);
     return Responses.json(
         Json.object()
             .add("name", "Parley")
             .add("node", node.state().current().node())
+            .addAll(issuer.isEmpty() ? Json.object() : Json.object().add("issuer", issuer))
             .add(
                 "caller",
                 Json.object()
                     .add("name", caller.name())
                     .add("roles", roles)
-                    .addAll(RightsJson.field(caller.rights())))
+                    .addAll(scope == null ? RightsJson.field(caller.rights()) : field(scope)))
             .add("playground", playground)
             .add("paths", paths)
             .add("openapi", uri.getBaseUri().resolve("/openapi").toString()));
+  }
+
+  /** It takes the place of the issuer's rights, whose streams may name other customers. */
+  private static JsonObjectBuilder field(Scope scope) {
+    return Json.object()
+        .add(
+            "scope",
+            Json.object()
+                .add("views", Json.strings(scope.views()))
+                .add("keys", Json.strings(scope.keys()))
+                .add("sites", Json.strings(scope.sites()))
+                .add("expires", scope.expires().toString()));
   }
 }

@@ -10,6 +10,7 @@ import io.parley.view.index.PeriodRows;
 import io.parley.view.index.Trace;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Status;
+import io.parley.view.query.Slice;
 import io.parley.view.rows.Key;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class Unbilled {
   private final History history;
   private final PeriodRows rows;
   private final Period period;
+  private final Slice slice;
   private final VersionVector base;
   private final VersionVector upTo;
   private final History.Chunks chunks;
@@ -53,13 +55,39 @@ public final class Unbilled {
    * @param upTo the cursor of the next statement
    */
   public Unbilled(History history, PeriodRows rows, Period period, VersionVector upTo) {
+    this(history, rows, period, upTo, Slice.ALL);
+  }
+
+  /** Reads only the rows of a slice. Its account still has all entries that are gone. */
+  public Unbilled(
+      History history, PeriodRows rows, Period period, VersionVector upTo, Slice slice) {
+    this.slice = slice;
     this.history = history;
     this.rows = rows;
     this.period = period;
     this.base = history.chain().cursor(period);
     this.upTo = upTo;
-    this.chunks = History.after(rows, period, base);
+    this.chunks = slice.isAll() ? History.after(rows, period, base) : this::readSlice;
     this.billing = history.billing(rows, chunks, upTo);
+  }
+
+  private void readSlice(Consumer<List<ViewRow>> action) {
+    Consumer<List<ViewRow>> unread =
+        chunk ->
+            action.accept(
+                chunk.stream()
+                    .filter(row -> isInSlice(row) && !row.ref().isCoveredBy(base))
+                    .toList());
+    // A closed period usually has fewer late rows than one site has rows.
+    if (slice.keys().isEmpty() && base.size() > 0) {
+      rows.forEachAfter(period, base, unread);
+    } else {
+      rows.forEachIn(period, slice, unread);
+    }
+  }
+
+  private boolean isInSlice(ViewRow row) {
+    return slice.has(row.reading().key(), row.site());
   }
 
   /** Gives an observer the rows that count, and accounts for all others. */
@@ -79,6 +107,9 @@ public final class Unbilled {
         period,
         upTo,
         (row, before) -> {
+          if (!isInSlice(row)) {
+            return;
+          }
           if (before != Status.DUPLICATE) {
             observer.voided(row);
             Fate was = before == Status.COUNTED ? Fate.BILLED : before.fate();
@@ -205,9 +236,9 @@ public final class Unbilled {
     }
     long[] present = {0};
     Billing voided = history.billing(rows, action -> rows.forEachRevised(period, action), upTo);
-    rows.forEach(
+    rows.forEachIn(
         period,
-        null,
+        slice,
         chunk ->
             chunk.stream()
                 .filter(row -> row.ref().isCoveredBy(base) && wasBilled(row, voided))

@@ -4,6 +4,7 @@ import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.access.Quotas;
 import io.parley.access.Role;
+import io.parley.access.Scope;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.route.RequestContext;
@@ -195,6 +196,7 @@ public class AccessControl {
     if (isAudited(context)) {
       return Optional.of(auditor(context, proxies().origin(request)));
     } else if (!context.caller().rights().isRestricted()
+        && context.caller().scope() == null
         && context.route().role() != Role.AUDITOR) {
       return Optional.empty();
     }
@@ -240,6 +242,13 @@ public class AccessControl {
 
   private static Optional<Problem> role(RequestContext context) {
     Caller caller = context.caller();
+    Scope scope = caller.scope();
+    if (scope != null && !context.isOpenTo(scope)) {
+      return Optional.of(
+          Problem.of(
+              ProblemKind.FORBIDDEN,
+              "A link can only read the totals, entries and statements of its own views."));
+    }
     Role needed = context.route().role();
     return caller.may(needed)
         ? Optional.empty()

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -56,11 +57,18 @@ public final class EntryJson {
 
   /** An item of a view. For a correction, it has the replacement in place of the payload. */
   public static byte[] ofEvent(Entry entry, JsonObjectBuilder json) {
+    return ofEvent(entry, json, UnaryOperator.identity());
+  }
+
+  /** The same, with only those fields before the payload that {@code shown} keeps. */
+  public static byte[] ofEvent(
+      Entry entry, JsonObjectBuilder json, UnaryOperator<JsonObjectBuilder> shown) {
     Entry event = EntryReader.event(entry).orElse(entry);
     JsonObjectBuilder fields =
-        withoutPayload(entry, false, json)
-            .add("mediaType", event.mediaType())
-            .add("size", event.header().size());
+        shown.apply(
+            withoutPayload(entry, false, json)
+                .add("mediaType", event.mediaType())
+                .add("size", event.header().size()));
     return event.hasBody()
         ? Payloads.object(fields, event.mediaType(), event.payload())
         : Json.bytes(fields);

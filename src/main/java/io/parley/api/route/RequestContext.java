@@ -1,7 +1,9 @@
 package io.parley.api.route;
 
 import io.parley.access.Caller;
+import io.parley.access.Scope;
 import io.parley.api.http.AcceptHeader;
+import io.parley.api.http.Paths;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -26,6 +28,7 @@ public final class RequestContext {
   }
 
   private final String method;
+  private final String contextPath;
   private final String path;
   private final Route route;
   private final List<Runnable> onReturn = new ArrayList<>();
@@ -40,6 +43,7 @@ public final class RequestContext {
   /** Takes the whole path, as it was sent. */
   public RequestContext(String method, String contextPath, String path) {
     this.method = method;
+    this.contextPath = contextPath;
     this.path = path;
     this.route = Routes.of(method, contextPath, path);
   }
@@ -67,6 +71,18 @@ public final class RequestContext {
 
   public Route route() {
     return route;
+  }
+
+  /**
+   * Whether a link with this scope may make the request. One without keys and sites opens nothing.
+   */
+  public boolean isOpenTo(Scope scope) {
+    if (!route.is(Route.Trait.SCOPED) || (scope.keys().isEmpty() && scope.sites().isEmpty())) {
+      return false;
+    }
+    List<String> segments =
+        Paths.segments(path.substring((contextPath + Paths.BASE).length())).orElseThrow();
+    return segments.size() < 2 || scope.views().contains(segments.get(1));
   }
 
   /** Who has made the request. Every admitted request has a caller. */

@@ -30,6 +30,8 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     UNLIMITED_BODY,
     /** The body may have {@code Content-Encoding: gzip}. */
     GZIP_BODY,
+    /** A link may call it, and may call nothing else. Its resource must apply the scope. */
+    SCOPED,
     /** Only a site may call it, and a site may call nothing else. */
     SITE,
     /** Responds with server-sent events. */

@@ -15,12 +15,15 @@ import static io.parley.api.route.ParleyHeader.SOURCE_SEQUENCE;
 
 import io.parley.access.Role;
 import io.parley.api.http.Paths;
+import io.parley.api.http.PercentEncoding;
 import io.parley.api.route.Route.Trait;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The route table. The first matching row applies. Unlisted paths and methods need {@link
@@ -121,6 +124,27 @@ public final class Routes {
           path("audit", ADMIN).indexed(),
           path("metrics", MONITOR).indexed());
 
+  /**
+   * A GET of these has {@link Trait#SCOPED}. None is a subtree, so a new route is closed to links.
+   */
+  private static final List<RouteRow> FOR_LINKS =
+      Stream.of(
+              "",
+              "views",
+              "views/*",
+              "views/*/totals",
+              "views/*/entries",
+              "views/*/usage",
+              "views/*/policy",
+              "views/*/periods",
+              "views/*/periods/*",
+              "views/*/periods/*/unbilled",
+              "views/*/periods/*/statements",
+              "views/*/periods/*/statements/*",
+              "views/*/periods/*/statements/*/receipt")
+          .map(RouteRow::new)
+          .toList();
+
   private static final RouteRow UNLISTED = path("/**", ADMIN);
 
   private static final Map<String, List<RouteRow>> BY_FIRST_SEGMENT =
@@ -168,10 +192,26 @@ public final class Routes {
     if (!uri.equals(base) && !uri.startsWith(base + "/")) {
       return OUTSIDE.route(method, traits);
     }
-    return Paths.segments(uri.substring(base.length()))
-        .map(Routes::row)
-        .orElse(OUTSIDE)
-        .route(method, traits);
+    String below = uri.substring(base.length());
+    Optional<List<String>> segments = Paths.segments(below);
+    if (method.equals("GET") && segments.filter(path -> isForLinks(path, below)).isPresent()) {
+      traits.add(Trait.SCOPED);
+    }
+    return segments.map(Routes::row).orElse(OUTSIDE).route(method, traits);
+  }
+
+  /**
+   * With an encoded slash or an empty segment, a server might choose another resource than this
+   * table.
+   */
+  private static boolean isForLinks(List<String> path, String sent) {
+    return FOR_LINKS.stream().anyMatch(row -> row.matches(path))
+        && Stream.of(sent.split("/"))
+            .skip(1)
+            .map(PercentEncoding::decoded)
+            .flatMap(Optional::stream)
+            .toList()
+            .equals(path);
   }
 
   private static RouteRow row(List<String> path) {

@@ -13,6 +13,7 @@ import io.parley.api.tlog.SignedLogs;
 import io.parley.crdt.Origin;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.statement.StatementReader;
+import io.parley.node.statement.VisibleBooks;
 import io.parley.replica.Entry;
 import io.parley.statement.Heading;
 import io.parley.statement.Line;
@@ -73,7 +74,7 @@ public final class CustomerFile {
     this.statement = query.find(period, number);
     StatementReader.StoredLine line = query.line(statement, key).orElseThrow(this::noLine);
     this.readable = readable(line.line());
-    StatementReader entries = query.books().reader();
+    VisibleBooks entries = query.books();
     add("opening", entries.opening(statement));
     add("line", Optional.of(line.entry()));
     if (statement.isSealed()) {
@@ -101,7 +102,7 @@ public final class CustomerFile {
   private UnknownNameException noLine() {
     return new UnknownNameException(
         "key: got %s, which has no line in %s. It had no entry there, or its line was removed"
-            .formatted(Quoted.of(key), statement.heading()));
+            .formatted(query.isSliced() ? "a key" : Quoted.of(key), statement.heading()));
   }
 
   private RequestException gone(String part) {

@@ -2,6 +2,7 @@ package io.parley.api.statement;
 
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.api.view.ScopedJson;
 import io.parley.api.view.ViewJson;
 import io.parley.node.statement.PeriodStatus;
 import io.parley.statement.Records;
@@ -14,10 +15,16 @@ import jakarta.json.JsonObjectBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Periods and statements, as clients see them. */
-final class StatementJson {
-  private StatementJson() {}
+enum StatementJson {
+  WHOLE,
+  /** For a link. An account cannot be divided by key, so it has none. */
+  SLICED;
 
-  static JsonObjectBuilder period(ViewDefinition view, PeriodStatus status) {
+  private JsonObjectBuilder account(JsonObjectBuilder account) {
+    return this == WHOLE ? Json.object().add("account", account) : Json.object();
+  }
+
+  JsonObjectBuilder period(ViewDefinition view, PeriodStatus status) {
     JsonObjectBuilder json =
         Json.object()
             .add("period", status.period().name())
@@ -28,16 +35,16 @@ final class StatementJson {
             .add("rejected", status.rejected());
     json.addAll(count("credits", status.credits()))
         .add("partial", status.isPartial())
-        .add("account", AccountJson.brief(status.account()));
+        .addAll(account(AccountJson.brief(status.account())));
     status.due().ifPresent(due -> json.add("due", Times.rfc3339(due)));
     return json.add("overdue", status.overdue())
         .add("missing", Json.strings(status.missing()))
-        .add("statements", Json.array(status.statements(), StatementJson::statement));
+        .add("statements", Json.array(status.statements(), this::statement));
   }
 
   /** With its account by site. */
-  static JsonObjectBuilder detailed(ViewDefinition view, PeriodStatus status) {
-    return period(view, status).add("account", AccountJson.bySite(status.account()));
+  JsonObjectBuilder detailed(ViewDefinition view, PeriodStatus status) {
+    return period(view, status).addAll(account(AccountJson.bySite(status.account())));
   }
 
   static JsonObjectBuilder bounds(ViewDefinition view, Period period) {
@@ -50,7 +57,7 @@ final class StatementJson {
     return statement.isSealed() ? "final" : "provisional";
   }
 
-  static JsonObjectBuilder statement(Statement statement) {
+  JsonObjectBuilder statement(Statement statement) {
     Summary summary = statement.summary();
     ViewDefinition view = statement.heading().definition();
     JsonObjectBuilder json =
@@ -75,21 +82,22 @@ final class StatementJson {
         .add("keys", summary.figures().keys())
         .add("rejected", summary.figures().rejected())
         .add("repeats", summary.figures().repeats())
-        .add("account", AccountJson.brief(summary.account()))
+        .addAll(account(AccountJson.brief(summary.account())))
         .add("values", Records.values(view.values(), summary.figures().values()))
         .add("origin", statement.stamp().origin().toString())
         .add("sequence", statement.sequence());
   }
 
-  static JsonObjectBuilder superseded(Statement statement) {
+  JsonObjectBuilder superseded(Statement statement) {
     return statement(statement).add("status", "superseded");
   }
 
   /** With what it takes to compute the statement again. */
-  static JsonObjectBuilder detailed(Statement statement) {
+  JsonObjectBuilder detailed(Statement statement) {
+    ViewDefinition view = statement.heading().definition();
     return statement(statement)
-        .add("account", AccountJson.bySite(statement.summary().account()))
-        .add("definition", statement.heading().definition().json())
+        .addAll(account(AccountJson.bySite(statement.summary().account())))
+        .add("definition", this == WHOLE ? view.json() : ScopedJson.definition(view).build())
         .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
         .add("hash", statement.summary().place().hash().hex());
   }

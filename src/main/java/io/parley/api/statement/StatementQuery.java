@@ -1,5 +1,6 @@
 package io.parley.api.statement;
 
+import io.parley.access.Scope;
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Paths;
@@ -15,11 +16,11 @@ import io.parley.node.statement.ClosingRefusedException;
 import io.parley.node.statement.PeriodStatus;
 import io.parley.node.statement.StatementReader;
 import io.parley.node.statement.Statements;
+import io.parley.node.statement.VisibleBooks;
 import io.parley.node.view.View;
 import io.parley.node.view.ViewBehindException;
 import io.parley.node.view.Views;
 import io.parley.replica.EntryFilter;
-import io.parley.statement.Chain;
 import io.parley.statement.Heading;
 import io.parley.statement.Line;
 import io.parley.statement.Statement;
@@ -28,7 +29,9 @@ import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.index.ViewRow;
+import io.parley.view.query.PageToken;
 import io.parley.view.query.ResultPage;
+import io.parley.view.query.Slice;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
 import java.util.List;
@@ -38,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +69,9 @@ public final class StatementQuery {
   private final ViewType type;
   private final View view;
   private final Map<String, List<String>> parameters;
-  private @Nullable Books books;
+  private final Slice slice;
+  private final StatementJson json;
+  private @Nullable VisibleBooks books;
 
   /**
    * @param rights selects the streams that the caller may read
@@ -77,10 +83,23 @@ public final class StatementQuery {
       EntryFilter rights,
       String name,
       Map<String, List<String>> parameters) {
+    this(views, statements, rights, null, name, parameters);
+  }
+
+  /** The scope is that of the caller's link, or null. */
+  public StatementQuery(
+      Views views,
+      Statements statements,
+      EntryFilter rights,
+      @Nullable Scope scope,
+      String name,
+      Map<String, List<String>> parameters) {
     this.statements = statements;
     this.rights = rights;
-    this.type = new ViewType(views, statements, rights);
+    this.type = new ViewType(views, statements, rights).within(scope);
     this.view = type.get(name);
+    this.slice = type.slice(view, parameters);
+    this.json = slice.isAll() ? StatementJson.WHOLE : StatementJson.SLICED;
     this.parameters = parameters;
     StatementRights.require(StatementRights.cover(rights, view.definition()), name);
   }
@@ -90,12 +109,11 @@ public final class StatementQuery {
     int limit = Paging.limit(parameter("limit"));
     long before = periodsBefore();
     String state = state();
-    List<PeriodStatus> found =
-        read(books()::periods).stream()
-            .filter(one -> one.period().start() < before)
-            .filter(one -> state == null || state.equals(Json.label(one.state())))
-            .limit(limit + 1L)
-            .toList();
+    Predicate<PeriodStatus> wanted =
+        one ->
+            one.period().start() < before
+                && (state == null || state.equals(Json.label(one.state())));
+    List<PeriodStatus> found = read(() -> books().periods(wanted, limit + 1L));
     String next =
         found.size() > limit
             ? Cursor.encode(PERIODS, Long.toString(found.get(limit - 1).period().start()))
@@ -103,7 +121,7 @@ public final class StatementQuery {
     return () ->
         EntryJson.page(
             found.subList(0, Math.min(limit, found.size())),
-            one -> Json.bytes(StatementJson.period(view.definition(), one)),
+            one -> Json.bytes(json.period(view.definition(), one)),
             StatementJson.end(next));
   }
 
@@ -112,11 +130,18 @@ public final class StatementQuery {
     if (after == null) {
       return Long.MAX_VALUE;
     }
-    String start = Cursor.decode(PERIODS, after);
-    if (!start.matches("-?[0-9]{1,18}")) {
-      throw Cursor.notOne(after);
+    return Long.parseLong(cursor(PERIODS, after, "-?[0-9]{1,18}"));
+  }
+
+  /** A cursor may hold a key, so an error does not repeat it to a link. */
+  private String cursor(char kind, String after, String form) {
+    try {
+      return Optional.of(Cursor.decode(kind, after))
+          .filter(text -> text.matches(form))
+          .orElseThrow(() -> Cursor.notOne(after));
+    } catch (RequestException e) {
+      throw slice.isAll() ? e : PageToken.wrong();
     }
-    return Long.parseLong(start);
   }
 
   private @Nullable String state() {
@@ -132,20 +157,19 @@ public final class StatementQuery {
   /** Any period, even one without entries. */
   public Supplier<byte[]> period(String name) {
     PeriodStatus status = read(() -> books().status(named(name)));
-    return () -> Json.bytes(StatementJson.detailed(view.definition(), status));
+    return () -> Json.bytes(json.detailed(view.definition(), status));
   }
 
   /** A period's statements, without their lines. */
   public Supplier<byte[]> statements(String name) {
     Period period = named(name);
-    Chain chain = books().chain();
-    List<Statement> superseded =
-        chain.superseded().stream().filter(one -> one.period().start() == period.start()).toList();
+    List<Statement> items = read(() -> books().statements(period));
+    List<Statement> superseded = read(() -> books().superseded(period));
     return () ->
         Json.bytes(
             Json.object()
-                .add("items", Json.array(chain.of(period), StatementJson::statement))
-                .add("superseded", Json.array(superseded, StatementJson::superseded)));
+                .add("items", Json.array(items, json::statement))
+                .add("superseded", Json.array(superseded, json::superseded)));
   }
 
   /** A statement with a page of its lines. */
@@ -159,7 +183,7 @@ public final class StatementQuery {
           breakdown,
           statement.period(),
           page,
-          StatementJson.detailed(statement).add("erased", page.erased()));
+          json.detailed(statement).add("erased", page.erased()));
     };
   }
 
@@ -183,11 +207,10 @@ public final class StatementQuery {
     long version = linesAfter(statement, after);
     String key = key();
     if (key != null) {
-      List<Line> line =
-          line(statement, key).map(StatementReader.StoredLine::line).stream().toList();
+      List<Line> line = read(() -> books().line(statement, key)).stream().toList();
       return new Page(breakdown.first(line).items(), 0, null);
     }
-    StatementReader.Lines lines = books().reader().lines(statement, version, limit);
+    StatementReader.Lines lines = read(() -> books().lines(statement, version, limit));
     Breakdown.Part part =
         breakdown.first(lines.items().stream().map(StatementReader.StoredLine::line).toList());
     if (part.lines() < lines.items().size()) {
@@ -203,14 +226,11 @@ public final class StatementQuery {
   }
 
   /** A cursor names its statement, because a rival can take the number between two pages. */
-  private static long linesAfter(Statement statement, @Nullable String after) {
+  private long linesAfter(Statement statement, @Nullable String after) {
     if (after == null) {
       return 0;
     }
-    String[] parts = Cursor.decode(LINES, after).split(" ", -1);
-    if (parts.length != 2 || !parts[1].matches("[0-9]{1,18}")) {
-      throw Cursor.notOne(after);
-    }
+    String[] parts = cursor(LINES, after, "[^ ]* [0-9]{1,18}").split(" ", -1);
     if (!parts[0].equals(statement.id())) {
       throw RequestException.invalid(
           "after: got the next of statement %s, want one of %s. If that has superseded it, start again"
@@ -220,7 +240,7 @@ public final class StatementQuery {
   }
 
   Page unbilledLines(Period period, Breakdown breakdown, @Nullable String after, int limit) {
-    String previous = after == null ? null : Cursor.decode(UNBILLED, after);
+    String previous = after == null ? null : cursor(UNBILLED, after, "(?s).*");
     ResultPage<Line> lines = read(() -> books().unbilled(period, previous, limit));
     Breakdown.Part part = breakdown.first(lines.items());
     String last =
@@ -231,7 +251,7 @@ public final class StatementQuery {
   }
 
   Optional<StatementReader.StoredLine> line(Statement statement, String key) {
-    return read(() -> books().reader().line(statement, key));
+    return read(() -> books().signedLine(statement, key));
   }
 
   void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
@@ -281,7 +301,7 @@ public final class StatementQuery {
 
   /** The body of the response to a closing. */
   public static byte[] json(Statements.Closed closed) {
-    return Json.bytes(StatementJson.statement(closed.statement()));
+    return Json.bytes(StatementJson.WHOLE.statement(closed.statement()));
   }
 
   /** Where a statement is, given the API's base. */
@@ -297,14 +317,14 @@ public final class StatementQuery {
         Integer.toString(heading.number()));
   }
 
-  Books books() {
+  VisibleBooks books() {
     if (books == null) {
       Books found = read(() -> statements.books(view));
       StatementRights.require(
           StatementRights.cover(rights, found.chain().all())
               && StatementRights.cover(rights, found.chain().superseded()),
           view.name());
-      books = found;
+      books = found.within(slice);
     }
     return books;
   }
@@ -318,7 +338,7 @@ public final class StatementQuery {
       throw RequestException.invalid(
           "statement: got %s, want a whole number from 1".formatted(Quoted.of(number)));
     }
-    return books().statement(named(period), Integer.parseInt(number));
+    return read(() -> books().statement(named(period), Integer.parseInt(number)));
   }
 
   Breakdown breakdown(ViewDefinition definition) {
@@ -334,7 +354,11 @@ public final class StatementQuery {
     if (parameters.getOrDefault("key", List.of()).contains("")) {
       throw RequestException.invalid("key: got \"\", want a value");
     }
-    return parameter("key");
+    return slice.keys().size() == 1 ? slice.keys().iterator().next() : parameter("key");
+  }
+
+  boolean isSliced() {
+    return !slice.isAll();
   }
 
   @Nullable String parameter(String name) {

@@ -215,6 +215,7 @@ public class StatementResource {
         views.get(),
         statements.get(),
         ViewReads.rights(request),
+        ViewReads.scope(request),
         view,
         Map.copyOf(uri.getQueryParameters()));
   }

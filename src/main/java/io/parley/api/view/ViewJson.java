@@ -13,6 +13,7 @@ import io.parley.view.index.Revision;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
+import io.parley.view.query.Slice;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import jakarta.json.JsonObjectBuilder;
@@ -68,14 +69,21 @@ public final class ViewJson {
     };
   }
 
-  static byte[] entry(ViewDefinition view, ViewQuery.Found found) {
-    return item(found.entry(), reading(view, found.row().reading()));
+  static byte[] entry(ViewDefinition view, ViewQuery.Found found, Slice slice) {
+    JsonObjectBuilder json = reading(view, found.row().reading());
+    return slice.isAll()
+        ? item(found.entry(), json)
+        : EntryJson.ofEvent(found.entry(), withSite(found.entry(), json), ScopedJson::entry);
   }
 
   /** An entry in any list of a view, which begins with the fields of {@code json}. */
   static byte[] item(Entry entry, JsonObjectBuilder json) {
+    return EntryJson.ofEvent(entry, withSite(entry, json));
+  }
+
+  private static JsonObjectBuilder withSite(Entry entry, JsonObjectBuilder json) {
     String site = EntryReader.site(entry);
-    return EntryJson.ofEvent(entry, site == null ? json : json.add("site", site));
+    return site == null ? json : json.add("site", site);
   }
 
   /** The fields that a view adds to an entry that it counts. */

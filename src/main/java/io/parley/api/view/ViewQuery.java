@@ -1,5 +1,6 @@
 package io.parley.api.view;
 
+import io.parley.access.Scope;
 import io.parley.api.http.Paging;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
@@ -22,6 +23,7 @@ import io.parley.view.index.ViewRow;
 import io.parley.view.query.QueryParser;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
+import io.parley.view.query.Slice;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
@@ -50,6 +52,7 @@ public final class ViewQuery {
   private final ViewType type;
   private final Statements statements;
   private final View view;
+  private final Slice slice;
   private final boolean hasPeriods;
   private final WholeLog log;
   private final EntryFilter rights;
@@ -66,10 +69,23 @@ public final class ViewQuery {
       EntryFilter rights,
       String name,
       Map<String, List<String>> parameters) {
-    this.type = new ViewType(views, statements, rights);
+    this(views, statements, log, rights, null, name, parameters);
+  }
+
+  /** The scope is that of the caller's link, or null. */
+  public ViewQuery(
+      Views views,
+      Statements statements,
+      WholeLog log,
+      EntryFilter rights,
+      @Nullable Scope scope,
+      String name,
+      Map<String, List<String>> parameters) {
+    this.type = new ViewType(views, statements, rights).within(scope);
     this.views = views;
     this.statements = statements;
     this.view = type.get(name);
+    this.slice = type.slice(view, parameters);
     this.hasPeriods = view.definition().period() != null;
     this.log = log;
     this.rights = rights;
@@ -118,7 +134,7 @@ public final class ViewQuery {
     return () ->
         ViewJson.page(
             withEntries(rows),
-            found -> ViewJson.entry(definition(), found),
+            found -> ViewJson.entry(definition(), found, slice),
             ViewJson.warnings(warnings));
   }
 
@@ -141,7 +157,8 @@ public final class ViewQuery {
     // A date means the start of its period, which a statement may have fixed.
     return new QueryParser(
         hasPeriods ? type.caughtUp(() -> statements.books(view)).definition() : definition(),
-        parameters);
+        parameters,
+        slice);
   }
 
   int totalsLimit(int byDefault) {

@@ -1,5 +1,6 @@
 package io.parley.api.view;
 
+import io.parley.access.Scope;
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.response.Downloads;
 import io.parley.api.response.PageBudget;
@@ -28,6 +29,11 @@ public class ViewReads {
   /** Selects the streams that the caller may read. */
   public static EntryFilter rights(HttpServletRequest request) {
     return RequestContext.of(request).caller().rights().narrow(EntryFilter.ALL);
+  }
+
+  /** Null unless the caller has come with a link. */
+  public static @Nullable Scope scope(HttpServletRequest request) {
+    return RequestContext.of(request).caller().scope();
   }
 
   /** Runs a read that may wait for a view. */

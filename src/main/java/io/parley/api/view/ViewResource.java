@@ -191,6 +191,7 @@ public class ViewResource {
             statements.get(),
             data.get().wholeLog(),
             ViewReads.rights(request),
+            ViewReads.scope(request),
             view,
             Map.copyOf(uri.getQueryParameters()));
     return reads.jsonOrCsv(
@@ -207,6 +208,7 @@ public class ViewResource {
   }
 
   private ViewType type(HttpServletRequest request, @Nullable String from) {
-    return new ViewType(views.get(), statements.get(), ViewReads.rights(request), from);
+    return new ViewType(views.get(), statements.get(), ViewReads.rights(request), from)
+        .within(ViewReads.scope(request));
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.api.view;
 
+import io.parley.access.Scope;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
 import io.parley.api.problem.ProblemKind;
@@ -17,16 +18,24 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Definition;
 import io.parley.view.ClosedBounds;
+import io.parley.view.Texts;
 import io.parley.view.Versions;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Counts;
+import io.parley.view.index.SliceRows;
+import io.parley.view.query.Slice;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
@@ -35,6 +44,7 @@ public final class ViewType implements DefinitionType {
   private final Statements statements;
   private final EntryFilter rights;
   private final @Nullable String from;
+  private final @Nullable Scope scope;
 
   /**
    * @param rights selects the streams that the caller may read
@@ -47,10 +57,49 @@ public final class ViewType implements DefinitionType {
    * @param from the period from which a definition that is put applies; null for all periods
    */
   public ViewType(Views views, Statements statements, EntryFilter rights, @Nullable String from) {
+    this(views, statements, rights, from, null);
+  }
+
+  private ViewType(
+      Views views,
+      Statements statements,
+      EntryFilter rights,
+      @Nullable String from,
+      @Nullable Scope scope) {
+    this.scope = scope;
     this.from = from;
     this.views = views;
     this.statements = statements;
     this.rights = rights;
+  }
+
+  /** The views as a link sees them. The scope is null for any other caller. */
+  public ViewType within(@Nullable Scope link) {
+    return new ViewType(views, statements, rights, from, link);
+  }
+
+  /**
+   * What the caller may see of a view. It refuses a {@code key} or {@code site} outside that,
+   * whether it exists or not.
+   */
+  public Slice slice(View view, Map<String, List<String>> parameters) {
+    if (scope == null) {
+      return Slice.ALL;
+    }
+    UnaryOperator<String> read = view.definition().key() == null ? key -> key : Texts::shortened;
+    Slice slice =
+        new Slice(Set.copyOf(scope.keys().stream().map(read).toList()), Set.copyOf(scope.sites()));
+    requireOpen("key", parameters, key -> slice.hasKey(read.apply(key)));
+    requireOpen("site", parameters, slice::hasSite);
+    return slice;
+  }
+
+  private static void requireOpen(
+      String name, Map<String, List<String>> parameters, Predicate<String> open) {
+    if (!parameters.getOrDefault(name, List.of()).stream().allMatch(open)) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN, "This link does not open that %s.".formatted(name));
+    }
   }
 
   @Override
@@ -86,6 +135,10 @@ public final class ViewType implements DefinitionType {
   }
 
   public RequestException refusal(ViewBehindException behind) {
+    if (scope != null) {
+      return new RequestException(
+          ProblemKind.BEHIND, "The view is not up to date at this node; try again in a moment.");
+    }
     // The cause may be an object of the archive, whose name has its stream.
     return new RequestException(
         ProblemKind.BEHIND,
@@ -175,6 +228,9 @@ public final class ViewType implements DefinitionType {
   }
 
   boolean isVisible(View view) {
+    if (scope != null && !(scope.views().contains(view.name()) && view.isServed())) {
+      return false;
+    }
     return rights.streams().isEmpty() || !readablePatterns(view).isEmpty();
   }
 
@@ -220,6 +276,9 @@ public final class ViewType implements DefinitionType {
 
     @Override
     public JsonObject definition() {
+      if (scope != null) {
+        return ScopedJson.definition(view.definition()).build();
+      }
       if (view.isServed()) {
         return Json.PROVIDER
             .createObjectBuilder(view.definition().json())
@@ -229,6 +288,15 @@ public final class ViewType implements DefinitionType {
       try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored().json()))) {
         return reader.readObject();
       }
+    }
+
+    private Counts countsOfSlice() {
+      Slice slice = slice(view, Map.of());
+      return caughtUp(
+              () ->
+                  view.read(
+                      true, rows -> new SliceRows(rows, rights::matchesStream, slice).counts()))
+          .value();
     }
 
     private void addEarlier(JsonObjectBuilder json) {
@@ -251,16 +319,20 @@ public final class ViewType implements DefinitionType {
     @Override
     public JsonObjectBuilder status() {
       ViewStatus status = view.status(rights::matchesStream);
+      Counts counts = scope == null ? status.counts() : countsOfSlice();
       JsonObjectBuilder json =
           Json.object()
               .add("state", Json.label(status.state()))
               .add("lag", status.lag())
               .add("progress", Math.floor(status.progress() * 1000) / 1000)
-              .add("entries", status.counts().entries())
-              .add("duplicates", status.counts().duplicates())
-              .add("conflicts", status.counts().conflicts())
-              .add("rejected", status.counts().rejected())
-              .add("voided", status.counts().voided());
+              .add("entries", counts.entries())
+              .add("duplicates", counts.duplicates())
+              .add("conflicts", counts.conflicts())
+              .add("rejected", counts.rejected());
+      if (scope != null) {
+        return json;
+      }
+      json.add("voided", counts.voided());
       size(view).ifPresent(bytes -> json.add("bytes", bytes));
       if (view.isServed()) {
         json.add("rules", view.definition().rules());

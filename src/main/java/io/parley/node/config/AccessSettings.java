@@ -66,6 +66,10 @@ public final class AccessSettings {
           "parley_rights",
           "Where a token has its rights. Without that claim, only its roles limit it.");
 
+  /** Who bills the customers. */
+  public static final Setting<String> ISSUER_NAME =
+      text("parley.issuer-name", "Your company's name, which the customer's page shows.");
+
   /** Names of this server. */
   public static final Setting<Set<String>> HOSTS =
       new Setting<>(
@@ -171,6 +175,7 @@ public final class AccessSettings {
           KEYS,
           ROLES_CLAIM,
           RIGHTS_CLAIM,
+          ISSUER_NAME,
           HOSTS,
           ADVERTISED,
           PROXIES,

@@ -2,6 +2,7 @@ package io.parley.node.statement;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.UnknownNameException;
+import io.parley.replica.Entry;
 import io.parley.statement.Chain;
 import io.parley.statement.Line;
 import io.parley.statement.Statement;
@@ -12,16 +13,19 @@ import io.parley.view.index.PeriodRows;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
+import io.parley.view.query.Slice;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The periods and statements of one view, for one request. Methods that need the view's rows may
  * block for seconds, and throw a {@link io.parley.node.view.ViewBehindException}.
  */
-public final class Books {
+public final class Books implements VisibleBooks {
   private final Statements.Parts parts;
   private final Ledger ledger;
   private final Chain chain;
@@ -34,8 +38,14 @@ public final class Books {
     this.reader = reader;
   }
 
+  @Override
   public ViewDefinition definition() {
     return ledger.definition();
+  }
+
+  /** What a caller sees who may read only this slice. */
+  public VisibleBooks within(Slice slice) {
+    return slice.isAll() ? this : new SlicedBooks(this, ledger, slice);
   }
 
   public Chain chain() {
@@ -46,7 +56,7 @@ public final class Books {
     return reader;
   }
 
-  /** Fails with an {@link UnknownNameException}. */
+  @Override
   public Statement statement(Period period, long number) {
     return chain.of(period).stream()
         .filter(one -> one.heading().number() == number)
@@ -64,15 +74,54 @@ public final class Books {
         rows -> ledger.review(rows, ledger.view.cursor(), chain, now(), unreachable()).periods());
   }
 
+  @Override
+  public List<PeriodStatus> periods(Predicate<PeriodStatus> wanted, long limit) {
+    return periods().stream().filter(wanted).limit(limit).toList();
+  }
+
+  @Override
+  public List<Statement> statements(Period period) {
+    return chain.of(period);
+  }
+
+  @Override
+  public List<Statement> superseded(Period period) {
+    return chain.superseded().stream()
+        .filter(one -> one.period().start() == period.start())
+        .toList();
+  }
+
+  @Override
+  public StatementReader.Lines lines(Statement statement, long after, int limit) {
+    return reader.lines(statement, after, limit);
+  }
+
+  @Override
+  public Optional<Line> line(Statement statement, String key) {
+    return signedLine(statement, key).map(StatementReader.StoredLine::line);
+  }
+
+  @Override
+  public Optional<StatementReader.StoredLine> signedLine(Statement statement, String key) {
+    return reader.line(statement, key);
+  }
+
+  @Override
+  public Optional<Entry> opening(Statement statement) {
+    return reader.opening(statement);
+  }
+
+  @Override
+  public Optional<Entry> seal(Statement statement) {
+    return reader.seal(statement);
+  }
+
+  @Override
   public PeriodStatus status(Period period) {
     return read(rows -> ledger.status(rows, chain, period, now(), unreachable()));
   }
 
-  /**
-   * The lines that the period's next statement would have now.
-   *
-   * @param after the {@link ResultPage#next} of the page before. It is a key, and may be empty
-   */
+  @Override
   public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
     return read(
         rows -> {
@@ -84,7 +133,7 @@ public final class Books {
         });
   }
 
-  /** The entries of a key that a statement has billed and that still exist, the newest first. */
+  @Override
   public void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
     String obstacle = Catalog.obstacle(chain, ledger.definition());
     if (obstacle != null) {
@@ -97,7 +146,7 @@ public final class Books {
         });
   }
 
-  /** The entries of a key that a statement has credited and that still exist. */
+  @Override
   public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
     read(
         rows -> {
@@ -109,7 +158,7 @@ public final class Books {
         });
   }
 
-  private <T> T read(Function<ViewReader, T> query) {
+  <T> T read(Function<ViewReader, T> query) {
     return ledger.read(chain, false, query).value();
   }
 

@@ -25,7 +25,7 @@ import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -191,11 +191,11 @@ public final class ClosedTotals {
             rows,
             removals.erasures());
     MissingLines missing = new MissingLines(statement, removals);
-    String key = selection.key();
-    if (key != null) {
-      Optional<StatementReader.StoredLine> own = reader.line(statement, key);
-      own.ifPresent(one -> add(one.line(), erased, cells));
-      if (own.isPresent() || !missing.arePossible()) {
+    Set<String> keys = selection.keys();
+    if (!keys.isEmpty()) {
+      List<StatementReader.StoredLine> own = reader.lines(statement, keys);
+      if (own.size() == keys.size() || !missing.arePossible()) {
+        own.forEach(one -> add(one.line(), erased, cells));
         return;
       }
     }
@@ -204,12 +204,12 @@ public final class ClosedTotals {
         line -> {
           missing.see(line);
           erased.see(line);
-          if (key == null || key.equals(line.key())) {
+          if (keys.isEmpty() || (line.key() != null && keys.contains(line.key()))) {
             add(line, erased, cells);
           }
         },
         missing::seeRemoved);
-    if (missing.areNeeded(key)) {
+    if (keys.isEmpty() ? missing.areNeeded(null) : keys.stream().anyMatch(missing::areNeeded)) {
       long[] found = {0};
       ledger
           .history(chain)
@@ -242,7 +242,7 @@ public final class ClosedTotals {
       partial = true;
     }
     for (Cell group : line.groups()) {
-      if (!selection.streams().test(group.stream()) || erased.hasAll(group)) {
+      if (!isReadable(group) || erased.hasAll(group)) {
         continue;
       }
       if (needsFields && line.detail() != Line.Detail.FIELDS) {
@@ -253,7 +253,7 @@ public final class ClosedTotals {
       }
     }
     for (Cell group : line.credits()) {
-      if (selection.streams().test(group.stream()) && !erased.hasCredit(group)) {
+      if (isReadable(group) && !erased.hasCredit(group)) {
         if (needsFields && line.detail() != Line.Detail.FIELDS) {
           partial = true;
         } else {
@@ -262,6 +262,11 @@ public final class ClosedTotals {
       }
     }
     partial |= erased.mayHideTooMuch();
+  }
+
+  private boolean isReadable(Cell group) {
+    return selection.streams().test(group.stream())
+        && selection.slice().has(group.key(), group.site());
   }
 
   private boolean matches(Cell group) {

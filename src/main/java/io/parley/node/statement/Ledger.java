@@ -88,6 +88,7 @@ final class Ledger {
 
   final View view;
   final Views views;
+  final SiteSummaries siteSummaries = new SiteSummaries();
   private final StatementReader reader;
   private final Supplier<SiteReports> sites;
   private final Reconciler reconciler;

@@ -20,10 +20,12 @@ import io.parley.statement.Summary;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -87,6 +89,23 @@ public final class StatementReader implements History.Source {
             });
     return new Lines(
         lines, removed[0], reached < end ? OptionalLong.of(reached) : OptionalLong.empty());
+  }
+
+  /** The lines that it has of these keys, in its own order. */
+  List<StoredLine> lines(Statement statement, Set<String> keys) {
+    return keys.stream()
+        .flatMap(key -> line(statement, key).stream())
+        .sorted(Comparator.comparingLong(one -> one.entry().version()))
+        .toList();
+  }
+
+  /** Gives the lines after a version to an action, until it returns false. */
+  void whileLines(Statement statement, long after, Predicate<StoredLine> action) {
+    read(
+        statement,
+        Math.max(after, statement.summary().place().linesAfter()),
+        statement.stamp().version() - 1,
+        entry -> line(statement, entry).map(action::test).orElse(true));
   }
 
   /** The entries that were erased or have expired go to {@code removed}. */

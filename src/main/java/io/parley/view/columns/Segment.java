@@ -30,6 +30,7 @@ import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.Weight;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.DocIdSetBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and reads the live documents of one segment. For one thread. */
@@ -98,6 +99,13 @@ final class Segment {
   /** As {@link #matching(List)}, with the words too. The caller applies the filter. */
   @Nullable DocIdSetIterator matching(Match match) throws IOException {
     DocIdSetIterator docs = matching(match.terms());
+    for (List<Key> choice : match.choices()) {
+      DocIdSetIterator any = docs == null ? null : matchingAny(choice);
+      if (docs == null || any == null) {
+        return null;
+      }
+      docs = ConjunctionUtils.intersectIterators(List.of(docs, any));
+    }
     Words words = match.words();
     if (docs == null || words == null) {
       return docs;
@@ -111,9 +119,23 @@ final class Segment {
     if (found == null) {
       return null;
     }
-    return match.terms().isEmpty()
+    return match.terms().isEmpty() && match.choices().isEmpty()
         ? found.iterator()
         : ConjunctionUtils.intersectIterators(List.of(docs, found.iterator()));
+  }
+
+  private @Nullable DocIdSetIterator matchingAny(List<Key> terms) throws IOException {
+    if (terms.size() == 1) {
+      return matching(terms);
+    }
+    DocIdSetBuilder any = new DocIdSetBuilder(reader.maxDoc());
+    for (Key term : terms) {
+      DocIdSetIterator docs = matching(List.of(term));
+      if (docs != null) {
+        any.add(docs);
+      }
+    }
+    return any.build().iterator();
   }
 
   /** What {@link Document#words} has stored; null if nothing. */

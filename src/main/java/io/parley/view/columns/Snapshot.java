@@ -1,5 +1,6 @@
 package io.parley.view.columns;
 
+import io.parley.view.query.Match;
 import io.parley.view.rows.Key;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -88,9 +89,10 @@ public final class Snapshot {
   }
 
   /** Reads the rows of some times, in chunks. */
-  public void forEachRow(long from, long to, Consumer<List<byte[]>> action) throws IOException {
+  public void forEachRow(Match match, long from, long to, Consumer<List<byte[]>> action)
+      throws IOException {
     for (Segment segment : segments) {
-      read(segment, segment.matching(List.of()), new TimeRange(from, to), false, action);
+      read(segment, segment.matching(match), new TimeRange(from, to), false, action);
     }
   }
 

@@ -11,6 +11,7 @@ import io.parley.view.Period;
 import io.parley.view.columns.Newest;
 import io.parley.view.columns.Snapshot;
 import io.parley.view.query.Match;
+import io.parley.view.query.Slice;
 import io.parley.view.rows.Bytes;
 import io.parley.view.rows.Key;
 import io.parley.view.rows.Position;
@@ -230,10 +231,20 @@ public final class PeriodRows {
    */
   public void forEach(Period period, @Nullable String key, Consumer<List<ViewRow>> action) {
     if (key == null) {
-      read(snapshot -> snapshot.forEachRow(period.start(), period.end(), decoding(action)));
+      forEachIn(period, Slice.ALL, action);
       return;
     }
     newest(period, List.of(Keys.keyed(ErasureCell.hashOf(key))), action);
+  }
+
+  /**
+   * Reads the rows of a slice in a period, in chunks and in any order. Others may be among them.
+   */
+  public void forEachIn(Period period, Slice slice, Consumer<List<ViewRow>> action) {
+    read(
+        snapshot ->
+            snapshot.forEachRow(
+                SliceRows.match(slice), period.start(), period.end(), decoding(action)));
   }
 
   /** The last corrections that have voided rows of a period. */

@@ -108,11 +108,19 @@ public final class ViewReader {
   }
 
   /**
-   * Counts the rejected entries and conflicts that totals may lack. Only streams and times select
-   * them, and a rejected entry without a readable time may be of any time. If there are too many to
-   * read, it counts those of all times.
+   * Counts the rejected entries and conflicts that totals may lack. Only the slice, streams and
+   * times select them, and a rejected entry without a readable time may be of any time. If there
+   * are too many to read, it counts those of all times.
    */
   public Counts omitted(Selection selection) {
+    Predicate<ViewRow> inTime =
+        row ->
+            EntryReader.isUndated(view, row.reading())
+                || (selection.from() <= row.reading().time()
+                    && row.reading().time() < selection.to());
+    if (!selection.slice().isAll()) {
+      return new SliceRows(this, selection.streams(), selection.slice()).listed(inTime);
+    }
     Counts all = build.counts(selection.streams());
     Counts everywhere = build.counts(stream -> true);
     if (all.rejected() + all.conflicts() == 0
@@ -122,11 +130,7 @@ public final class ViewReader {
     }
     return rejected(Selection.ALL, null, MAX_OMITTED).items().stream()
         .filter(row -> selection.streams().test(row.stream()))
-        .filter(
-            row ->
-                EntryReader.isUndated(view, row.reading())
-                    || (selection.from() <= row.reading().time()
-                        && row.reading().time() < selection.to()))
+        .filter(inTime)
         .map(row -> Counts.of(row.status(), 1))
         .reduce(Counts.NONE, Counts::plus);
   }
@@ -153,7 +157,7 @@ public final class ViewReader {
   }
 
   private boolean has(Key term, Selection selection, boolean counted) {
-    return !page(selection, Match.of(List.of(term)), counted, row -> true, null, 1)
+    return !page(selection, SliceRows.match(selection.slice(), term), counted, row -> true, null, 1)
         .items()
         .isEmpty();
   }
@@ -218,7 +222,8 @@ public final class ViewReader {
       terms.add(Keys.site(site));
     }
     new TreeMap<>(selection.fields()).forEach((at, value) -> terms.add(Keys.field(at, value)));
-    return new Match(terms, selection.words(), selection.filter());
+    return new Match(
+        terms, SliceRows.match(selection.slice()).choices(), selection.words(), selection.filter());
   }
 
   /** The token that continues a search after this row. */
@@ -244,7 +249,7 @@ public final class ViewReader {
           for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
             List<ViewRow> rows = Documents.rows(Newest.find(snapshot, query, at, chunk));
             for (ViewRow row : rows) {
-              if (wanted.test(row)) {
+              if (SliceRows.has(view, selection.slice(), row) && wanted.test(row)) {
                 if (found.size() == limit) {
                   return new ResultPage<>(found, after(found.get(limit - 1)));
                 }

@@ -30,12 +30,19 @@ public final class QueryParser {
   public static final String FIELD = "field.";
 
   private final ViewDefinition view;
+  private final Slice slice;
   private final Map<String, List<String>> parameters;
 
   /**
    * @param parameters decoded, with each value of a repeated one
    */
   public QueryParser(ViewDefinition view, Map<String, List<String>> parameters) {
+    this(view, parameters, Slice.ALL);
+  }
+
+  /** Its queries select nothing outside the slice. */
+  public QueryParser(ViewDefinition view, Map<String, List<String>> parameters, Slice slice) {
+    this.slice = slice;
     this.view = view;
     this.parameters = parameters;
   }
@@ -79,7 +86,8 @@ public final class QueryParser {
         fields,
         missing,
         filter == null ? null : Filter.parse(view, filter),
-        words());
+        words(),
+        slice);
   }
 
   private @Nullable Words words() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     #SITE}
  * @param filter the entries must pass it too
  * @param words the entries must have them too
+ * @param slice the entries must be in it too
  */
 public record Selection(
     Predicate<String> streams,
@@ -29,7 +30,8 @@ public record Selection(
     Map<Integer, String> fields,
     Set<Integer> missing,
     @Nullable Filter filter,
-    @Nullable Words words) {
+    @Nullable Words words,
+    Slice slice) {
 
   /** Stands for the key among the positions of fields. */
   public static final int KEY = -1;
@@ -51,15 +53,26 @@ public record Selection(
       @Nullable String key,
       Map<Integer, String> fields,
       Set<Integer> missing) {
-    this(streams, from, to, key, null, fields, missing, null, null);
+    this(streams, from, to, key, null, fields, missing, null, null, Slice.ALL);
+  }
+
+  /** All entries of a slice in some streams. */
+  public static Selection of(Predicate<String> streams, Slice slice) {
+    return new Selection(
+        streams, EventTime.MIN, EventTime.MAX, null, null, Map.of(), Set.of(), null, null, slice);
+  }
+
+  /** No selected entry has another key than these; empty if it may have any. */
+  public Set<String> keys() {
+    return key == null ? slice.keys() : Set.of(key);
   }
 
   public boolean needsSite() {
-    return site != null || missing.contains(SITE);
+    return site != null || missing.contains(SITE) || !slice.sites().isEmpty();
   }
 
   public boolean needsKey() {
-    return key != null || missing.contains(KEY);
+    return key != null || missing.contains(KEY) || !slice.keys().isEmpty();
   }
 
   public boolean needsFields() {
@@ -75,6 +88,9 @@ public record Selection(
 
   /** Tests only the site, which is null for the cluster's own entries. */
   public boolean matchesSite(@Nullable String itsSite) {
+    if (!slice.hasSite(itsSite)) {
+      return false;
+    }
     return itsSite == null
         ? site == null
         : !missing.contains(SITE) && (site == null || site.equals(itsSite));
@@ -86,7 +102,7 @@ public record Selection(
       @Nullable String itsSite,
       @Nullable String itsKey,
       List<List<String>> itsFields) {
-    if ((key != null && !key.equals(itsKey)) || !matchesSite(itsSite)) {
+    if ((key != null && !key.equals(itsKey)) || !slice.hasKey(itsKey) || !matchesSite(itsSite)) {
       return false;
     }
     for (Map.Entry<Integer, String> field : fields.entrySet()) {

@@ -1,0 +1,48 @@
+package io.parley.node.statement;
+
+import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import io.parley.view.index.RemovalSet;
+import io.parley.view.query.Slice;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Remembers what some sites have of a statement, because it takes all its lines to find out.
+ * Thread-safe.
+ */
+final class SiteSummaries {
+  private static final int CAPACITY = 8192;
+
+  private record Name(Summary.Place statement, Slice slice, int erasures) {}
+
+  private final Map<Name, Optional<Summary>> known = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** It computes the summary again after each removal that may have taken a line. */
+  Optional<Summary> get(
+      Statement statement, Slice slice, RemovalSet removals, Supplier<Optional<Summary>> compute) {
+    Summary.Place place = statement.summary().place();
+    if (removals
+        .expiries()
+        .covers(place.opening(), StatementStreams.of(statement.heading().view()))) {
+      return compute.get();
+    }
+    Name name = new Name(place, slice, removals.erasures().all().size());
+    synchronized (known) {
+      if (known.containsKey(name)) {
+        return known.get(name);
+      }
+    }
+    Optional<Summary> summary = compute.get();
+    synchronized (known) {
+      known.put(name, summary);
+      if (known.size() > CAPACITY) {
+        known.remove(known.keySet().iterator().next());
+      }
+    }
+    return summary;
+  }
+}
