@@ -4952,6 +4952,90 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/tokens:
+    get:
+      operationId: listTokens
+      tags: [users]
+      summary: The API tokens, by name
+      description: Administrators see all, and other callers their own. Revoked tokens are left out.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The tokens, without their secrets
+          content: {application/json: {schema: {$ref: '#/components/schemas/TokenList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: issueToken
+      tags: [users]
+      summary: Issue an API token, or a link for a customer
+      description: It allows no more than the caller may. Every request issues a new token, even with an idempotency key.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TokenRequest'}}}
+      responses:
+        '201':
+          description: The token, which is shown only once
+          content: {application/json: {schema: {$ref: '#/components/schemas/IssuedToken'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/tokens/{id}:
+    delete:
+      operationId: revokeToken
+      tags: [users]
+      summary: Revoke an API token, link or session, and all that it has issued
+      description: Its issuer, an administrator, and an API token or session itself may do so. It is audited.
+      parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Revoked, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/users:
     get:
       operationId: listUsers
@@ -7862,6 +7946,46 @@ components:
       type: string
       description: Whether a user exists on one node or on all
       enum: [node, cluster]
+    TokenRequest:
+      type: object
+      description: An API token needs `name` and `roles`, and has the caller's rights by default. A link needs `views`, and `keys` or `sites`
+      additionalProperties: false
+      properties:
+        name: {$ref: '#/components/schemas/UserName'}
+        roles: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Role'}}
+        rights: {$ref: '#/components/schemas/Rights'}
+        views: {type: array, minItems: 1, items: {type: string}}
+        keys: {type: array, minItems: 1, items: {type: string}, description: The customers' keys in those views}
+        sites: {type: array, minItems: 1, items: {type: string}, description: 'With `keys`, an entry must match both'}
+        expiresIn: {type: string, example: 1h, description: 'By default 90d for an API token and 1h for a link, and at most 3650d and 90d'}
+    IssuedToken:
+      type: object
+      required: [id, token, expires]
+      properties:
+        id: {type: string, description: Names the token in a revocation. It is no secret}
+        token: {type: string, description: The bearer token}
+        url: {type: string, description: The customer's page. Only a link has it}
+        expires: {$ref: '#/components/schemas/Time'}
+    TokenList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [id, kind, roles, issuer, node, issued, expires]
+            properties:
+              id: {type: string}
+              kind: {type: string, enum: [api, links], description: '`links` stands for the links that a user has issued at one node, and has no name'}
+              name: {type: string}
+              roles: {type: array, items: {$ref: '#/components/schemas/Role'}}
+              rights: {$ref: '#/components/schemas/Rights'}
+              issuer: {type: string, description: The caller who asked for it}
+              node: {type: string, description: The node that issued it}
+              issued: {$ref: '#/components/schemas/Time'}
+              expires: {$ref: '#/components/schemas/Time'}
+              problem: {type: string, description: Why it does not work at this node}
     User:
       type: object
       required: [name, roles]
@@ -10763,7 +10887,7 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
-      description: A token of the issuer that this node is configured to trust
+      description: A token from `POST /tokens`, or a JWT of the issuer that this node is configured to trust
     site:
       type: apiKey
       in: header

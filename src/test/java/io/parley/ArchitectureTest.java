@@ -80,7 +80,7 @@ class ArchitectureTest {
               "node.sink",
               "node.site",
               "node.statement"),
-          List.of("node.transfer"),
+          List.of("node.token", "node.transfer"),
           List.of("node.correction"),
           List.of(
               "node.archive",
@@ -99,6 +99,7 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
+          List.of("api.token"),
           List.of("api.admin", "api.export", "api.load"),
           List.of("api.link", "api.sink", "api.site", "api.statement"),
           List.of("api.group", "api.tlog"),

@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,6 +17,9 @@ import java.util.function.LongSupplier;
  * password, or Bearer (RFC 6750) with a token. Thread-safe.
  */
 public final class Authenticator {
+  /** Begins every token that Parley has issued, and no JWT. */
+  public static final String TOKEN_PREFIX = "parley_";
+
   private static final String BASIC = "basic";
   private static final String BEARER = "bearer";
 
@@ -25,9 +29,11 @@ public final class Authenticator {
   private final Users users;
   private final PasswordLogin passwords;
   private final Optional<TokenLogin> tokens;
+  private volatile Function<String, Login> issued =
+      token -> new Login.Busy("token: the node is still starting");
 
   /**
-   * @param tokens empty if tokens are not accepted
+   * @param tokens empty if JWTs are not accepted
    * @param clock the time by which tokens expire
    * @param nanos a monotonic clock
    */
@@ -36,6 +42,11 @@ public final class Authenticator {
     this.users = users;
     this.passwords = new PasswordLogin(users, new SecureRandom(), nanos);
     this.tokens = tokens.map(settings -> new TokenLogin(settings, clock));
+  }
+
+  /** Sets the check of Parley's own tokens, which needs parts of the node that start later. */
+  public void checkIssuedWith(Function<String, Login> check) {
+    issued = check;
   }
 
   /** The challenges of a 401 response, one per header line (RFC 9110, section 11.6.1). */
@@ -64,11 +75,17 @@ public final class Authenticator {
     if (scheme.equals(BASIC)) {
       return basic(credentials, address);
     }
+    if (scheme.equals(BEARER) && credentials.startsWith(TOKEN_PREFIX)) {
+      return issued.apply(credentials);
+    }
     if (scheme.equals(BEARER) && tokens.isPresent()) {
       return tokens.get().check(credentials);
     }
     return new Login.Refused(
-        "Authorization: want Basic" + (tokens.isPresent() ? " or Bearer" : ""));
+        "Authorization: want Basic"
+            + (tokens.isPresent()
+                ? " or Bearer"
+                : ", or Bearer with a token that Parley has issued"));
   }
 
   /** The user that a call claims to come from, if that user exists. Does not check the password. */

@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import java.time.Instant;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +12,33 @@ import org.jspecify.annotations.Nullable;
  * @param current whether the login is still valid; false once the user is changed or removed, or
  *     the token expires
  * @param scope null unless the caller has come with a link
+ * @param credential null if the caller cannot issue tokens
  */
 public record Caller(
-    String name, Set<Role> roles, Rights rights, BooleanSupplier current, @Nullable Scope scope) {
+    String name,
+    Set<Role> roles,
+    Rights rights,
+    BooleanSupplier current,
+    @Nullable Scope scope,
+    @Nullable Credential credential) {
+  /** What a caller has logged in with. The tokens that it issues depend on that. */
+  public interface Credential {}
+
+  /** A user's password. */
+  public record Password(User user) implements Credential {}
+
+  /** A JWT of an identity provider. */
+  public record External(Instant expires) implements Credential {}
+
   /** Copies the roles. */
   public Caller {
     roles = Set.copyOf(roles);
+  }
+
+  /** A caller who cannot issue tokens. */
+  public Caller(
+      String name, Set<Role> roles, Rights rights, BooleanSupplier current, @Nullable Scope scope) {
+    this(name, roles, rights, current, scope, null);
   }
 
   /** A caller without a link. */

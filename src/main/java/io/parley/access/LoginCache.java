@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import io.parley.concurrent.LruMap;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;

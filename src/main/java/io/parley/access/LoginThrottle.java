@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import io.parley.concurrent.LruMap;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

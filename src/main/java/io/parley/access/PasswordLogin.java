@@ -253,7 +253,9 @@ final class PasswordLogin {
             user.name(),
             user.roles(),
             user.rights(),
-            () -> users.find(user.name()).filter(now -> now == user).isPresent()));
+            () -> users.find(user.name()).filter(now -> now == user).isPresent(),
+            null,
+            new Caller.Password(user)));
   }
 
   private static Login wrong() {

@@ -3,6 +3,7 @@ package io.parley.access;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,22 @@ public record Rights(
   /** Whether any stream or name is excluded from reading or writing. */
   public boolean isRestricted() {
     return !(readsEverything() && appendStreams.contains(ANY) && writeNames.contains(""));
+  }
+
+  /** Whether each pattern and prefix of the other rights lies within one of these. */
+  public boolean covers(Rights other) {
+    return !isRestricted()
+        || (coversAll(readStreams, other.readStreams)
+            && coversAll(appendStreams, other.appendStreams)
+            && other.readNames.stream().allMatch(this::mayReadName)
+            && other.writeNames.stream().allMatch(this::mayWriteName));
+  }
+
+  private static boolean coversAll(List<StreamPattern> wide, List<StreamPattern> narrow) {
+    return wide.equals(narrow)
+        || narrow.stream()
+            .allMatch(
+                one -> wide.stream().anyMatch(any -> Patterns.covers(any.text(), one.text())));
   }
 
   public boolean readsEverything() {
@@ -160,7 +177,7 @@ public record Rights(
   }
 
   /** Refuses to restrict an administrator, who could create an unrestricted user. */
-  Rights checkedFor(Set<Role> roles) {
+  public Rights checkedFor(Set<Role> roles) {
     if (isRestricted() && roles.contains(Role.ADMIN)) {
       throw new InvalidInputException(
           "rights: %s cannot be restricted, want another role or no rights (null in JSON)"

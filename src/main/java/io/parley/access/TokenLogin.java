@@ -19,6 +19,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import io.parley.concurrent.LruMap;
 import io.parley.crdt.InvalidInputException;
 import io.parley.merkle.Hash;
 import java.nio.charset.StandardCharsets;
@@ -154,7 +155,9 @@ final class TokenLogin {
             "token:" + claimed.getSubject(),
             roles,
             RolesClaim.rights(claimed.getClaims(), settings.rightsClaim()).checkedFor(roles),
-            () -> clock.instant().isBefore(expiry));
+            () -> clock.instant().isBefore(expiry),
+            null,
+            new Caller.External(expiry));
     Instant until = now.plus(REMEMBERED).isBefore(expiry) ? now.plus(REMEMBERED) : expiry;
     synchronized (good) {
       good.put(hash, new Good(caller, until));

@@ -59,6 +59,17 @@ public final class NodeKeys {
     return head.with(List.of(new HeadSignature(role, node, verifier(head, role), bytes)));
   }
 
+  /**
+   * Signs a text for {@link PublicKeys#log}. It must have no line feed, so that the signature
+   * cannot pass for that of a head.
+   */
+  public byte[] signLine(String text) {
+    if (text.indexOf('\n') >= 0) {
+      throw new IllegalArgumentException("text: got a line feed, want none");
+    }
+    return writer.sign(text);
+  }
+
   private VerifierKey verifier(Head head, Role role) {
     return HeadSignature.key(role, node, head.origin(), key(role).publicKey());
   }

@@ -27,6 +27,7 @@ import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.statement.Statements;
+import io.parley.node.token.Tokens;
 import io.parley.node.view.Views;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
@@ -95,6 +96,7 @@ public class Node implements NodeStatus {
   @Produces final Service<PartitionStates> partitionStates = () -> running().partitionStates;
   @Produces final Service<Administration> administration = () -> running().administration;
   @Produces final Service<Access> access = () -> running().access;
+  @Produces final Service<Tokens> tokens = () -> running().tokens.tokens;
   @Produces final Service<AuditTrail> audit = () -> running().audit;
   @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
   @Produces final Service<DiskUsage> disk = () -> running().disk;

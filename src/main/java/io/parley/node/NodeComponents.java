@@ -52,6 +52,10 @@ final class NodeComponents {
             .tick(node.heads::tick)
             .warnings(() -> node.heads.warnings(node.clock.time()))
             .stop(node.heads::stop),
+        new Component("tokens")
+            .metrics(node.tokens::register)
+            .tick(node.tokens::tick)
+            .stop(node.tokens::stop),
         new Component("the backup")
             .metrics(all -> NodeGauges.registerBackups(all, node.backups))
             .tick(node.backups::tick)

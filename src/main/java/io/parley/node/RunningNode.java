@@ -96,6 +96,7 @@ final class RunningNode implements AutoCloseable {
   final NodeCheckpoints checkpoints;
   final PartitionStates partitionStates;
   final Access access;
+  final TokenTask tokens;
   final AuditTrail audit;
   private final CommitObserver commits;
   final Housekeeping housekeeping;
@@ -261,6 +262,7 @@ final class RunningNode implements AutoCloseable {
             data.wholeLog(),
             store.segments(),
             new Rewrites(store.reads()));
+    this.tokens = new TokenTask(this, core.keys, clusterUsers, executor);
     this.viewTask = new ViewTask(views, executor);
     this.statements =
         new Statements(

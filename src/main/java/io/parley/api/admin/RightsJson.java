@@ -29,7 +29,7 @@ public final class RightsJson {
   }
 
   /** Empty if the field is missing. JSON's null lifts the restriction. */
-  static Optional<Rights> read(JsonFields user) {
+  public static Optional<Rights> read(JsonFields user) {
     return user.isNull(FIELD)
         ? Optional.of(Rights.ALL)
         : user.object(FIELD, RightsFormat.LISTS).map(RightsJson::rights);

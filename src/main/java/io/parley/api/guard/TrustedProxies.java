@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * The proxies that terminate TLS in front of this server. Only they may connect over a network
  * without TLS. Only they are trusted to report a client's address.
  */
-record TrustedProxies(Set<InetAddress> addresses) {
+public record TrustedProxies(Set<InetAddress> addresses) {
   /** Each proxy appends the address of its caller. */
   private static final String FORWARDED_FOR = "X-Forwarded-For";
 
@@ -45,7 +45,7 @@ record TrustedProxies(Set<InetAddress> addresses) {
   }
 
   /** The address of the client: the last one that is not a trusted proxy's. */
-  String origin(HttpServletRequest request) {
+  public String origin(HttpServletRequest request) {
     String from = request.getRemoteAddr();
     if (!contains(from)) {
       return from;

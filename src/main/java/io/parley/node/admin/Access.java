@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** This node's users and their authentication. Thread-safe. */
@@ -150,6 +151,16 @@ public final class Access {
   /** The limits for each caller. */
   public Quotas quotas() {
     return quotas;
+  }
+
+  /** Whether the users come from a file, so that the cluster's users do not apply. */
+  public boolean hasUsersFile() {
+    return accounts.isEmpty();
+  }
+
+  /** Sets a step that gets a user's name before and after this node changes that user. */
+  public void reviewWith(Consumer<String> step) {
+    accounts.ifPresent(all -> all.reviewWith(step));
   }
 
   /** All users. */

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class Accounts implements Users {
   private final ClusterUsers cluster;
   private final SecureRandom random;
   private final Map<String, User> users = new ConcurrentSkipListMap<>();
+  private Consumer<String> review = name -> {};
 
   /** Loads the stored users. */
   Accounts(StoredUsers stored, ClusterUsers cluster, SecureRandom random) {
@@ -41,6 +43,10 @@ public final class Accounts implements Users {
     this.cluster = cluster;
     this.random = random;
     stored.all().forEach(user -> users.put(user.name(), user));
+  }
+
+  synchronized void reviewWith(Consumer<String> step) {
+    review = step;
   }
 
   @Override
@@ -108,6 +114,8 @@ public final class Accounts implements Users {
             password == null ? before.orElseThrow().password() : PasswordHash.of(password, random),
             scope);
     requireAdministrator(name, Optional.of(user));
+    // A new user must not inherit the tokens of an earlier one with that name.
+    review.accept(name);
     if (scope == User.Scope.NODE) {
       stored.put(user);
       users.put(name, user);
@@ -115,6 +123,7 @@ public final class Accounts implements Users {
       cluster.put(user);
       removeOwn(name);
     }
+    review.accept(name);
     return new Saved(user, before.isEmpty());
   }
 
@@ -152,6 +161,7 @@ public final class Accounts implements Users {
     } else {
       cluster.remove(name);
     }
+    review.accept(name);
   }
 
   private void removeOwn(String name) {

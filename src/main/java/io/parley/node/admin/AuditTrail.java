@@ -102,6 +102,12 @@ public final class AuditTrail {
     }
   }
 
+  /** Writes a call only to the log, because it is so frequent that it would evict the others. */
+  public void logged(String caller, String sender, String method, String path, int status) {
+    log.accept(
+        line(new StoredEvent(0, micros.getAsLong(), caller, sender, method, path, status, 1)));
+  }
+
   /**
    * Records a refused call.
    *

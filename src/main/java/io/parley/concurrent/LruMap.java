@@ -1,13 +1,13 @@
-package io.parley.access;
+package io.parley.concurrent;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A map of bounded size that drops the entry that was used least recently. Not thread-safe. */
-final class LruMap<K, V> extends LinkedHashMap<K, V> {
+public final class LruMap<K, V> extends LinkedHashMap<K, V> {
   private final int max;
 
-  LruMap(int max) {
+  public LruMap(int max) {
     super(64, 0.75f, true);
     this.max = max;
   }

@@ -1,0 +1,131 @@
+package io.parley.api.token;
+
+import io.parley.access.Caller;
+import io.parley.access.Role;
+import io.parley.api.admin.RightsJson;
+import io.parley.api.admin.UserResource;
+import io.parley.api.http.JsonFields;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrite;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.node.token.Claims;
+import io.parley.node.token.Issued;
+import io.parley.node.token.TokenId;
+import io.parley.node.token.Tokens;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** One caller's requests about tokens, on a server or in the in-memory cluster. */
+public final class TokenRequests {
+  private static final String EXPIRES_IN = "expiresIn";
+  private static final List<String> OF_LINK = List.of("views", "keys", "sites");
+  private static final List<String> OF_API_TOKEN = List.of("name", "roles", "rights");
+
+  /** The fields of a request for a token. */
+  public static final List<String> FIELDS =
+      Stream.of(OF_LINK, OF_API_TOKEN, List.of(EXPIRES_IN)).flatMap(List::stream).toList();
+
+  private final Tokens tokens;
+  private final Caller caller;
+
+  public TokenRequests(Tokens tokens, Caller caller) {
+    this.tokens = tokens;
+    this.caller = caller;
+  }
+
+  static boolean isLink(JsonFields fields) {
+    return OF_LINK.stream().anyMatch(fields::has);
+  }
+
+  /**
+   * Issues a link or an API token.
+   *
+   * @param requireView fails for a view that the caller cannot see
+   * @param application the URL of the context root, with a final slash
+   */
+  public JsonObject issue(JsonFields fields, Consumer<String> requireView, URI application) {
+    if (isLink(fields) == OF_API_TOKEN.stream().anyMatch(fields::has)) {
+      throw RequestException.invalid(
+          "body: want either name and roles for an API token, or views with keys or sites for a link");
+    }
+    Optional<Duration> lifetime = fields.duration(EXPIRES_IN, Tokens.LONGEST);
+    if (!isLink(fields)) {
+      return json(tokens.create(
+              caller,
+              fields.text("name", "a name").orElse(""),
+              UserResource.roles(texts(fields, "roles")),
+              RightsJson.read(fields).orElse(caller.rights()),
+              lifetime.orElse(Duration.ofDays(90))))
+          .build();
+    }
+    List<String> views = texts(fields, "views");
+    // Any other caller is refused below, and must not learn which views exist.
+    if (caller.may(Role.READER)) {
+      views.forEach(requireView);
+    }
+    Issued link =
+        tokens.link(
+            caller,
+            views,
+            texts(fields, "keys"),
+            texts(fields, "sites"),
+            lifetime.orElse(Duration.ofHours(1)));
+    return json(link).add("url", application + "page/customer.html#token=" + link.token()).build();
+  }
+
+  /** An empty list or null must not pass for an omitted one, which would open more. */
+  private static List<String> texts(JsonFields fields, String name) {
+    List<String> texts = fields.texts(name, "strings").orElse(List.of());
+    if (texts.isEmpty() && fields.has(name)) {
+      throw RequestException.invalid(name + ": got none, want at least one");
+    }
+    return texts.stream().distinct().toList();
+  }
+
+  private static JsonObjectBuilder json(Issued issued) {
+    return Json.object()
+        .add("id", issued.id())
+        .add("token", issued.token())
+        .add("expires", time(issued.expires()));
+  }
+
+  public JsonObjectBuilder list() {
+    return Json.object().add("items", Json.array(tokens.list(caller), TokenRequests::item));
+  }
+
+  private static JsonObjectBuilder item(Tokens.Listed listed) {
+    Claims claims = listed.claims();
+    JsonObjectBuilder json =
+        Json.object().add("id", claims.id().text()).add("kind", Json.label(claims.id().kind()));
+    if (!claims.name().isEmpty()) {
+      json.add("name", claims.name());
+    }
+    json.add("roles", Json.strings(claims.roles().stream().sorted().map(Role::label).toList()))
+        .addAll(RightsJson.field(claims.rights()))
+        .add("issuer", claims.issuer())
+        .add("node", claims.own().node())
+        .add("issued", time(claims.own().issued()))
+        .add("expires", time(claims.id().expires()));
+    return listed.problem() == null ? json : json.add("problem", listed.problem());
+  }
+
+  private static String time(Instant time) {
+    return Times.rfc3339(Times.microsRoundedUp(time));
+  }
+
+  /** Respond with 204. */
+  public DataWrite<?> revoke(String id) {
+    return new DataWrite<>(
+        tokens.revoking(caller, TokenId.parse(id)),
+        revoked -> Json.object(),
+        List.of("revoke", id));
+  }
+}

@@ -1,0 +1,117 @@
+package io.parley.api.token;
+
+import static jakarta.servlet.http.HttpServletResponse.SC_CREATED;
+import static jakarta.servlet.http.HttpServletResponse.SC_FORBIDDEN;
+
+import io.parley.access.Caller;
+import io.parley.access.ForbiddenException;
+import io.parley.api.guard.TrustedProxies;
+import io.parley.api.http.JsonFields;
+import io.parley.api.http.RequestBody;
+import io.parley.api.response.DataWrites;
+import io.parley.api.response.Responses;
+import io.parley.api.route.RequestContext;
+import io.parley.api.text.Json;
+import io.parley.api.view.ViewType;
+import io.parley.node.Service;
+import io.parley.node.admin.AuditTrail;
+import io.parley.node.config.AccessSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.statement.Statements;
+import io.parley.node.token.Tokens;
+import io.parley.node.view.Views;
+import io.parley.replica.EntryFilter;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.InputStream;
+
+/** API tokens and customers' links. */
+@Path("tokens")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class TokenResource {
+  private static final int MAX_BODY_BYTES = 16_384;
+
+  @Inject private Service<Tokens> tokens;
+  @Inject private Service<Views> views;
+  @Inject private Service<Statements> statements;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<AuditTrail> audit;
+  @Inject private DataWrites writes;
+
+  @GET
+  public Response list(@Context HttpServletRequest request) {
+    return Responses.json(requests(request).list());
+  }
+
+  /** It ignores an idempotency key, because the stored response would hold the secret. */
+  @POST
+  public Response issue(
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
+    JsonFields fields = RequestBody.fields(body, headers, TokenRequests.FIELDS, MAX_BODY_BYTES);
+    RequestContext call = RequestContext.of(request);
+    Caller caller = call.caller();
+    String from = new TrustedProxies(settings.get().get(AccessSettings.PROXIES)).origin(request);
+    UriBuilder application = uri.getBaseUriBuilder().replacePath(request.getContextPath() + "/");
+    if (!from.equals(request.getRemoteAddr())) {
+      // A trusted proxy has terminated TLS.
+      application.scheme("https");
+    }
+    ViewType visible =
+        new ViewType(
+            views.get(),
+            statements.get(),
+            EntryFilter.ALL.inStreams(caller.rights().readStreams()));
+    JsonObject issued;
+    try {
+      issued = requests(request).issue(fields, visible::get, application.build());
+    } catch (ForbiddenException e) {
+      // The guard audits only the refusals of restricted callers.
+      if (!caller.rights().isRestricted()) {
+        audit.get().refused(caller.name(), from, call.method(), call.path(), SC_FORBIDDEN);
+      }
+      throw e;
+    }
+    String path = call.path() + "/" + issued.getString("id");
+    if (TokenRequests.isLink(fields)) {
+      audit.get().logged(caller.name(), from, call.method(), path, SC_CREATED);
+    } else {
+      audit.get().done(caller.name(), from, call.method(), path, SC_CREATED);
+    }
+    return Responses.jsonBuilder(Response.Status.CREATED, Json.PROVIDER.createObjectBuilder(issued))
+        .build();
+  }
+
+  @DELETE
+  @Path("{id}")
+  public void revoke(
+      @PathParam("id") String id,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
+    RequestBody.none(body, headers);
+    writes.respond(requests(request).revoke(id), uri, none -> Response.noContent().build());
+  }
+
+  private TokenRequests requests(HttpServletRequest request) {
+    return new TokenRequests(tokens.get(), RequestContext.of(request).caller());
+  }
+}

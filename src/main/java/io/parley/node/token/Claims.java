@@ -1,0 +1,87 @@
+package io.parley.node.token;
+
+import io.parley.access.Caller;
+import io.parley.access.Rights;
+import io.parley.access.Role;
+import io.parley.access.Scope;
+import io.parley.access.User;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a token says. An API token's record holds the same.
+ *
+ * @param chain the token itself, then the token or record that it was issued with, and so on
+ * @param name an API token's name, a session's subject, or empty
+ * @param issuer the name of the caller who asked for it. Empty in a link, which customers can
+ *     decode
+ * @param owner null if the chain began with a login at an identity provider
+ */
+public record Claims(
+    List<Step> chain,
+    String name,
+    String issuer,
+    @Nullable Owner owner,
+    Set<Role> roles,
+    Rights rights,
+    @Nullable Scope scope)
+    implements Caller.Credential {
+  /** Where and when a token was issued. */
+  public record Step(TokenId id, String node, Instant issued) {}
+
+  /**
+   * The user with whose password a chain began.
+   *
+   * @param node that has the user; empty for a user of the cluster
+   */
+  record Owner(String user, String node) {}
+
+  public Step own() {
+    return chain.get(0);
+  }
+
+  public TokenId id() {
+    return own().id();
+  }
+
+  /**
+   * No user's or token's name has a colon, so this is no other caller's name. A replacement with
+   * the same name and issuer is the same caller, and so keeps its groups and idempotency keys.
+   */
+  public String callerName() {
+    return switch (id().kind()) {
+      case API -> "api:" + name + ":" + issuer;
+      case SESSION -> "sso:" + name;
+      case LINK, LINKS -> "link:" + id().text();
+    };
+  }
+
+  boolean isWithin(User user) {
+    for (Role role : roles) {
+      if (!includes(user.roles(), role)) {
+        return false;
+      }
+    }
+    return user.rights().covers(rights);
+  }
+
+  private static boolean includes(Set<Role> held, Role needed) {
+    for (Role role : held) {
+      if (role.includes(needed)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean dependsOn(Set<TokenId> ids) {
+    for (Step step : chain) {
+      if (ids.contains(step.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,120 @@
+package io.parley.node.token;
+
+import static io.parley.view.payload.JsonLibrary.PROVIDER;
+
+import io.parley.access.RightsFormat;
+import io.parley.access.Role;
+import io.parley.access.Scope;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import java.io.StringReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON of {@link Claims}. It is signed and stored, so it must stay readable. */
+final class ClaimsJson {
+  private ClaimsJson() {}
+
+  static JsonObject write(Claims claims) {
+    JsonArrayBuilder chain = PROVIDER.createArrayBuilder();
+    for (Claims.Step step : claims.chain()) {
+      chain.add(
+          PROVIDER
+              .createArrayBuilder()
+              .add(step.id().text())
+              .add(step.node())
+              .add(step.issued().getEpochSecond()));
+    }
+    JsonObjectBuilder json = PROVIDER.createObjectBuilder().add("chain", chain);
+    add(json, "name", claims.name());
+    add(json, "issuer", claims.issuer());
+    add(json, "roles", claims.roles().stream().map(Role::label).sorted().toList());
+    add(json, "rights", RightsFormat.stored(claims.rights()));
+    Claims.Owner owner = claims.owner();
+    if (owner != null) {
+      add(json, "user", owner.user());
+      add(json, "userAt", owner.node());
+    }
+    Scope scope = claims.scope();
+    if (scope != null) {
+      add(json, "views", scope.views());
+      add(json, "keys", scope.keys());
+      add(json, "sites", scope.sites());
+    }
+    return json.build();
+  }
+
+  private static void add(JsonObjectBuilder json, String name, @Nullable String text) {
+    if (text != null && !text.isEmpty()) {
+      json.add(name, text);
+    }
+  }
+
+  private static void add(JsonObjectBuilder json, String name, List<String> texts) {
+    if (!texts.isEmpty()) {
+      json.add(name, PROVIDER.createArrayBuilder(texts));
+    }
+  }
+
+  /** An empty object if the text is none. */
+  static JsonObject parse(String text) {
+    try (JsonReader reader = PROVIDER.createReader(new StringReader(text))) {
+      return reader.readObject();
+    } catch (RuntimeException e) {
+      return JsonValue.EMPTY_JSON_OBJECT;
+    }
+  }
+
+  /** Empty unless all of it is understood, because an unknown member may be a restriction. */
+  static Optional<Claims> read(@Nullable JsonValue json) {
+    try {
+      return Optional.ofNullable(json)
+          .map(one -> claims(one.asJsonObject()))
+          .filter(claims -> write(claims).equals(json));
+    } catch (RuntimeException e) {
+      // JSON-P reports missing members and wrong types with several unchecked exceptions.
+      return Optional.empty();
+    }
+  }
+
+  private static Claims claims(JsonObject json) {
+    List<Claims.Step> chain = json.getJsonArray("chain").getValuesAs(ClaimsJson::step);
+    TokenId id = chain.get(0).id();
+    return new Claims(
+        chain,
+        json.getString("name", ""),
+        json.getString("issuer", ""),
+        json.containsKey("user")
+            ? new Claims.Owner(json.getString("user"), json.getString("userAt", ""))
+            : null,
+        texts(json, "roles").stream()
+            .flatMap(label -> Role.of(label).stream())
+            .collect(Collectors.toUnmodifiableSet()),
+        RightsFormat.parse(json.getString("rights", null)),
+        id.kind() == TokenId.Kind.LINK
+            ? new Scope(
+                texts(json, "views"), texts(json, "keys"), texts(json, "sites"), id.expires())
+            : null);
+  }
+
+  private static Claims.Step step(JsonArray json) {
+    return new Claims.Step(
+        TokenId.parse(json.getString(0)),
+        json.getString(1),
+        Instant.ofEpochSecond(json.getJsonNumber(2).longValueExact()));
+  }
+
+  private static List<String> texts(JsonObject json, String name) {
+    return json.containsKey(name)
+        ? json.getJsonArray(name).getValuesAs(JsonString::getString)
+        : List.of();
+  }
+}

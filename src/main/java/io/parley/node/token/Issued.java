@@ -1,0 +1,15 @@
+package io.parley.node.token;
+
+import java.time.Instant;
+
+/**
+ * A new token. No node stores its text.
+ *
+ * @param name of the caller who logs in with it
+ */
+public record Issued(String id, String name, String token, Instant expires) {
+  @Override
+  public String toString() {
+    return id;
+  }
+}

@@ -1,0 +1,225 @@
+package io.parley.node.token;
+
+import io.parley.access.Caller;
+import io.parley.access.ForbiddenException;
+import io.parley.access.Rights;
+import io.parley.access.RightsFormat;
+import io.parley.access.Role;
+import io.parley.access.Scope;
+import io.parley.access.User;
+import io.parley.crdt.InvalidInputException;
+import io.parley.node.error.LimitReachedException;
+import io.parley.node.token.TokenId.Kind;
+import io.parley.replica.GroupCell;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes tokens that allow no more than their caller may. Thread-safe. */
+final class Issuer {
+  static final int MAX_RECORDS = 2000;
+  static final int MAX_OF_ISSUER = 100;
+  private static final int MAX_API_CHAIN = 4;
+  private static final Duration LONGEST_LINK = Duration.ofDays(90);
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+  private static final Set<Role> READER = Set.of(Role.READER);
+
+  /** What a new token depends on, and the time that it cannot outlast. */
+  private record Parent(List<Claims.Step> chain, Claims.@Nullable Owner owner, Instant until) {
+    static final Parent NONE = new Parent(List.of(), null, Instant.MAX);
+
+    static Parent of(Claims claims) {
+      return new Parent(claims.chain(), claims.owner(), claims.id().expires());
+    }
+  }
+
+  private final Tokens.Parts parts;
+  private final Records records;
+  private final SecureRandom random = new SecureRandom();
+
+  Issuer(Tokens.Parts parts, Records records) {
+    this.parts = parts;
+    this.records = records;
+  }
+
+  Issued api(Caller caller, String name, Set<Role> roles, Rights rights, Duration lifetime) {
+    Parent parent = parent(caller);
+    requireLifetime(lifetime, Tokens.LONGEST);
+    if (!NAME.matcher(name).matches()) {
+      throw new InvalidInputException(
+          "name: want 1 to 64 of A-Z a-z 0-9 . _ @ -, a letter or digit first");
+    }
+    if (roles.isEmpty()) {
+      throw new InvalidInputException("roles: got none, want at least one");
+    }
+    requireWithin(caller, roles, rights);
+    if (parent.chain().size() >= MAX_API_CHAIN) {
+      throw new ForbiddenException(
+          "This token is the last of a chain of %d, and can issue only links."
+              .formatted(MAX_API_CHAIN));
+    }
+    Claims claims =
+        new Claims(
+            chain(Kind.API, caller.name(), parent, lifetime),
+            name,
+            caller.name(),
+            parent.owner(),
+            Set.copyOf(roles),
+            rights.checkedFor(roles),
+            null);
+    Issued issued = SignedToken.sign(claims, parts.keys());
+    synchronized (this) {
+      requireRoom(caller, claims);
+      records.add(claims, SignedToken.hash(issued.token()));
+    }
+    return issued;
+  }
+
+  Issued link(
+      Caller caller, List<String> views, List<String> keys, List<String> sites, Duration lifetime) {
+    Parent parent = parent(caller);
+    Rights rights = new Rights(caller.rights().readStreams(), List.of(), List.of(), List.of());
+    requireWithin(caller, READER, rights);
+    requireLifetime(lifetime, LONGEST_LINK);
+    if (views.isEmpty() || (keys.isEmpty() && sites.isEmpty())) {
+      throw new InvalidInputException("A link needs views, and keys or sites.");
+    }
+    if (keys.contains("")) {
+      throw new InvalidInputException("keys: got an empty key, want a customer's");
+    }
+    sites.forEach(site -> GroupCell.requireName("sites", site));
+    if (caller.credential() instanceof Caller.Password) {
+      parent = Parent.of(linksRecord(caller, parent, rights));
+    }
+    List<Claims.Step> chain = chain(Kind.LINK, caller.name(), parent, lifetime);
+    Scope scope = new Scope(views, keys, sites, chain.get(0).id().expires());
+    return SignedToken.sign(
+        new Claims(chain, "", "", parent.owner(), READER, rights, scope), parts.keys());
+  }
+
+  /** A user's links share one record, whose revocation tells all nodes that the user is gone. */
+  private synchronized Claims linksRecord(Caller caller, Parent user, Rights rights) {
+    Instant needed = parts.clock().instant().plus(LONGEST_LINK);
+    for (Claims one : records.now().tokens().values()) {
+      if (one.id().kind() == Kind.LINKS
+          && one.own().node().equals(parts.node())
+          && Objects.equals(one.owner(), user.owner())
+          && one.rights().equals(rights)
+          && one.id().expires().isAfter(needed)) {
+        return one;
+      }
+    }
+    Claims claims =
+        new Claims(
+            chain(Kind.LINKS, caller.name(), user, LONGEST_LINK.multipliedBy(2)),
+            "",
+            caller.name(),
+            user.owner(),
+            READER,
+            rights,
+            null);
+    Tokens.requireRoomToRevoke(caller, records.now());
+    records.add(claims, "");
+    return claims;
+  }
+
+  Issued session(String subject, Set<Role> roles, Rights rights, Duration lifetime) {
+    requireLifetime(lifetime, Tokens.LONGEST);
+    if (subject.isBlank()) {
+      throw new InvalidInputException("subject: is empty, want the user's name");
+    }
+    return SignedToken.sign(
+        new Claims(
+            chain(Kind.SESSION, "", Parent.NONE, lifetime),
+            subject,
+            "",
+            null,
+            roles,
+            rights.checkedFor(roles),
+            null),
+        parts.keys());
+  }
+
+  private Parent parent(Caller caller) {
+    Caller.Credential credential = caller.credential();
+    if (credential == null || caller.scope() != null) {
+      throw new ForbiddenException("This caller cannot issue tokens.");
+    }
+    if (credential instanceof Caller.Password password) {
+      String node = password.user().scope() == User.Scope.NODE ? parts.node() : "";
+      return new Parent(List.of(), new Claims.Owner(password.user().name(), node), Instant.MAX);
+    }
+    // No provider tells us that its user is gone, so that user's tokens end with the login.
+    // An administrator is exempt, who could as well create a user.
+    boolean admin = caller.may(Role.ADMIN);
+    if (credential instanceof Claims claims) {
+      return admin && claims.id().kind() == Kind.SESSION ? Parent.NONE : Parent.of(claims);
+    }
+    return admin
+        ? Parent.NONE
+        : new Parent(List.of(), null, ((Caller.External) credential).expires());
+  }
+
+  private List<Claims.Step> chain(Kind kind, String issuer, Parent parent, Duration lifetime) {
+    Instant now = parts.clock().instant();
+    Instant wanted = now.plus(lifetime);
+    TokenId id =
+        TokenId.of(
+            kind,
+            wanted.isBefore(parent.until()) ? wanted : parent.until(),
+            random.nextLong(),
+            issuer);
+    return Stream.concat(Stream.of(new Claims.Step(id, parts.node(), now)), parent.chain().stream())
+        .toList();
+  }
+
+  private static void requireLifetime(Duration lifetime, Duration longest) {
+    if (lifetime.toSeconds() < 1 || lifetime.compareTo(longest) > 0) {
+      throw new InvalidInputException("expiresIn: want 1s to %dd".formatted(longest.toDays()));
+    }
+  }
+
+  private static void requireWithin(Caller caller, Set<Role> roles, Rights rights) {
+    for (Role role : roles) {
+      if (!caller.may(role)) {
+        throw new ForbiddenException(
+            "roles: the token would have %s, which %s lacks"
+                .formatted(role.label(), caller.name()));
+      }
+    }
+    if (!caller.rights().covers(rights)) {
+      throw new ForbiddenException(
+          "rights: want no more than those of %s, which are %s"
+              .formatted(caller.name(), RightsFormat.text(caller.rights())));
+    }
+  }
+
+  private void requireRoom(Caller caller, Claims next) {
+    Records.Snapshot now = records.now();
+    Tokens.requireRoomToRevoke(caller, now);
+    List<Claims> all =
+        now.tokens().values().stream().filter(one -> one.id().kind() == Kind.API).toList();
+    if (all.size() >= MAX_RECORDS) {
+      throw new LimitReachedException(
+          "The cluster has %d API tokens, which is the limit. Revoke one first"
+              .formatted(MAX_RECORDS));
+    }
+    Predicate<Claims> sameUser =
+        one ->
+            next.owner() == null
+                ? one.issuer().equals(next.issuer())
+                : next.owner().equals(one.owner());
+    if (!caller.may(Role.ADMIN) && all.stream().filter(sameUser).count() >= MAX_OF_ISSUER) {
+      throw new LimitReachedException(
+          "This user has %d API tokens, which is the limit. Revoke one first"
+              .formatted(MAX_OF_ISSUER));
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.parley.node.token;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.replica.internal.Definition;
+import io.parley.view.payload.JsonLibrary;
+import jakarta.json.JsonObject;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+
+/**
+ * The replicated records of tokens and revocations. A revocation is a cell of its own, which
+ * nothing deletes until its token has expired, so it wins against every concurrent write.
+ * Thread-safe.
+ */
+final class Records {
+  static final String TOKEN = "token";
+  static final String REVOCATION = "token-revocation";
+
+  /** The records at one moment. The tokens and hashes leave out what is revoked. */
+  record Snapshot(
+      List<Definition> source,
+      Map<TokenId, Claims> tokens,
+      Set<String> hashes,
+      Set<TokenId> revoked) {}
+
+  private final Tokens.Parts parts;
+  private volatile Snapshot known = read(List.of());
+
+  Records(Tokens.Parts parts) {
+    this.parts = parts;
+  }
+
+  /** Reads the store if a definition has changed. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged definitions are the same list.
+  Snapshot now() {
+    List<Definition> all = parts.definitions().all();
+    Snapshot snapshot = known;
+    if (snapshot.source() != all) {
+      snapshot = read(all);
+      known = snapshot;
+    }
+    return snapshot;
+  }
+
+  /** As of the last read. */
+  Snapshot known() {
+    return known;
+  }
+
+  private static Snapshot read(List<Definition> all) {
+    Set<TokenId> revoked =
+        all.stream()
+            .filter(one -> one.kind().equals(REVOCATION))
+            .flatMap(one -> id(one).stream())
+            .collect(Collectors.toSet());
+    Snapshot snapshot = new Snapshot(all, new HashMap<>(), new HashSet<>(), revoked);
+    for (Definition one : all) {
+      if (one.kind().equals(TOKEN)) {
+        JsonObject json = ClaimsJson.parse(one.json());
+        ClaimsJson.read(json.get("claims"))
+            .filter(claims -> !claims.dependsOn(revoked))
+            .ifPresent(
+                claims -> {
+                  snapshot.tokens().put(claims.id(), claims);
+                  snapshot.hashes().add(json.getString("sha256", ""));
+                });
+      }
+    }
+    return snapshot;
+  }
+
+  /** Empty for another feature's definition, and for an id of a later release. */
+  static Optional<TokenId> id(Definition record) {
+    try {
+      return record.kind().equals(TOKEN) || record.kind().equals(REVOCATION)
+          ? Optional.of(TokenId.parse(record.name()))
+          : Optional.empty();
+    } catch (InvalidInputException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * @param hash of the token; empty if there is none
+   */
+  void add(Claims claims, String hash) {
+    JsonObject json =
+        JsonLibrary.PROVIDER
+            .createObjectBuilder()
+            .add("claims", ClaimsJson.write(claims))
+            .add("sha256", hash)
+            .build();
+    commit(
+        parts.definitions().putting(TOKEN, claims.id().text(), json.toString(), Integer.MAX_VALUE));
+  }
+
+  /** Also deletes the records of what the tokens have issued. It works at the storage limits. */
+  Write<Set<TokenId>> revoking(Set<TokenId> ids) {
+    List<Claims> ended =
+        now().tokens().values().stream().filter(one -> one.dependsOn(ids)).toList();
+    return parts
+        .cells()
+        .removing(
+            batch -> {
+              ids.forEach(id -> DefinitionService.record(batch, REVOCATION, id.text(), "{}"));
+              ended.forEach(one -> DefinitionService.record(batch, TOKEN, one.id().text(), null));
+              return ids;
+            });
+  }
+
+  void delete(List<Definition> old) {
+    commit(
+        parts
+            .cells()
+            .removing(
+                batch -> {
+                  old.forEach(one -> DefinitionService.record(batch, one.kind(), one.name(), null));
+                  return old;
+                }));
+  }
+
+  void commit(Write<?> write) {
+    try {
+      parts.writer().submit(write.operation(), write.bytes()).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+}

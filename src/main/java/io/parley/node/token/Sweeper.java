@@ -1,0 +1,65 @@
+package io.parley.node.token;
+
+import io.parley.replica.internal.Definition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Revokes the tokens of users who have lost access, and deletes old records. Thread-safe. */
+final class Sweeper {
+  /** Records outlast their tokens by more than the nodes' clocks can differ. */
+  static final Duration KEPT = Duration.ofDays(1);
+
+  private static final int MAX_DELETED = 256;
+
+  private final Tokens.Parts parts;
+  private final Records records;
+  private final Validity validity;
+  private Set<TokenId> suspects = Set.of();
+
+  Sweeper(Tokens.Parts parts, Records records, Validity validity) {
+    this.parts = parts;
+    this.records = records;
+    this.validity = validity;
+  }
+
+  void review(String user) {
+    revoke(orphans(owner -> owner.user().equals(user)));
+  }
+
+  /** It leaves the cluster's users alone, because one of those may be missing only at this node. */
+  synchronized void sweep(Instant surelyPassed) {
+    Set<TokenId> before = suspects;
+    suspects = orphans(owner -> owner.node().equals(parts.node()));
+    if (!parts.writer().status().writable()) {
+      return;
+    }
+    // A users file can be incomplete for a moment while it is saved.
+    revoke(suspects.stream().filter(before::contains).collect(Collectors.toSet()));
+    Instant limit = surelyPassed.minus(KEPT);
+    List<Definition> old =
+        records.now().source().stream()
+            .filter(one -> Records.id(one).filter(id -> id.expires().isBefore(limit)).isPresent())
+            .limit(MAX_DELETED)
+            .toList();
+    if (!old.isEmpty()) {
+      records.delete(old);
+    }
+  }
+
+  private Set<TokenId> orphans(Predicate<Claims.Owner> of) {
+    return records.now().tokens().values().stream()
+        .filter(one -> one.owner() != null && of.test(one.owner()) && validity.isOrphan(one))
+        .map(Claims::id)
+        .collect(Collectors.toSet());
+  }
+
+  private void revoke(Set<TokenId> ids) {
+    if (!ids.isEmpty()) {
+      records.commit(records.revoking(ids));
+    }
+  }
+}

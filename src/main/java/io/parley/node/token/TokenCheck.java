@@ -1,0 +1,130 @@
+package io.parley.node.token;
+
+import io.parley.access.Caller;
+import io.parley.access.Login;
+import io.parley.access.Role;
+import io.parley.concurrent.LruMap;
+import io.parley.gossip.Peer;
+import io.parley.head.PublicKeys;
+import io.parley.replica.StoreException;
+import io.parley.tlog.VerifierKey;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs in with a token. It is authentic if its record has its hash, or if a node of the cluster has
+ * signed it with its present key. Only the signature's check is cached, so a revocation applies at
+ * once. Thread-safe.
+ */
+final class TokenCheck {
+  private static final int MAX_CACHED = 2048;
+  private static final String UNSIGNED =
+      "is not signed by the present key of a node that this node knows";
+
+  private final Tokens.Parts parts;
+  private final Records records;
+  private final Validity validity;
+  private final VerifierKey ownKey;
+  private final Map<String, Checked> cache = Collections.synchronizedMap(new LruMap<>(MAX_CACHED));
+
+  TokenCheck(Tokens.Parts parts, Records records, Validity validity) {
+    this.parts = parts;
+    this.records = records;
+    this.validity = validity;
+    this.ownKey = parts.keys().publicKeys().log();
+  }
+
+  Login check(String token) {
+    try {
+      Checked cached = cache.get(token);
+      return cached == null ? checkFirst(token) : cached.login();
+    } catch (StoreException e) {
+      return new Login.Busy("token: this node cannot read the revocations now");
+    }
+  }
+
+  private Login checkFirst(String token) {
+    SignedToken signed = SignedToken.parse(token).orElse(null);
+    if (signed == null) {
+      return refused("is incomplete or malformed");
+    }
+    String hash = SignedToken.hash(token);
+    VerifierKey key = keyOf(signed.signer).filter(signed::isSignedBy).orElse(null);
+    if (key == null && !records.now().hashes().contains(hash)) {
+      return refused(UNSIGNED);
+    }
+    Claims claims = signed.claims().orElse(null);
+    if (claims == null) {
+      return refused("is from a later release, so this node needs an upgrade");
+    }
+    // A peer can write any record, so only this node's signature will do.
+    if (parts.usersFile() && claims.roles().contains(Role.ADMIN) && !ownKey.equals(key)) {
+      return refused(
+          "a node with parley.users-file accepts an administrator's token only if it has signed it itself");
+    }
+    Checked checked = new Checked(claims, hash, key);
+    cache.put(token, checked);
+    return checked.login();
+  }
+
+  /** The keys of removed and imported nodes stay known for their logs, but must admit nobody. */
+  private Optional<VerifierKey> keyOf(String node) {
+    if (node.equals(parts.node())) {
+      return Optional.of(ownKey);
+    }
+    return parts.writer().status().peers().stream()
+            .anyMatch(peer -> peer.node().equals(node) && peer.state() != Peer.State.REMOVED)
+        ? parts.heads().get().current(node).map(PublicKeys::log)
+        : Optional.empty();
+  }
+
+  private static Login refused(String why) {
+    return new Login.Refused("token: " + why);
+  }
+
+  /** A token that was authentic when it was first seen. */
+  private final class Checked {
+    private final Claims claims;
+    private final String hash;
+    private final @Nullable VerifierKey key;
+    private final Login accepted;
+
+    Checked(Claims claims, String hash, @Nullable VerifierKey key) {
+      this.claims = claims;
+      this.hash = hash;
+      this.key = key;
+      this.accepted =
+          new Login.Accepted(
+              new Caller(
+                  claims.callerName(),
+                  claims.roles(),
+                  claims.rights(),
+                  this::isCurrent,
+                  claims.scope(),
+                  claims));
+    }
+
+    Login login() {
+      String fault = fault();
+      return fault == null ? accepted : refused(fault);
+    }
+
+    private boolean isCurrent() {
+      try {
+        return fault() == null;
+      } catch (StoreException e) {
+        return false;
+      }
+    }
+
+    private @Nullable String fault() {
+      Records.Snapshot now = records.now();
+      return now.hashes().contains(hash)
+              || keyOf(claims.own().node()).filter(one -> one.equals(key)).isPresent()
+          ? validity.fault(claims, now)
+          : UNSIGNED;
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.parley.node.token;
+
+import io.parley.access.Caller;
+import io.parley.access.Login;
+import io.parley.access.Rights;
+import io.parley.access.Role;
+import io.parley.access.Scope;
+import io.parley.access.Users;
+import io.parley.head.HeadsState;
+import io.parley.head.NodeKeys;
+import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.CellService;
+import io.parley.node.token.TokenId.Kind;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Issues, checks, lists and revokes tokens. A method may wait for one commit. Thread-safe. */
+public final class Tokens {
+  /** The longest lifetime of any token. */
+  public static final Duration LONGEST = Duration.ofDays(3650);
+
+  private static final int MAX_REVOCATIONS = 10_000;
+
+  /**
+   * What it needs of the node.
+   *
+   * @param users those who can log in at this node
+   * @param usersFile whether they come from a file
+   */
+  public record Parts(
+      DefinitionService definitions,
+      CellService cells,
+      Writes writer,
+      NodeKeys keys,
+      Supplier<HeadsState> heads,
+      Users users,
+      Users clusterUsers,
+      boolean usersFile,
+      InstantSource clock) {
+    String node() {
+      return writer.state().current().node();
+    }
+  }
+
+  /**
+   * A recorded token.
+   *
+   * @param problem why it does not work at this node, or null
+   */
+  public record Listed(Claims claims, @Nullable String problem) {}
+
+  private final InstantSource clock;
+  private final Records records;
+  private final Validity validity;
+  private final TokenCheck check;
+  private final Issuer issuer;
+  private final Sweeper sweeper;
+  private final Map<Kind, Long> issued = new ConcurrentHashMap<>();
+  private final LongAdder refused = new LongAdder();
+
+  public Tokens(Parts parts) {
+    this.clock = parts.clock();
+    this.records = new Records(parts);
+    this.validity = new Validity(parts);
+    this.check = new TokenCheck(parts, records, validity);
+    this.issuer = new Issuer(parts, records);
+    this.sweeper = new Sweeper(parts, records, validity);
+  }
+
+  /** Issues an API token, and commits its record. */
+  public Issued create(
+      Caller caller, String name, Set<Role> roles, Rights rights, Duration lifetime) {
+    return counted(Kind.API, issuer.api(caller, name, roles, rights, lifetime));
+  }
+
+  /** Issues a link. The keys or the sites may be empty, as in a {@link Scope}. */
+  public Issued link(
+      Caller caller, List<String> views, List<String> keys, List<String> sites, Duration lifetime) {
+    return counted(Kind.LINK, issuer.link(caller, views, keys, sites, lifetime));
+  }
+
+  /** Issues a token for a user whom an identity provider has authenticated. It is not stored. */
+  public Issued session(String subject, Set<Role> roles, Rights rights, Duration lifetime) {
+    return counted(Kind.SESSION, issuer.session(subject, roles, rights, lifetime));
+  }
+
+  private Issued counted(Kind kind, Issued token) {
+    issued.merge(kind, 1L, Long::sum);
+    return token;
+  }
+
+  public Login check(String token) {
+    Login login = check.check(token);
+    if (login instanceof Login.Refused) {
+      refused.increment();
+    }
+    return login;
+  }
+
+  /** The recorded tokens that the caller may revoke, by name. */
+  public List<Listed> list(Caller caller) {
+    Records.Snapshot now = records.now();
+    return now.tokens().values().stream()
+        .filter(one -> manages(caller, one.id(), now))
+        .sorted(Comparator.comparing(Claims::name).thenComparing(one -> one.id().text()))
+        .map(one -> new Listed(one, validity.fault(one, now)))
+        .toList();
+  }
+
+  /** Ends a token and all that it has issued. Its record need not have arrived. */
+  public Write<?> revoking(Caller caller, TokenId id) {
+    Records.Snapshot now = records.now();
+    if (!now.revoked().contains(id)) {
+      if (!manages(caller, id, now)) {
+        throw new UnknownNameException(
+            "token %s: %s has issued none with this id".formatted(id.text(), caller.name()));
+      }
+      if (!now.tokens().containsKey(id)) {
+        requireRoomToRevoke(caller, now);
+      }
+      return records.revoking(Set.of(id));
+    }
+    return records.revoking(Set.of());
+  }
+
+  private static boolean manages(Caller caller, TokenId id, Records.Snapshot now) {
+    Claims recorded = now.tokens().get(id);
+    return caller.may(Role.ADMIN)
+        || id.isIssuedBy(caller.name())
+        || (caller.credential() instanceof Claims own && own.id().equals(id))
+        || (recorded != null
+            && recorded.chain().stream().anyMatch(step -> step.id().isIssuedBy(caller.name())));
+  }
+
+  /** A recorded token can always be revoked, so this limit applies when it is issued. */
+  static void requireRoomToRevoke(Caller caller, Records.Snapshot now) {
+    if (now.revoked().size() >= MAX_REVOCATIONS && !caller.may(Role.ADMIN)) {
+      throw new LimitReachedException(
+          "The cluster has %d revoked tokens that have not expired, so only an administrator can do this"
+              .formatted(now.revoked().size()));
+    }
+  }
+
+  /** Revokes the tokens that allow more than this user now may. */
+  public void review(String user) {
+    sweeper.review(user);
+  }
+
+  /** Reviews this node's own users, and deletes old records. Call it every few seconds. */
+  public void sweep(Instant surelyPassed) {
+    sweeper.sweep(surelyPassed);
+  }
+
+  /** How many this node has issued since it started. */
+  public long issued(Kind kind) {
+    return issued.getOrDefault(kind, 0L);
+  }
+
+  public long refused() {
+    return refused.sum();
+  }
+
+  /** Counts the API tokens that will expire within this time. It does not read the store. */
+  public long expiringWithin(Duration time) {
+    Instant now = clock.instant();
+    return records.known().tokens().keySet().stream()
+        .filter(
+            id ->
+                id.kind() == Kind.API
+                    && id.expires().isAfter(now)
+                    && !id.expires().isAfter(now.plus(time)))
+        .count();
+  }
+
+  /** It does not read the store. */
+  public long revocations() {
+    return records.known().revoked().size();
+  }
+}

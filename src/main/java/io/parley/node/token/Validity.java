@@ -1,0 +1,81 @@
+package io.parley.node.token;
+
+import io.parley.access.Users;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the claims of an authentic token hold at this node now. Thread-safe. */
+final class Validity {
+  /** How long a node trusts the signature of a token whose record has not arrived. */
+  static final Duration UNLISTED = Duration.ofDays(30);
+
+  /** A record is written within this time after its token was signed. */
+  private static final Duration WRITE_DELAY = Duration.ofMinutes(1);
+
+  private final Tokens.Parts parts;
+
+  Validity(Tokens.Parts parts) {
+    this.parts = parts;
+  }
+
+  /** Why the token does not work; null if it does. */
+  @Nullable String fault(Claims claims, Records.Snapshot records) {
+    Instant now = parts.clock().instant();
+    if (!now.isBefore(claims.id().expires())) {
+      return "expired at " + claims.id().expires();
+    }
+    if (claims.dependsOn(records.revoked())) {
+      return "was revoked, or its issuer has lost access";
+    }
+    // Each token lies within the next of its chain, so the last one decides for all.
+    Claims widest = claims;
+    for (Claims.Step step : claims.chain()) {
+      Claims recorded = records.tokens().get(step.id());
+      if (recorded != null) {
+        widest = recorded;
+      } else if (step.id().kind().isRecorded() && isLost(step, now)) {
+        return "its record is missing at this node, for example after a restore";
+      }
+    }
+    return isOrphan(widest) || isBarredHere(widest)
+        ? "its issuer is unknown at this node, or may not do what it allows"
+        : null;
+  }
+
+  /** A node's writes arrive in order, so a later one shows that the record will not come. */
+  private boolean isLost(Claims.Step step, Instant now) {
+    long written = TimeUnit.SECONDS.toMicros(step.issued().plus(WRITE_DELAY).getEpochSecond());
+    return step.node().equals(parts.node())
+        || now.isAfter(step.issued().plus(UNLISTED))
+        || parts.writer().state().origins().values().stream()
+            .anyMatch(one -> one.origin().node().equals(step.node()) && one.timestamp() > written);
+  }
+
+  /** Whether its user is gone or may do less. Only its own node can tell that of a node's user. */
+  boolean isOrphan(Claims claims) {
+    Claims.Owner owner = claims.owner();
+    if (owner == null || isElsewhere(owner)) {
+      return false;
+    }
+    Users users = owner.node().isEmpty() ? parts.clusterUsers() : parts.users();
+    return users.find(owner.user()).filter(claims::isWithin).isEmpty();
+  }
+
+  /** This node's own users override the cluster's, and a users file admits nobody else. */
+  private boolean isBarredHere(Claims claims) {
+    Claims.Owner owner = claims.owner();
+    return owner != null
+        && (parts.usersFile() || owner.node().isEmpty())
+        && parts
+            .users()
+            .find(owner.user())
+            .filter(user -> !user.needsPassword() && claims.isWithin(user))
+            .isEmpty();
+  }
+
+  private boolean isElsewhere(Claims.Owner owner) {
+    return !owner.node().isEmpty() && !owner.node().equals(parts.node());
+  }
+}
