@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * part of a name, as in Auth0's {@code https://example.com/roles}. If both exist, the nested one
  * counts.
  */
-final class RolesClaim {
+public final class RolesClaim {
   private RolesClaim() {}
 
   /** The known roles at a path, which is given as its parts between the dots. */
@@ -46,7 +46,7 @@ final class RolesClaim {
     return claim == null ? Rights.ALL : RightsFormat.parse(claim.toString());
   }
 
-  private static @Nullable Object find(@Nullable Object value, List<String> path) {
+  public static @Nullable Object find(@Nullable Object value, List<String> path) {
     if (path.isEmpty()) {
       return value;
     }
