@@ -1,5 +1,6 @@
 package io.parley.bench;
 
+import io.parley.bench.metering.Customers;
 import io.parley.bench.metering.Metering;
 import io.parley.bench.metering.Questions;
 import io.parley.bench.metering.Upgrade;
@@ -56,6 +57,7 @@ public final class Benchmarks {
     ALL.put("export", ExportBenchmark::measure);
     ALL.put("metering", Metering::measure);
     ALL.put("questions", Questions::measure);
+    ALL.put("customers", Customers::measure);
     ALL.put("upgrade", Upgrade::measure);
     ALL.put("views", ViewBenchmark::measure);
     ALL.put("statements", StatementBenchmark::measure);

@@ -23,6 +23,7 @@ public final class StatementSlice {
   private long entries;
   private long credited;
   private long keys;
+  private long seen;
   private List<@Nullable String> lastValues = List.of();
 
   /** Whether a line has no groups, so that it can be neither divided nor added to another. */
@@ -65,6 +66,7 @@ public final class StatementSlice {
   }
 
   public void add(Line line) {
+    seen++;
     ungrouped |= slice.hasKey(line.key()) && line.detail() == Line.Detail.NONE;
     part(line, slice, measures)
         .ifPresent(
@@ -119,9 +121,12 @@ public final class StatementSlice {
     if (slice.sites().isEmpty()) {
       return false;
     }
+    if (!slice.keys().isEmpty()) {
+      return ungrouped;
+    }
     Fates fates = slice.sites().stream().map(whole.account()::of).reduce(Fates.NONE, Fates::plus);
-    return slice.keys().isEmpty() && fates.isKnown(Fate.BILLED)
+    return fates.isKnown(Fate.BILLED)
         ? fates.count(Fate.BILLED) != entries - credited
-        : ungrouped;
+        : ungrouped || seen < whole.figures().keys();
   }
 }

@@ -15,8 +15,9 @@ import java.util.TreeMap;
  * template, so the generator needs little time and no memory. Thread-safe.
  *
  * @param notes whether each event also has one of the {@link Notes}, which adds 51 bytes
+ * @param keys at most 10,000
  */
-record UsageEvents(int count, boolean notes) {
+record UsageEvents(int count, boolean notes, int keys) {
   static final int BATCH = 1000;
   static final String MONTH = "2026-01";
 
@@ -28,7 +29,6 @@ record UsageEvents(int count, boolean notes) {
                   "users": {"unique": "/data/user"}}}
       """;
 
-  private static final int KEYS = 2000;
   private static final int USERS = 50_000;
   private static final long MONTH_MILLIS = Duration.ofDays(31).toMillis();
 
@@ -57,13 +57,17 @@ record UsageEvents(int count, boolean notes) {
 
   private record Usage(int key, int user, int tokens) {
     /** The cube gives the largest customer 8 % of the events, and the largest tenth 46 %. */
-    static Usage of(SplittableRandom random) {
+    static Usage of(int keys, SplittableRandom random) {
       double uniform = random.nextDouble();
       return new Usage(
-          (int) (KEYS * uniform * uniform * uniform),
+          (int) (keys * uniform * uniform * uniform),
           random.nextInt(USERS),
           random.nextInt(1000, 10_000));
     }
+  }
+
+  UsageEvents(int count, boolean notes) {
+    this(count, notes, 2000);
   }
 
   UsageEvents(int count) {
@@ -105,7 +109,7 @@ record UsageEvents(int count, boolean notes) {
   private void write(int number, byte[] json, int at) {
     System.arraycopy(template(), 0, json, at, template().length);
     SplittableRandom random = new SplittableRandom(number);
-    Usage usage = Usage.of(random);
+    Usage usage = Usage.of(keys, random);
     digits(json, at + KEY, 4, usage.key());
     digits(json, at + USER, 5, usage.user());
     digits(json, at + TOKENS, 4, usage.tokens());
@@ -140,17 +144,17 @@ record UsageEvents(int count, boolean notes) {
 
   /** The right totals by key, computed without a database. */
   Map<String, Total> totals() {
-    long[] calls = new long[KEYS];
-    long[] tokens = new long[KEYS];
-    BitSet users = new BitSet(KEYS * USERS);
+    long[] calls = new long[keys];
+    long[] tokens = new long[keys];
+    BitSet users = new BitSet(keys * USERS);
     for (int number = 0; number < count; number++) {
-      Usage usage = Usage.of(new SplittableRandom(number));
+      Usage usage = Usage.of(keys, new SplittableRandom(number));
       calls[usage.key()]++;
       tokens[usage.key()] += usage.tokens();
       users.set(usage.key() * USERS + usage.user());
     }
     Map<String, Total> totals = new TreeMap<>();
-    for (int key = 0; key < KEYS; key++) {
+    for (int key = 0; key < keys; key++) {
       if (calls[key] > 0) {
         totals.put(
             String.format(Locale.ROOT, "customer-%04d", key),

@@ -1,5 +1,8 @@
 package io.parley.node.statement;
 
+import io.parley.concurrent.LruMap;
+import java.util.Collections;
+import java.util.Objects;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
@@ -19,7 +22,7 @@ final class SiteSummaries {
 
   private record Name(Summary.Place statement, Slice slice, int erasures) {}
 
-  private final Map<Name, Optional<Summary>> known = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Name, Optional<Summary>> known = Collections.synchronizedMap(new LruMap<>(CAPACITY));
 
   /** It computes the summary again after each removal that may have taken a line. */
   Optional<Summary> get(
@@ -31,18 +34,7 @@ final class SiteSummaries {
       return compute.get();
     }
     Name name = new Name(place, slice, removals.erasures().all().size());
-    synchronized (known) {
-      if (known.containsKey(name)) {
-        return known.get(name);
-      }
-    }
-    Optional<Summary> summary = compute.get();
-    synchronized (known) {
-      known.put(name, summary);
-      if (known.size() > CAPACITY) {
-        known.remove(known.keySet().iterator().next());
-      }
-    }
-    return summary;
-  }
-}
+// computeIfAbsent would hold the lock while the lines are read.
+Optional<Summary> summary = Objects.requireNonNullElseGet(known.get(name), compute);
+known.put(name, summary);
+return summary; } }

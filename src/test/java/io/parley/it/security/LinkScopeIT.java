@@ -1,0 +1,277 @@
+package io.parley.it.security;
+
+import java.io.IOException;
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.api.ApiTest;
+import io.parley.it.support.Admin;
+import jakarta.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * Calls every route of {@code openapi.yaml} with a customer's link, and looks for another customer.
+ */
+@Tag(Tier.DEFAULT)
+class LinkScopeIT extends ApiTest {
+  private static final String OTHER = "zebracorp";
+  private static final String OTHERS_AMOUNT = "73519.0461";
+  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/_-]{12,}");
+  private static final List<String> METHODS =
+      List.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
+  private static final String VIEW = "/views/{view}";
+  private static final String PERIOD = VIEW + "/periods/{period}";
+  private static final String STATEMENT = PERIOD + "/statements/{number}";
+
+  /** A link may read these, and an administrator finds the other customer in each. */
+  private static final Set<String> NARROWED =
+      Set.of(
+          "/views",
+          VIEW,
+          VIEW + "/totals",
+          VIEW + "/entries",
+          VIEW + "/periods",
+          PERIOD,
+          PERIOD + "/unbilled",
+          PERIOD + "/statements",
+          STATEMENT,
+          STATEMENT + "/receipt");
+
+  /** A link may read these too. */
+  private static final Set<String> NEUTRAL = Set.of("", "/", VIEW + "/policy", VIEW + "/usage");
+
+  /** Samples of the closed routes in which an administrator finds the other customer. */
+  private static final Set<String> REVEALING =
+      Set.of(
+          VIEW + "/rejected", "/log/entries/{origin}/{sequence}", "/streams/{stream}/corrections");
+
+  private static final List<String> QUERIES =
+      List.of(
+          "",
+          "key=@",
+          "key=acme&key=@",
+          "key=@&entries=true",
+          "entries=true",
+          "site=@",
+          "missing=key",
+          "by=key,item,stream,site",
+          "by=key&limit=1",
+          "by=key&sort=-n&limit=1",
+          "limit=1",
+          "field.item=@",
+          "q=@",
+          "q=@*",
+          "filter=key%3D'@'",
+          "filter=key%3D'@'+or+n%3E0&by=key",
+          "filter=item*2%3E0",
+          "after=@",
+          "period=2020-01",
+          "period=2020-01&key=@");
+
+  private final String id = "l" + UUID.randomUUID();
+  private final String view = "/views/" + id;
+  private final List<String> wrong = new ArrayList<>();
+  private JsonObject othersEntry;
+  private String link;
+
+  private Answer send(String method, String path, String json) {
+    return api.call(
+        method, path, bytes(json.replace('\'', '"').replace("@", OTHER)), "Content-Type", JSON);
+  }
+
+  private static String sale(String key, String amount) {
+    return "{'at':'2020-01-05T10:00:00Z','k':'%s','item':'%s','n':%s}"
+        .formatted(key, key.equals(OTHER) ? OTHER : "7", amount);
+  }
+
+  private JsonObject append(String key, String amount) {
+    return api.post(
+            "/streams/" + id + "/entries",
+            JSON,
+            sale(key, amount).replace('\'', '"'),
+            "Parley-Key",
+            key)
+        .is(201)
+        .json();
+  }
+
+  private void move(JsonObject entry, String key) {
+    send(
+            "POST",
+            "/streams/" + id + "/corrections",
+            "{'origin':%s,'sequence':%s,'reason':'mixed up with @','json':%s}"
+                .formatted(entry.get("origin"), entry.get("sequence"), sale(key, "2")))
+        .is(201);
+  }
+
+  @BeforeEach
+  void billTwoCustomers() {
+    String definition =
+        "{'streams':['%s'],'time':'/at','key':'/k','period':'month','fields':{'item':'/item'},'text':['/item'],%s'values':{'n':{'sum':'/n'},'top':{'max':'/n'}}}";
+    send("PUT", view, definition.formatted(id, "")).is(201);
+    append("acme", "1");
+    JsonObject billed = append("acme", "2");
+    othersEntry = append(OTHER, OTHERS_AMOUNT);
+    append(OTHER, "'unreadable'");
+    // With a key after the other customer's, a cursor holds that customer.
+    append("zulu", "1");
+    move(append(OTHER, "2"), "acme");
+    eventually(
+        "the period is closed",
+        () -> api.call("POST", view + "/periods/2020-01/statements", null).status(),
+        status -> status == 200 || status == 201);
+    move(billed, OTHER);
+    append("zulu", "1");
+    send("PUT", view + "?from=2020-02", definition.formatted(id, "'where':{'/k':['acme','@']},"))
+        .is(200);
+    eventually("the view is filled", () -> api.get(view + "/periods").is(200));
+    link =
+        "Bearer "
+            + send(
+                    "POST",
+                    "/tokens",
+                    "{'views':['%s'],'keys':['acme'],'expiresIn':'1h'}".formatted(id))
+                .is(201)
+                .json()
+                .getString("token");
+  }
+
+  @AfterEach
+  void deleteTheView() {
+    api.call("DELETE", view, null);
+  }
+
+  @Test
+  void noResponseShowsAnotherCustomer() throws IOException {
+    Map<String, Set<String>> routes = routes();
+    assertTrue(routes.keySet().containsAll(NARROWED));
+    routes.forEach(
+        (route, methods) -> {
+          boolean open = NARROWED.contains(route) || NEUTRAL.contains(route);
+          for (String method : METHODS) {
+            if (open && method.equals("GET")) {
+              read(route);
+            } else if (open || methods.contains(method.toLowerCase(Locale.ROOT))) {
+              expectRefusal(method, route);
+            }
+          }
+        });
+    assertEquals(List.of(), wrong);
+    REVEALING.forEach(route -> assertTrue(reveals(api.get(path(route)).is(200)), route));
+
+    assertEquals("\"3\"", own(VIEW + "/totals").getValue("/items/0/values/n").toString());
+    assertEquals("\"5\"", own(STATEMENT).getValue("/values/n").toString());
+    assertEquals(2, own(STATEMENT + "/receipt?entries=true").getJsonArray("entryReceipts").size());
+    // Only the base64 of a correction's receipt names the other customer there.
+    Answer file = api.get(path(STATEMENT) + "/receipt?key=acme&entries=true").is(200);
+    assertTrue(reveals(file) && !file.text().contains(OTHER));
+  }
+
+  private JsonObject own(String route) {
+    return api.get(path(route), Admin.HEADER, link).is(200).json();
+  }
+
+  private static Map<String, Set<String>> routes() throws IOException {
+    Map<String, Map<String, Map<String, Object>>> description =
+        new Yaml().load(Files.readString(Path.of("src/main/resources/META-INF/openapi.yaml")));
+    Map<String, Set<String>> routes = new TreeMap<>();
+    description
+        .get("paths")
+        .forEach((path, item) -> routes.put(path.replace("/api/v1", ""), item.keySet()));
+    return routes;
+  }
+
+  private String path(String route) {
+    return route
+        .replace("{period}", "2020-01")
+        .replace("{origin}", othersEntry.getString("origin"))
+        .replace("{sequence}", othersEntry.get("sequence").toString())
+        .replaceAll("\\{(view|stream)}", id)
+        .replaceAll("\\{\\w+}", "1");
+  }
+
+  /** An append without a query bypasses JAX-RS, so each route is called with one and without. */
+  private void expectRefusal(String method, String route) {
+    for (String query : List.of("", "?key=" + OTHER)) {
+      Answer response = api.call(method, path(route) + query, null, Admin.HEADER, link);
+      // The routes of sites take no bearer token, and those of the sign-on ignore it.
+      boolean refused =
+          response.status() == 403
+              || (response.status() == 401 && route.startsWith("/link/"))
+              || route.startsWith("/sign-on");
+      if (!refused || reveals(response)) {
+        wrong.add(method + " " + route + query + ": " + response.status() + " " + response.text());
+      }
+    }
+  }
+
+  /** Makes each call as the administrator too, and tries the cursors of those responses. */
+  private void read(String route) {
+    api.get(path(route), Admin.HEADER, link).is(200);
+    boolean found = false;
+    for (String query : QUERIES) {
+      String first = path(route) + (query.isEmpty() ? "" : "?" + query.replace("@", OTHER));
+      for (String path = first; path != null; ) {
+        Answer whole = api.get(path);
+        found |= whole.status() == 200 && reveals(whole);
+        if (readAsLink(path, "*/*").status() == 200) {
+          readAsLink(path, "text/csv");
+        }
+        boolean more =
+            whole.status() == 200 && query.contains("limit") && whole.json().containsKey("next");
+        path = more ? first + "&after=" + whole.json().getString("next") : null;
+      }
+    }
+    assertTrue(found || NEUTRAL.contains(route), "the administrator finds the marker in " + route);
+  }
+
+  private Answer readAsLink(String path, String mediaType) {
+    Answer response = api.get(path, Admin.HEADER, link, "Accept", mediaType);
+    if (reveals(response) || !Set.of(200, 400, 403, 406).contains(response.status())) {
+      wrong.add(path + ": " + response.status() + " " + response.text());
+    }
+    return response;
+  }
+
+  private static boolean reveals(Answer response) {
+    return reveals(response.headers() + " " + response.text());
+  }
+
+  /** Decodes what looks like base64 at each alignment, and again within the result. */
+  private static boolean reveals(String text) {
+    return text.contains(OTHER)
+        || text.contains(OTHERS_AMOUNT)
+        || BASE64
+            .matcher(text)
+            .results()
+            .flatMap(run -> IntStream.range(0, 4).mapToObj(run.group()::substring))
+            .anyMatch(run -> reveals(decoded(run)));
+  }
+
+  private static String decoded(String run) {
+    String whole = run.length() % 4 == 1 ? run + "A" : run;
+    return new String(
+        Base64.getDecoder().decode(whole.replace('-', '+').replace('_', '/')),
+        StandardCharsets.ISO_8859_1);
+  }
+}
