@@ -1,6 +1,6 @@
 /** Calls of this node's API, as the user who has logged in. */
 
-const BASE = new URL('api/v1/', document.baseURI);
+const BASE = new URL('../api/v1/', import.meta.url);
 const KEY = 'parley.authorization';
 const TIMEOUT = 30_000;
 
@@ -18,6 +18,19 @@ export class Refusal extends Error {
 export class Silence extends Error {}
 
 let left = () => {};
+
+/** @type {string | undefined} */
+let bearer;
+
+const authorization = () => bearer ?? sessionStorage.getItem(KEY);
+
+/**
+ * Makes all calls with this token, and keeps it in memory only. A login in the same tab is neither used nor ended.
+ * @param {string} token
+ */
+export function useToken(token) {
+  bearer = `Bearer ${token}`;
+}
 
 /** Called when the API knows the user no more. */
 export function whenLoggedOut(listener) {
@@ -44,12 +57,19 @@ export function loginName() {
   return scheme === 'Basic' ? atob(credentials).split(':')[0] : '';
 }
 
+/** The token given at login; empty with a password. */
+export function loginToken() {
+  return /^Bearer (.*)/.exec(authorization() ?? '')?.[1] ?? '';
+}
+
 export function logOut() {
-  sessionStorage.removeItem(KEY);
+  if (!bearer) {
+    sessionStorage.removeItem(KEY);
+  }
 }
 
 export function isLoggedIn() {
-  return sessionStorage.getItem(KEY) !== null;
+  return authorization() !== null;
 }
 
 /** The address of a path whose parts are names. */
@@ -70,7 +90,7 @@ export async function call(method, where, {body, headers = {}, signal, timeout =
     answer = await fetch(new URL(where, BASE), {
       method,
       body,
-      headers: {Authorization: sessionStorage.getItem(KEY), ...headers},
+      headers: {...(isLoggedIn() && {Authorization: authorization()}), ...headers},
       // The browser's own dialogue never appears: the header above says who calls.
       credentials: 'omit',
       cache: 'no-store',

@@ -1,4 +1,4 @@
-import {Refusal, call, get, isLoggedIn, logIn, logOut, loginName, whenLoggedOut} from './client.js';
+import {Refusal, call, get, isLoggedIn, logIn, logOut, loginName, loginToken, whenLoggedOut} from './client.js';
 import {el, show} from './dom.js';
 import {acceptDrops} from './load/drop.js';
 import {currentTab, navigation} from './navigation.js';
@@ -40,13 +40,21 @@ async function identify() {
 async function start() {
   try {
     const {caller, node, playground} = await identify();
+    if (caller.scope) {
+      // A link's token opens only the customer's page.
+      const token = loginToken();
+      logOut();
+      location.assign(`page/customer.html#${new URLSearchParams({token})}`);
+      return;
+    }
     const ranked = Object.keys(ROLES);
     const hasReadLimits = caller.rights && !(caller.rights.readStreams.includes('**') && caller.rights.readNames.includes('*'));
     /** @type {string[]} */
     const patterns = caller.rights?.appendStreams ?? ['**'];
     // Only the nodes write the streams of statements.
     const mayAppend = (/** @type {string} */ stream) => !stream.startsWith('_statements.') && patterns.some(pattern => matches(pattern, stream));
-    user = {name: caller.name, node, playground, hasReadLimits, mayAppend, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
+    const {name, roles, rights} = caller;
+    user = {name, roles, rights, node, playground, hasReadLimits, mayAppend, may: role => ranked.slice(ranked.indexOf(role)).some(one => roles.includes(one))};
     document.title = `Parley · ${node}`;
     navigate();
   } catch (failure) {

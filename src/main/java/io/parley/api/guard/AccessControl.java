@@ -83,13 +83,18 @@ public class AccessControl {
     return new TrustedProxies(settings.get().get(AccessSettings.PROXIES));
   }
 
+  /** The client's address, as the audit log shows it. */
+  public String origin(HttpServletRequest request) {
+    return proxies().origin(request);
+  }
+
   Optional<Problem> encryption(HttpServletRequest request) {
     return proxies().problem(request);
   }
 
   Optional<Problem> caller(HttpServletRequest request) {
     RequestContext context = RequestContext.of(request);
-    if (PageFiles.isOne(request)) {
+    if (PageFiles.isOne(request) || context.route().is(Route.Trait.PUBLIC)) {
       context.setCaller(ANYBODY);
       return Optional.empty();
     }

@@ -32,6 +32,8 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     GZIP_BODY,
     /** Only a site may call it, and a site may call nothing else. */
     SITE,
+    /** Needs no login, and ignores one. Its caller has no name and no role. */
+    PUBLIC,
     /** Responds with server-sent events. */
     EVENT_STREAM
   }

@@ -25,6 +25,7 @@ final class RouteRow {
   private final Map<String, List<ParleyHeader>> methodHeaders = new HashMap<>();
   private final Map<Trait, List<String>> spellings = new HashMap<>();
   private final Set<String> audited = new HashSet<>();
+  private final Set<String> publicMethods = new HashSet<>();
   private boolean cells;
   private boolean readOnly;
   private boolean uncached;
@@ -59,6 +60,12 @@ final class RouteRow {
   RouteRow audited(String... methods) {
     audited.addAll(List.of(methods));
     return this;
+  }
+
+  /** These methods have {@link Trait#PUBLIC}. */
+  RouteRow withoutLogin(String... methods) {
+    publicMethods.addAll(List.of(methods));
+    return allow(Role.READER, methods);
   }
 
   /** Reads show named cells. */
@@ -165,6 +172,9 @@ final class RouteRow {
     }
     if (audited.contains(method)) {
       traits.add(Trait.AUDITED);
+    }
+    if (publicMethods.contains(method)) {
+      traits.add(Trait.PUBLIC);
     }
     if (gzip && method.equals("POST")) {
       traits.add(Trait.GZIP_BODY);
