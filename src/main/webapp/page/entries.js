@@ -4,7 +4,7 @@ import {absenceOf, details, headerOf, rowOf} from './entry.js';
 import {table} from './table.js';
 import {count} from './text.js';
 import {badge, button, empty, filter, footer, hint, loading, notice, panel, toolbar} from './ui.js';
-import {messageOf} from './view.js';
+import {isInvalid, messageOf} from './view.js';
 
 /** @import {Row} from './entry.js' */
 /** @import {OnErased} from './erase.js' */
@@ -238,12 +238,6 @@ export function entryPanel(view, {columns, none, draw}) {
   view.every(REFRESH_MILLIS, refresh);
   return {render, select, onErased};
 }
-
-/**
- * Whether the node rejected a request's parameters, so that a retry is pointless.
- * @param {unknown} failure
- */
-export const isInvalid = failure => failure instanceof Refusal && failure.status === 400;
 
 /** @param {unknown} failure */
 const isCut = failure => failure instanceof Refusal && failure.status === 410;

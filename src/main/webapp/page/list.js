@@ -21,6 +21,7 @@ export class List {
   #parameters;
   #read;
   #gap;
+  #refresh;
   #loaded = false;
 
   /** @type {{prefix: string, cursors: string[]}} with the cursors of the pages up to this one */
@@ -36,10 +37,10 @@ export class List {
    * @param {View} view
    * @param {string} path such as "counters"
    * @param {() => void} draw is called after each load
-   * @param {{pageSize?: number, parameters?: string[][], read?: typeof get, gap?: string}} [options]
-   *     `parameters` go into each request's query, `read` makes the request, and `gap` explains an empty page
+   * @param {{pageSize?: number, parameters?: string[][], read?: typeof get, refresh?: () => unknown, gap?: string}} [options]
+   *     `parameters` go into each request's query, `read` makes the request, `refresh` loads another page if no poll follows soon, and `gap` explains an empty page
    */
-  constructor(view, path, draw, {pageSize = PAGE_SIZE, parameters = [], read = get, gap = 'The items in this range were deleted.'} = {}) {
+  constructor(view, path, draw, {pageSize = PAGE_SIZE, parameters = [], read = get, refresh = () => this.refresh(), gap = 'The items in this range were deleted.'} = {}) {
     this.#view = view;
     this.#path = path;
     this.#draw = draw;
@@ -47,6 +48,7 @@ export class List {
     this.#parameters = parameters;
     this.#read = read;
     this.#gap = gap;
+    this.#refresh = refresh;
   }
 
   get isFirstPage() {
@@ -85,7 +87,7 @@ export class List {
   /** @type {(prefix: string, cursors: string[]) => void} */
   #go = (prefix, cursors) => {
     this.#position = {prefix, cursors};
-    this.refresh();
+    this.#refresh();
   };
 
   /** Goes to the first page, for when the list's contents have changed. */

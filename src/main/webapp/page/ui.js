@@ -47,6 +47,22 @@ export const loading = () => empty('Loading…');
 /** @type {(label: string, onclick: (event: Event) => unknown, attributes?: object) => HTMLElement} */
 export const button = (label, onclick, attributes) => el('button', {type: 'button', onclick, ...attributes}, label);
 
+/** @type {(label: string, source: HTMLElement) => HTMLElement[]} a button that copies the element's text, and its outcome */
+export function copyTools(label, source) {
+  const outcome = el('span', {class: 'hint', role: 'status'});
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(source.textContent ?? '');
+      outcome.textContent = 'Copied.';
+    } catch {
+      // Without HTTPS, a page has no clipboard.
+      getSelection()?.selectAllChildren(source);
+      outcome.textContent = 'It is selected. Copy it with the keyboard.';
+    }
+  }
+  return [outcome, button(label, copy, {class: 'primary'})];
+}
+
 /** @param {string} label */
 export const submit = label => el('button', {class: 'primary'}, label);
 

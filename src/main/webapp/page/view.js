@@ -1,14 +1,21 @@
+import {Refusal} from './client.js';
 import {el, show} from './dom.js';
 import {button, toolbar} from './ui.js';
 
 const TOAST_MILLIS = 8000;
 
-/** @typedef {{name: string, node: string, playground: string[], hasReadLimits?: boolean, may(role: string): boolean, mayAppend?(stream: string): boolean}} User */
+/** @typedef {{name: string, node: string, playground: string[], roles?: string[], rights?: Record<string, string[]>, hasReadLimits?: boolean, may(role: string): boolean, mayAppend?(stream: string): boolean}} User */
 
 /** @typedef {(form: FormData) => unknown} Task may resolve to a message for the user */
 
 /** @param {unknown} failure */
 export const messageOf = failure => (failure instanceof Error ? failure.message : String(failure));
+
+/**
+ * Whether the node rejected a request's parameters, so that a retry is pointless.
+ * @param {unknown} failure
+ */
+export const isInvalid = failure => failure instanceof Refusal && failure.status === 400;
 
 /** Ends an action whose confirmation the user has declined. */
 class Declined extends Error {}

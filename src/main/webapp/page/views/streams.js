@@ -1,7 +1,7 @@
 import {get} from '../client.js';
 import {correctionList} from '../correction/list.js';
 import {el} from '../dom.js';
-import {entryPanel, isInvalid} from '../entries.js';
+import {entryPanel} from '../entries.js';
 import {COLUMNS, appendButton} from '../entry.js';
 import {eraseKeyButton} from '../erase.js';
 import {List} from '../list.js';
@@ -10,6 +10,7 @@ import {loadScreen} from '../load/screen.js';
 import {table} from '../table.js';
 import {count, number, size} from '../text.js';
 import {button, empty, field, heading, input, notice, panel, submit, timestamp, toolbar} from '../ui.js';
+import {isInvalid} from '../view.js';
 import {policySource} from './retention.js';
 
 /** @import {View} from '../view.js' */

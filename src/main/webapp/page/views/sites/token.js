@@ -1,5 +1,5 @@
 import {el} from '../../dom.js';
-import {button, hint, notice, toolbar} from '../../ui.js';
+import {button, copyTools, hint, notice, toolbar} from '../../ui.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Site} from './status.js' */
@@ -21,19 +21,6 @@ export function showToken(view, {name, token}) {
   }
   const settings = [`parley.link.url=${url.href.replace(/\/$/, '')}`, 'parley.link.token-file=/etc/parley/link.token'];
   const shown = el('code', {class: 'vkey', 'data-key': '/token'}, token);
-  const outcome = el('span', {class: 'hint', role: 'status'});
-
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(token);
-      outcome.textContent = 'Copied.';
-    } catch {
-      // Without HTTPS, a page has no clipboard.
-      getSelection()?.selectAllChildren(shown);
-      outcome.textContent = 'The token is selected. Copy it with the keyboard.';
-    }
-  };
-
   const title = `Token for ${name}`;
   const dialog = view.modal(
     title,
@@ -46,7 +33,7 @@ export function showToken(view, {name, token}) {
       el('p', {}, 'At the shop, save it in a file that only the server’s user can read (mode 0600), and give each node these settings:'),
       el('pre', {}, settings.join('\n')),
       hint('Change the URL if the shop reaches this cluster at another address. It needs HTTPS, except on the same machine.'),
-      toolbar(outcome, button('Copy token', copy, {class: 'primary'}), button('Done', () => dialog.close())),
+      toolbar(copyTools('Copy token', shown), button('Done', () => dialog.close())),
     ),
   );
 }

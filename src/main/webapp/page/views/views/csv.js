@@ -18,12 +18,12 @@ export function csvTools(tab, query, enabled) {
   const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => (separator = event.target.value);
   return keyed(
     '/csv',
-    toolbar(select(SEPARATORS, separator, {'aria-label': 'CSV separator', onchange}), button('Download CSV', tab.action(() => download(query)), {disabled: !enabled})),
+    toolbar(select(SEPARATORS, separator, {'aria-label': 'CSV separator', onchange}), button('Download CSV', tab.action(() => downloadCsv(query)), {disabled: !enabled})),
   );
 }
 
 /** @param {URLSearchParams} query */
-async function download(query) {
+export async function downloadCsv(query) {
   const section = sectionOf(query);
   const name = [query.get('view'), isBilling(query) && query.get('period'), section === 'statement' ? query.get('number') : section].filter(Boolean).join('-');
   const parameters = new URLSearchParams([...parametersOf(query), ['separator', separator]]);

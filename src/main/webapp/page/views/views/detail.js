@@ -1,4 +1,5 @@
 import {Refusal, get, path, send} from '../../client.js';
+import {createLinkButton} from '../../customer/create-link.js';
 import {el} from '../../dom.js';
 import {count, number} from '../../text.js';
 import {button, heading, keyed, loading, notice} from '../../ui.js';
@@ -62,7 +63,7 @@ export function detail(tab, name, query) {
       return;
     }
     tab.show(
-      heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, tab.user.may('parley-admin') && adminTools(tab, name)),
+      heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, createLinkButton(tab, name, query), tab.user.may('parley-admin') && adminTools(tab, name)),
       sectionLinks(query, status),
       warnings(status, sectionOf(query) !== 'totals' && addressOf({view: name, show: 'rejected'})),
       !isBilling(query) && line({definition: status.definition, query, ask}),

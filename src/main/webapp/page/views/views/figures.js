@@ -32,6 +32,16 @@ export const withUnit = (text, {unit}) => (unit ? `${text} ${unit}` : text);
  */
 export const figure = (exact, how) => (typeof exact === 'string' ? el('span', {title: withUnit(exact, how)}, rounded(exact, how)) : '–');
 
+/**
+ * A large figure. It is a button if the chart can show its value.
+ * @type {(label: string, exact: string | null | undefined, how: Measure, chart?: false | {isCharted: boolean, choose: () => void}) => HTMLElement}
+ */
+export function tile(label, exact, how, chart) {
+  const content = [el('span', {}, label), el('span', {}, el('strong', {}, figure(exact, how)), ' ', how.unit)];
+  const behaviour = chart && {type: 'button', 'aria-pressed': String(chart.isCharted), title: 'Show in the chart', onclick: chart.choose};
+  return el(chart ? 'button' : 'div', {class: 'panel tile', 'data-key': label, ...behaviour}, content);
+}
+
 /** @type {(name: string, how: Measure) => string} */
 export const headOf = (name, {unit}) => (unit ? `${name} (${unit})` : name);
 

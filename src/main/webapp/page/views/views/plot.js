@@ -2,13 +2,12 @@
 
 import {Chart} from '../../chart.js';
 import {el, own} from '../../dom.js';
-import {isInvalid} from '../../entries.js';
 import {count} from '../../text.js';
 import {hint, keyed, notice} from '../../ui.js';
-import {messageOf} from '../../view.js';
+import {isInvalid, messageOf} from '../../view.js';
 import {figure, headOf, rounded, withUnit} from './figures.js';
 import {ALL_TIME, addressOf, entriesBehind, groupValue, listOf, narrowed, totalsAddress, windowOf} from './query.js';
-import {readSoFar} from './results.js';
+import {readSoFar} from './requests.js';
 import {windowScale} from './times.js';
 
 /** @import {Series} from '../../chart.js' */
@@ -27,10 +26,11 @@ const COMPACT = new Intl.NumberFormat('en', {notation: 'compact', maximumSignifi
 let charts = 0;
 
 /**
- * @param {Context} context
+ * @param {Pick<Context, 'query' | 'asked' | 'definition' | 'isReady' | 'signal'>} context
  * @param {string} name the value to show
+ * @param {string} [title] what the chart calls that value
  */
-export function plot({query, asked, definition, isReady, signal}, name) {
+export function plot({query, asked, definition, isReady, signal}, name, title = name) {
   const how = definition.values?.[name] ?? {};
   const by = listOf(asked, 'by');
   const window = windowOf(asked);
@@ -83,7 +83,7 @@ export function plot({query, asked, definition, isReady, signal}, name) {
 
   /** @type {(groups?: Page) => Promise<Bars | undefined>} */
   async function overTime(groups) {
-    const wanted = groups?.items.map(total => ({label: groupName(total), selection: narrowed(asked, total)})) ?? [{label: name, selection: asked}];
+    const wanted = groups?.items.map(total => ({label: groupName(total), selection: narrowed(asked, total)})) ?? [{label: title, selection: asked}];
     // A group keeps its colour when another overtakes it.
     const order = [...(bars?.series ?? []), ...wanted].map(one => one.label);
     wanted.sort((one, other) => order.indexOf(one.label) - order.indexOf(other.label));
@@ -123,7 +123,7 @@ export function plot({query, asked, definition, isReady, signal}, name) {
       const parts = [el('span', {title: groupName(total)}, groupName(total)), bar, el('span', {class: 'number'}, figure(total.values[name], how))];
       return el('li', {class: amounts[i] < 0 && 'negative'}, el('a', {href: addressOf(entriesBehind(query, definition, total))}, parts));
     }
-    const caption = el('figcaption', {}, el('h2', {}, `${headOf(name, how)} by ${by.join(', ')}`), hint(scope(groups)));
+    const caption = el('figcaption', {}, el('h2', {}, `${headOf(title, how)} by ${by.join(', ')}`), hint(scope(groups)));
     return el('figure', {class: 'panel', 'data-key': '/ranking'}, caption, el('ol', {class: 'ranking'}, groups.items.map(rank)));
   }
 
@@ -133,7 +133,7 @@ export function plot({query, asked, definition, isReady, signal}, name) {
       shown?.ending.abort();
       const ending = new AbortController();
       const about = {
-        title: `${headOf(name, how)} per ${window}`,
+        title: `${headOf(title, how)} per ${window}`,
         description,
         format: COMPACT.format,
         bars: (/** @type {number} */ at) => bars?.label(at) ?? '',

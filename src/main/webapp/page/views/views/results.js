@@ -1,36 +1,21 @@
-import {Refusal, call, exact} from '../../client.js';
+import {Refusal} from '../../client.js';
 import {el} from '../../dom.js';
-import {isInvalid} from '../../entries.js';
 import {List} from '../../list.js';
 import {badge, empty, keyed, notice} from '../../ui.js';
-import {messageOf} from '../../view.js';
+import {isInvalid, messageOf} from '../../view.js';
 import {omissionsNote} from './account.js';
 import {marked} from './formulas.js';
 import {addressOf, isBilling, parametersOf, routeOf, timeProblem} from './query.js';
+import {isBehind, read, readSoFar} from './requests.js';
 
 /** @import {View} from '../../view.js' */
-/** @import {Omissions} from './account.js' */
-/** @typedef {Omissions & {isEarly: boolean, isExpired: boolean, warnings?: string[]}} Remarks what a response says about its results */
+/** @import {Remarks} from './requests.js' */
 
 /** After a read, the page rests this many times as long, so that an open tab does not keep a node busy. */
 const REST = 10;
 
 const EXPIRED =
   'These totals are partial. Statements stand in for expired entries only in whole periods, not for unique values, and not if the entries expired before the period was closed.';
-
-/**
- * Reads results, or as much of them as a view has that is behind the log.
- * @type {(where: string, isReady: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>}
- */
-export const readSoFar = (where, isReady, signal) => read(where, !isReady, signal).catch(failure => (isBehind(failure) ? read(where, true, signal) : Promise.reject(failure)));
-
-/** @type {(where: string, partial: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>} */
-async function read(where, partial, signal) {
-  const page = exact(await (await call('GET', `${where}${partial ? '&partial=true' : ''}`, {signal})).text());
-  const {omitted, includesErased, warnings} = page;
-  // Without being asked for a part, the node gives one only if entries have expired.
-  return {page, remarks: {omitted, includesErased, warnings, isEarly: page.partial === true && partial, isExpired: page.partial === true && !partial}};
-}
 
 /**
  * One page of the totals, the entries or the periods that a query asks for.
@@ -200,6 +185,3 @@ export class Results {
     return this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice));
   }
 }
-
-/** @param {unknown} failure */
-const isBehind = failure => failure instanceof Refusal && failure.problem.type === 'urn:parley:problem:behind';

@@ -1,16 +1,16 @@
 /** One statement as a page of its own, for all keys or for one. */
 
-import {Refusal, call, get} from '../../client.js';
+import {Refusal, get} from '../../client.js';
 import {el} from '../../dom.js';
-import {save} from '../../payload.js';
 import {table} from '../../table.js';
 import {count, number} from '../../text.js';
-import {button, checkbox, empty, facts, field, footer, heading, hint, input, keyed, notice, panel, submit} from '../../ui.js';
+import {button, checkbox, empty, facts, field, heading, input, keyed, notice, panel, submit} from '../../ui.js';
 import {accountTable} from './account.js';
 import {csvTools} from './csv.js';
-import {figureColumns, lineColumns} from './lines.js';
+import {figureColumns, fitted, lineColumns, lineNotes} from './lines.js';
 import {badges, explained, marksOf, statementAddress, titleOf} from './marks.js';
 import {addressOf, listOf, parametersOf, routeOf} from './query.js';
+import {readAllLines, readFile, saveFile} from './requests.js';
 import {readable, wallTime} from './times.js';
 
 /** @import {View} from '../../view.js' */
@@ -20,11 +20,6 @@ import {readable, wallTime} from './times.js';
 /** @typedef {Statement & {definition: Definition, hash: string, opened?: string, repeats: number, items: Line[], erased: number, next?: string}} Whole */
 
 const POLL_MILLIS = 2000;
-const PAGE_SIZE = 10_000;
-const DOWNLOAD_TIMEOUT = 3_600_000;
-
-/** A printed table with more columns may break its numbers, or the paper's edge would cut them off. */
-const ROOMY_COLUMNS = 7;
 
 /**
  * @param {View} tab
@@ -47,20 +42,6 @@ export function statementPage(tab, query) {
   const read = (limit, after) =>
     get(`${routeOf(query)}?${new URLSearchParams([...parametersOf(query), ['limit', String(limit)], ...(after ? [['after', after]] : [])])}`, {signal: tab.signal});
 
-  /** Nothing is shown before the last page, so that nobody prints a part. */
-  async function readAll() {
-    const all = await read(PAGE_SIZE);
-    while (all.next) {
-      showInstead(empty('Loading…', `${count(all.items.length, 'line')} so far`));
-      // The node refuses the cursor of a statement that a rival has replaced. The next poll then starts again.
-      const page = await read(PAGE_SIZE, all.next).catch(async failure => {
-        throw (await read(1)).id === all.id ? failure : new Error('Another statement has superseded this one.');
-      });
-      Object.assign(all, {items: all.items.concat(page.items), erased: all.erased + page.erased, next: page.next});
-    }
-    return all;
-  }
-
   async function poll() {
     if (isInvalid || whole?.status === 'final') {
       return;
@@ -70,7 +51,8 @@ export function statementPage(tab, query) {
       if (!now || now.id !== whole?.id || now.status !== whole.status) {
         whole = undefined;
         showInstead(empty('Loading…'));
-        whole = await readAll();
+        // Nothing is shown before the last page, so that nobody prints a part.
+        whole = await readAllLines(read, lines => showInstead(empty('Loading…', `${count(lines, 'line')} so far`)));
         draw(whole);
       }
     } catch (failure) {
@@ -141,42 +123,21 @@ export function statementPage(tab, query) {
 
     const files = key && items.length > 0 && [fileButton('Download file', statement, key, false), fileButton('Download file with entries', statement, key, true)];
     const none = key ? empty('No line for this key', 'The statement has no entry with this key, or its line was erased.') : empty('No lines');
-    const hasUnique = Object.values(definition.values ?? {}).some(how => how.unique !== undefined);
-    const unique = by.length > 0 ? 'Unique values are not counted in a split line.' : statement.number > 1 && 'Unique counts only values that no earlier statement of the period has.';
-    const credits = items.some(line => line.credited) && 'Credited entries were billed earlier, and have been voided or replaced since. Counts and sums are what is billed minus what is credited.';
-    const notes = [credits, hasUnique && unique].filter(Boolean);
     return panel(
       {title: 'Lines', tools: el('div', {class: 'toolbar screen-only'}, files, csvTools(tab, query, true))},
       items.length > 0 ? rows : none,
-      notes.length > 0 && footer(notes.map(note => hint(String(note)))),
+      lineNotes(statement, by),
     );
   }
 
   /** @type {(label: string, statement: Statement, key: string, entries: boolean) => HTMLElement} */
   function fileButton(label, statement, key, entries) {
-    async function download() {
-      const parameters = new URLSearchParams({key, ...(entries && {entries: 'true'})});
-      const response = await call('GET', `${routeOf(query)}/receipt?${parameters}`, {timeout: DOWNLOAD_TIMEOUT});
-      // The status is sent before the entries, and a proxy may hide a later failure.
-      const file = await response.blob().catch(() => undefined);
-      if (!file || !(entries ? /\]\s*\}\s*$/ : /\}\s*\}\s*$/).test(await file.slice(-32).text())) {
-        throw new Error('The download broke off, so no file was saved. Try again.');
-      }
-      const name = `${view}-${statement.period}-${statement.number}.statement.json`;
-      save(file, name);
-      return `Downloaded ${name}.`;
-    }
+    const download = async () => saveFile(statement, await readFile(statement, key, entries));
     return keyed(label, button(label, tab.action(download), {title: 'With receipts, which its receiver can verify'}));
   }
 
   showInstead(empty('Loading…'));
   tab.every(POLL_MILLIS, poll);
-}
-
-/** @param {HTMLElement} rows a table */
-function fitted(rows) {
-  rows.classList.toggle('dense', rows.querySelectorAll('th').length > ROOMY_COLUMNS);
-  return rows;
 }
 
 /** @type {(statement: Whole, allKeys: boolean) => HTMLElement} */

@@ -1,12 +1,12 @@
 /** The answer to a question about totals: the figures of the whole range, a chart, and a table. */
 
 import {el} from '../../dom.js';
-import {isInvalid} from '../../entries.js';
 import {table} from '../../table.js';
 import {capitalised} from '../../text.js';
 import {keyed, panel} from '../../ui.js';
+import {isInvalid} from '../../view.js';
 import {csvTools} from './csv.js';
-import {alignmentOf, figure, headOf, numericValues} from './figures.js';
+import {alignmentOf, figure, headOf, numericValues, tile} from './figures.js';
 import {plot} from './plot.js';
 import {ALL_TIME, addressOf, changed, chartedValue, covered, entriesBehind, groupValue, listOf, totalsAddress, windowOf} from './query.js';
 import {Results} from './results.js';
@@ -46,14 +46,10 @@ export function totals(context) {
   }
 
   /** @param {[string, Measure]} value */
-  function tile([name, how]) {
-    const content = [el('span', {}, name), el('span', {}, el('strong', {}, figure(whole?.values[name], how)), ' ', how.unit)];
+  function tileOf([name, how]) {
     const choices = numericValues(definition);
-    if (!charted || choices.length < 2 || !choices.includes(name)) {
-      return el('div', {class: 'panel tile', 'data-key': name}, content);
-    }
-    const onclick = () => ask(changed(query, {chart: name, sort: undefined}));
-    return el('button', {type: 'button', class: 'panel tile', 'data-key': name, 'aria-pressed': String(name === charted), title: 'Show in the chart', onclick}, content);
+    const choose = () => ask(changed(query, {chart: name, sort: undefined}));
+    return tile(name, whole?.values[name], how, charted !== undefined && choices.length > 1 && choices.includes(name) && {isCharted: name === charted, choose});
   }
 
   /** @type {(name: string, isLargestFirst?: boolean) => Order} */
@@ -92,7 +88,7 @@ export function totals(context) {
     return el(
       'div',
       {class: 'stack', 'data-key': 'Totals'},
-      whole && el('div', {class: 'tiles', role: 'group', 'aria-label': 'Figures of the whole range', 'data-key': '/figures'}, values.map(tile)),
+      whole && el('div', {class: 'tiles', role: 'group', 'aria-label': 'Figures of the whole range', 'data-key': '/figures'}, values.map(tileOf)),
       results.notes(),
       !results.isRefused && chart?.render(),
       keyed('/table', panel(head, results.content(rows, 'No totals', 'No entry that you may read matches. Try a longer range, or fewer filters.'))),

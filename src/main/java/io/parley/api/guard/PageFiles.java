@@ -12,21 +12,25 @@ final class PageFiles {
   /** Relative to the context path. */
   private static final String FOLDER = "/page/";
 
+  private static final String CUSTOMER = FOLDER + "customer.html";
+
   private static final Set<String> START = Set.of("", "/", "/index.html");
   private static final Set<String> READS = Set.of("GET", "HEAD");
 
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none';"
-          + " form-action 'none'; frame-ancestors 'none'; connect-src 'self'";
+          + " form-action 'none'; frame-ancestors %s; connect-src 'self'";
 
   private PageFiles() {}
 
   /**
    * The content security policy: the page runs only its own scripts, and calls only this server and
-   * the given ones.
+   * the given ones. Only the customer's page can be framed, because it changes nothing.
    */
-  static String policy(List<String> others) {
-    return others.isEmpty() ? POLICY : POLICY + " " + String.join(" ", others);
+  static String policy(HttpServletRequest request, List<String> others, List<String> embedders) {
+    boolean mayBeFramed = !embedders.isEmpty() && RequestChecks.path(request).equals(CUSTOMER);
+    String policy = POLICY.formatted(mayBeFramed ? String.join(" ", embedders) : "'none'");
+    return others.isEmpty() ? policy : policy + " " + String.join(" ", others);
   }
 
   /** Whether the request reads one of these files and has no body. */

@@ -101,7 +101,7 @@ public class RequestGuard extends HttpFilter {
         new RequestContext(request.getMethod(), request.getContextPath(), request.getRequestURI());
     context.attach(request);
     List<String> playground = access.playground();
-    SecurityHeaders.set(response, request, playground);
+    SecurityHeaders.set(response, request, playground, embedders());
     if (Framing.isLast(request)) {
       response.setHeader("Connection", "close");
     }
@@ -134,6 +134,15 @@ public class RequestGuard extends HttpFilter {
       }
     }
     bodies.passOver(request, response);
+  }
+
+  private List<String> embedders() {
+    try {
+      return settings.get().get(AccessSettings.EMBED);
+    } catch (ParleyException e) {
+      // The node has not started, or is stopping.
+      return List.of();
+    }
   }
 
   private static Optional<Problem> firstProblem(List<Step> steps, HttpServletRequest request)

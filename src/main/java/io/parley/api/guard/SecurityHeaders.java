@@ -12,15 +12,16 @@ final class SecurityHeaders {
 
   /**
    * @param playground the other nodes that this node's page may call
+   * @param embedders the origins that may frame the customer's page
    */
   static void set(
-      HttpServletResponse response, HttpServletRequest request, List<String> playground) {
+      HttpServletResponse response, HttpServletRequest request, List<String> playground, List<String> embedders) {
     boolean page = PageFiles.isOne(request);
     // A stored payload may be HTML. It must not run scripts, load anything or be framed.
     response.setHeader(
         "Content-Security-Policy",
         page
-            ? PageFiles.policy(playground)
+            ? PageFiles.policy(request, playground, embedders)
             : "sandbox; default-src 'none'; frame-ancestors 'none'");
     response.setHeader("X-Content-Type-Options", "nosniff");
     response.setHeader("Cross-Origin-Resource-Policy", "same-origin");

@@ -19,6 +19,7 @@ public final class AccessSettings {
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
   private static final Pattern PAGE = Pattern.compile("http://127\\.0\\.0\\.1:[0-9]{1,5}");
+  private static final Pattern ORIGIN = Pattern.compile("https?://" + HOST + "(:[0-9]{1,5})?");
 
   /** The file that lists all users, if there is one. */
   public static final Setting<Optional<Path>> USERS_FILE =
@@ -118,6 +119,21 @@ public final class AccessSettings {
             return pages;
           });
 
+  /** The origins that may frame the customer's page. */
+  public static final Setting<List<String>> EMBED =
+      new Setting<>(
+          "parley.http.embed",
+          "",
+          "origins such as https://app.example.org, several separated by commas",
+          "The web applications that may show the customer's page in a frame. No other page of a"
+              + " node can be framed.",
+          value -> {
+            List<String> origins = words(value.toLowerCase(Locale.ROOT)).stream().sorted().toList();
+            Setting.require(
+                origins.stream().allMatch(one -> ORIGIN.matcher(one).matches()), "origins");
+            return origins;
+          });
+
   /** The limit on the connections to a port of Payara. */
   public static final Setting<Integer> MAX_CONNECTIONS =
       Setting.number(
@@ -175,6 +191,7 @@ public final class AccessSettings {
           ADVERTISED,
           PROXIES,
           PLAYGROUND,
+          EMBED,
           MAX_CONNECTIONS,
           USER_CALLS,
           USER_RATE,

@@ -2,9 +2,8 @@
 
 import {get, path} from '../../../client.js';
 import {el} from '../../../dom.js';
-import {isInvalid} from '../../../entries.js';
 import {button, hint, input, notice, select, submit} from '../../../ui.js';
-import {messageOf} from '../../../view.js';
+import {isInvalid, messageOf} from '../../../view.js';
 import {figure, numericValues} from '../figures.js';
 import {COMPARISONS, hasValue, marked} from '../formulas.js';
 import {changed, dimensionsOf, groupValue, listOf, parameterOf, resolved, sectionOf, totalsAddress} from '../query.js';

@@ -65,12 +65,19 @@ public final class ApiServer {
         "http://n1.localhost:" + Ports.of("n1", "http").number(),
         "parley.http.proxies",
         PROXY,
+        "parley.http.embed",
+        "http://localhost:" + embeddingPort(),
         "parley.jwt.issuer",
         Tokens.ISSUER,
         "parley.jwt.audience",
         Tokens.AUDIENCE,
         "parley.jwt.keys",
         Tokens.keys().toString());
+  }
+
+  /** The port of the application on localhost that may frame the customer's page. */
+  public static int embeddingPort() {
+    return Ports.of("n1", "embedding").number();
   }
 
   /** Makes room for the tests that have another use for the servers. */

@@ -112,7 +112,7 @@ class PageStreamsIT extends ApiTest {
     api.call("PUT", "/users/" + shop, bytes(user), "Content-Type", JSON).is(201);
     try {
       page.logIn(server, shop, password);
-      page.see("Uptime");
+      page.see("No streams yet");
       page.open("streams", "No streams yet");
       page.see(ENTRIES, "No entries");
 

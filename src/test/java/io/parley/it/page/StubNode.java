@@ -42,8 +42,7 @@ final class StubNode implements AutoCloseable {
   /** The method, path and query of each request to the API. */
   final List<String> requests = new CopyOnWriteArrayList<>();
 
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpServer server;
 
   private final Path sources;
 
@@ -53,7 +52,12 @@ final class StubNode implements AutoCloseable {
 
   /** Serves the page in this folder. */
   StubNode(Path sources) throws IOException {
+    this(sources, 0);
+  }
+
+  StubNode(Path sources, int port) throws IOException {
     this.sources = sources;
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext("/", this::serve);
     reset();
     server.start();

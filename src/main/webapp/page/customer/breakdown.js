@@ -1,0 +1,43 @@
+/** A period's totals by one field, account or site. */
+
+import {table} from '../table.js';
+import {button, empty, panel, select} from '../ui.js';
+import {downloadCsv} from '../views/views/csv.js';
+import {numericValues} from '../views/views/figures.js';
+import {fitted} from '../views/views/lines.js';
+import {ALL_TIME, changed, groupValue} from '../views/views/query.js';
+import {Listing} from './listing.js';
+import {dimensionsOf, groupColumn, labelOf, valueColumns} from './names.js';
+
+/** @import {Total} from '../views/views/query.js' */
+/** @import {Shown} from './overview.js' */
+
+const PAGE_SIZE = 10;
+
+/** @param {Shown} shown */
+export function breakdown({tab, definition, scope, selection, draw}) {
+  const dimensions = dimensionsOf(definition, scope);
+  if (dimensions.length === 0) {
+    return {render: () => undefined};
+  }
+  const [ranked] = numericValues(definition);
+  /** @type {Listing<Total>} */
+  const totals = new Listing(tab, changed(selection, {window: ALL_TIME, by: dimensions[0], sort: ranked && `-${ranked}`}), PAGE_SIZE, draw);
+  const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => totals.ask({by: event.target.value});
+
+  function render() {
+    const by = totals.query.get('by') ?? '';
+    // Without fields or sites, it would only repeat the totals.
+    if (dimensions.length === 1 && by === 'site' && totals.items.every(total => groupValue(total, by) === null)) {
+      return undefined;
+    }
+    const tools = [
+      dimensions.length > 1 && select(dimensions.map(name => [name, `By ${labelOf(name).toLowerCase()}`]), by, {'aria-label': 'Break down', onchange}),
+      button('CSV', tab.action(() => downloadCsv(totals.query)), {'aria-label': 'Breakdown as CSV'}),
+    ];
+    const rows = fitted(table(totals.items, {label: 'Totals by group', stacked: true, columns: [groupColumn(by), ...valueColumns(definition)]}));
+    return panel({title: 'Breakdown', tools}, totals.content('The breakdown', rows, empty('No entries')));
+  }
+
+  return {render};
+}

@@ -1,0 +1,54 @@
+/** Names, dates and columns for readers who do not know the view's definition. */
+
+import {el} from '../dom.js';
+import {capitalised} from '../text.js';
+import {alignmentOf, figure, headOf} from '../views/views/figures.js';
+import {groupValue} from '../views/views/query.js';
+import {rangeName, unusualDays, wallTime} from '../views/views/times.js';
+
+/** @import {Column} from '../table.js' */
+/** @import {Definition} from '../views/views/draft.js' */
+/** @import {Total} from '../views/views/query.js' */
+/** @import {Scope} from './main.js' */
+
+const MONTHS = new Intl.DateTimeFormat('en-GB', {month: 'long', year: 'numeric', timeZone: 'UTC'});
+const DAYS = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
+const MAX_NAMES = 5;
+
+/** @param {string} name such as input_tokens or inputTokens */
+export const labelOf = name =>
+  name === 'key' ? 'Account' : capitalised(name.replace(/[_-]+/g, ' ').replace(/([a-z])([A-Z][a-z])/g, (all, end, start) => `${end} ${start.toLowerCase()}`));
+
+/** @type {(time: string, zone?: string) => string} */
+export function dayOf(time, zone = 'UTC') {
+  const day = Date.parse(wallTime(time, zone).slice(0, 10));
+  return Number.isNaN(day) ? time : DAYS.format(day);
+}
+
+/** @type {(time: string, zone?: string) => string} */
+export const moment = (time, zone = 'UTC') => `${dayOf(time, zone)}, ${wallTime(time, zone).slice(11, 16)}`;
+
+/** @param {Definition} definition one without periods is shown by month */
+export const lengthOf = definition => definition.period ?? 'month';
+
+/** @type {(period: {start: string, end: string}, definition: Definition) => string} */
+export const periodTitle = ({start, end}, definition) =>
+  lengthOf(definition) === 'month' && !unusualDays('month', start, end) ? MONTHS.format(Date.parse(start.slice(0, 10))) : rangeName(start, end, definition);
+
+/** @type {(names: string[], plural: string) => string} */
+const listed = (names, plural) => (names.length > MAX_NAMES ? `${names.length} ${plural}` : names.join(', '));
+
+/** @param {Scope} scope */
+export const holderOf = ({keys, sites}) => [listed(keys, 'accounts'), listed(sites, 'sites')].filter(Boolean).join(' at ');
+
+/**
+ * What can differ between the entries that are shown.
+ * @type {(definition: Definition, scope: Scope) => string[]}
+ */
+export const dimensionsOf = ({fields = {}}, {keys, sites}) => [...Object.keys(fields), ...(keys.length === 1 ? [] : ['key']), ...(sites.length === 1 ? [] : ['site'])];
+
+/** @type {(name: string) => Column<Total>} */
+export const groupColumn = name => [labelOf(name), total => groupValue(total, name) ?? el('em', {class: 'muted'}, 'None'), 'text'];
+
+/** @type {(definition: Definition) => Column<Pick<Total, 'values'>>[]} */
+export const valueColumns = ({values = {}}) => Object.entries(values).map(([name, how]) => [headOf(labelOf(name), how), one => figure(one.values[name], how), alignmentOf(how)]);

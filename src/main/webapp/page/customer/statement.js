@@ -1,0 +1,116 @@
+/** One statement, laid out as a document. */
+
+import {get} from '../client.js';
+import {el} from '../dom.js';
+import {table} from '../table.js';
+import {button, facts, heading, loading, panel, select} from '../ui.js';
+import {downloadCsv} from '../views/views/csv.js';
+import {tile} from '../views/views/figures.js';
+import {fitted, lineNotes} from '../views/views/lines.js';
+import {badges, explained} from '../views/views/marks.js';
+import {changed, parametersOf, routeOf} from '../views/views/query.js';
+import {readAllLines} from '../views/views/requests.js';
+import {rangeName} from '../views/views/times.js';
+import {address, addressWith, go} from './address.js';
+import {dayOf, dimensionsOf, groupColumn, holderOf, labelOf, periodTitle, valueColumns} from './names.js';
+import {Part} from './part.js';
+
+/** @import {Column} from '../table.js' */
+/** @import {View} from '../view.js' */
+/** @import {Definition} from '../views/views/draft.js' */
+/** @import {Line} from '../views/views/lines.js' */
+/** @import {Mark, Statement} from '../views/views/marks.js' */
+/** @import {Whole} from '../views/views/statement.js' */
+/** @import {Portal} from './main.js' */
+
+/** @type {Mark} */
+const PROVISIONAL = {label: 'Provisional', tone: 'warning', text: 'This statement is not confirmed yet, and may still be replaced.'};
+/** @type {Mark} */
+const PARTIAL = {label: 'Partial', tone: 'warning', text: 'Some entries may no longer have been stored when this statement was issued. They are not in its figures.'};
+
+/** @param {Statement} statement */
+export const marksOf = ({status, partial}) => [...(status === 'final' ? [] : [PROVISIONAL]), ...(partial ? [PARTIAL] : [])];
+
+/** @type {(statement: Statement, definition: Definition) => string} */
+export const statementTitle = (statement, definition) => `${periodTitle(statement, definition)}${statement.number > 1 ? `, supplement ${statement.number}` : ''}`;
+
+/** @type {(statement: {view: string, period: string, number: number | string}, by?: string) => URLSearchParams} */
+const queryOf = ({view, period, number}, by = '') => new URLSearchParams({view, show: 'statement', period, number: String(number), by});
+
+/** @type {(tab: View, statement: Statement, by?: string) => HTMLElement} */
+export const csvButton = (tab, statement, by) => button('CSV', tab.action(() => downloadCsv(queryOf(statement, by))));
+
+/**
+ * The verifier is large, so it is loaded only on demand.
+ * @type {(portal: Portal, statement: Statement, line: {key: string, entries: number}, attributes?: object) => HTMLElement}
+ */
+export const verifyButton = (portal, statement, line, attributes) =>
+  button('Verify', portal.tab.action(async () => (await import('./verify.js')).verify(portal, statement, line, statementTitle(statement, portal.definition))), attributes);
+
+/** @param {Portal} portal */
+export function statementPage(portal) {
+  const {tab, issuer, view, scope} = portal;
+  const by = address().get('by') ?? '';
+  const query = queryOf({view, period: address().get('period') ?? '', number: address().get('statement') ?? ''}, by);
+  const hasOneKey = scope.keys.length === 1;
+
+  /** @type {(limit: number, after?: string) => Promise<Whole>} */
+  const read = (limit, after) => get(`${routeOf(query)}?${changed(new URLSearchParams(parametersOf(query)), {limit: String(limit), after})}`, {signal: tab.signal});
+
+  /** @type {Whole | undefined} */
+  let whole;
+  const part = new Part(tab, load, draw);
+
+  async function load() {
+    if (whole?.status !== 'final') {
+      whole = await readAllLines(read);
+    }
+    return whole.status !== 'final';
+  }
+
+  function draw() {
+    const back = el('a', {href: addressWith({statement: undefined, by: undefined}), class: 'back screen-only'}, 'Back to the overview');
+    tab.show(back, part.problem('The statement') ?? (whole ? sheet(whole) : loading()));
+  }
+
+  /** @param {Whole} statement */
+  function sheet(statement) {
+    const {definition, start, end, closed, id, values, number} = statement;
+    const marks = marksOf(statement);
+    const about = number > 1 ? 'Late entries and corrections since the period’s previous statement' : labelOf(view);
+    const tools = [csvButton(tab, statement, by), button('Print', () => print()), hasOneKey && verifyButton(portal, statement, {...statement, key: scope.keys[0]}, {class: 'primary'})];
+    const details = {From: issuer, For: holderOf(scope), Period: rangeName(start, end, definition), Issued: dayOf(closed, definition.zone), Status: badges(statement, marks), Reference: el('code', {}, id)};
+    return el(
+      'div',
+      {class: 'stack statement', 'data-key': '/statement'},
+      heading(`Statement for ${statementTitle(statement, definition)}`, about, tools),
+      explained(marks),
+      el('div', {class: 'panel form'}, facts(details)),
+      el('div', {class: 'tiles'}, Object.entries(definition.values ?? {}).map(([name, how]) => tile(labelOf(name), values[name], how))),
+      lines(statement),
+    );
+  }
+
+  /** @param {Whole} statement */
+  function lines(statement) {
+    const {definition, items} = statement;
+    const split = by ? [by] : [];
+    /** @type {Column<Line>[]} */
+    const columns = [...(hasOneKey && by ? split : ['key', ...split]).map(groupColumn), ...valueColumns(definition)];
+    if (items.some(line => line.credited)) {
+      columns.push(['Credited entries', line => line.credited ?? 0, 'number']);
+    }
+    if (!hasOneKey && !by) {
+      columns.push(['Actions', line => line.key && verifyButton(portal, statement, {...line, key: line.key}), 'actions screen-only']);
+    }
+    const choices = dimensionsOf(definition, scope).filter(name => name !== 'key').map(name => [name, `By ${labelOf(name).toLowerCase()}`]);
+    const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => go({by: event.target.value || undefined});
+    return panel(
+      {title: 'Lines', tools: choices.length > 0 && select([['', 'By account'], ...choices], by, {'aria-label': 'Break down', onchange})},
+      fitted(table(items, {label: 'Lines of the statement', stacked: true, columns})),
+      lineNotes(statement, split),
+    );
+  }
+
+  draw();
+}

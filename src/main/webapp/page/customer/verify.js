@@ -1,0 +1,99 @@
+/** The dialog that fetches a statement's file for one key, and verifies it in the browser. */
+
+import {call, path} from '../client.js';
+import {el, show} from '../dom.js';
+import {save} from '../payload.js';
+import {verifyStatement} from '../statement/report.js';
+import {verdict} from '../tlog/verdict.js';
+import {trustButton, trusted} from '../trust.js';
+import {button, checkbox, hint, toolbar} from '../ui.js';
+import {paced} from '../verify-file.js';
+import {messageOf} from '../view.js';
+import {readFile, saveFile} from '../views/views/requests.js';
+
+/** @import {Statement} from '../views/views/marks.js' */
+/** @import {Portal} from './main.js' */
+
+/** Each entry adds about 2 kB to the file, so the user decides about more. */
+const MANY_ENTRIES = 20_000;
+
+function savedKeys() {
+  try {
+    return trusted();
+  } catch {
+    // A browser may deny its storage to a page in a frame.
+    return null;
+  }
+}
+
+/** @type {(portal: Portal, statement: Statement, line: {key: string, entries: number}, name: string) => void} */
+export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entries}, name) {
+  const result = el('div', {class: 'stack'});
+  const chosen = {withEntries: entries <= MANY_ENTRIES, requireSites: false};
+  let ending = new AbortController();
+  /** @type {{content: Blob, withEntries: boolean} | undefined} */
+  let file;
+
+  const issuersKeys = async () => (await call('GET', path('views', view, 'policy'), {signal: tab.signal})).text();
+
+  /** @param {AbortSignal} signal */
+  async function fetched(signal) {
+    const {withEntries} = chosen;
+    if (file?.withEntries !== withEntries) {
+      file = {withEntries, content: await readFile(statement, key, withEntries, signal)};
+    }
+    return file.content;
+  }
+
+  async function run() {
+    ending.abort();
+    ending = new AbortController();
+    const signal = AbortSignal.any([tab.signal, ending.signal]);
+    const draw = (/** @type {unknown} */ content) => signal.aborted || show(result, content);
+    draw(verdict('neutral', 'Verifying…'));
+    try {
+      const saved = savedKeys();
+      const [content, keys] = await Promise.all([fetched(signal), saved ?? issuersKeys()]);
+      draw(await verifyStatement(await content.text(), keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal)}));
+    } catch (failure) {
+      draw(verdict('warning', 'Not checked', messageOf(failure)));
+    }
+  }
+
+  /** @type {(label: string, name: keyof typeof chosen) => HTMLElement} */
+  function option(label, name) {
+    /** @param {{target: HTMLInputElement}} event */
+    function onchange(event) {
+      chosen[name] = event.target.checked;
+      run();
+    }
+    return checkbox(label, {name, checked: chosen[name], onchange});
+  }
+
+  const title = `Verify ${name}`;
+  const independently = el(
+    'div',
+    {class: 'stack'},
+    hint(`Confirm the public keys with their owners, and save them under Trusted keys. This page also comes from ${issuer}, so an auditor should download both files, and check them with the command “parley verify”.`),
+    option('Require a site’s signature for every entry', 'requireSites'),
+    toolbar(
+      trustButton(tab, run),
+      button('Download keys', tab.action(async () => save(await issuersKeys(), `${view}.policy`))),
+      button('Download signed file', tab.action(async () => saveFile(statement, await fetched(tab.signal)))),
+    ),
+  );
+  const dialog = tab.modal(
+    title,
+    el(
+      'div',
+      {class: 'form receipt'},
+      el('div', {}, el('h2', {tabindex: -1, autofocus: true}, title), hint('Your browser checks the digital signatures of this statement and its entries, and adds the entries up again.')),
+      entries > MANY_ENTRIES && option('Check every entry too, which is a large download', 'withEntries'),
+      result,
+      el('details', {}, el('summary', {}, 'Check it independently'), independently),
+      toolbar(button('Close', () => dialog.close(), {class: 'primary'})),
+    ),
+  );
+  dialog.addEventListener('close', () => ending.abort());
+  run();
+}

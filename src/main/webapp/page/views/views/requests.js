@@ -1,0 +1,69 @@
+/** The requests that the staff's and the customer's page share. */
+
+import {Refusal, call, exact, path} from '../../client.js';
+import {save} from '../../payload.js';
+
+/** @import {Statement} from './marks.js' */
+/** @import {Omissions} from './account.js' */
+/** @typedef {Omissions & {isEarly: boolean, isExpired: boolean, warnings?: string[]}} Remarks what a response says about its results */
+
+const PAGE_SIZE = 10_000;
+const DOWNLOAD_TIMEOUT = 3_600_000;
+
+/**
+ * Reads results, or as much of them as a view has that is behind the log.
+ * @type {(where: string, isReady: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>}
+ */
+export const readSoFar = (where, isReady, signal) => read(where, !isReady, signal).catch(failure => (isBehind(failure) ? read(where, true, signal) : Promise.reject(failure)));
+
+/** @type {(where: string, partial: boolean, signal: AbortSignal) => Promise<{page: any, remarks: Remarks}>} */
+export async function read(where, partial, signal) {
+  const page = exact(await (await call('GET', `${where}${partial ? '&partial=true' : ''}`, {signal})).text());
+  const {omitted, includesErased, warnings} = page;
+  // Without being asked for a part, the node gives one only if entries have expired.
+  return {page, remarks: {omitted, includesErased, warnings, isEarly: page.partial === true && partial, isExpired: page.partial === true && !partial}};
+}
+
+/** @param {unknown} failure */
+export const isBehind = failure => failure instanceof Refusal && failure.problem.type === 'urn:parley:problem:behind';
+
+/**
+ * The verifiable file of one key.
+ * @type {(statement: Statement, key: string, entries: boolean, signal?: AbortSignal) => Promise<Blob>}
+ */
+export async function readFile({view, period, number}, key, entries, signal) {
+  const parameters = new URLSearchParams({key, ...(entries && {entries: 'true'})});
+  const response = await call('GET', `${path('views', view, 'periods', period, 'statements', number, 'receipt')}?${parameters}`, {signal, timeout: DOWNLOAD_TIMEOUT});
+  // The status is sent before the entries, and a proxy may hide a later failure.
+  const file = await response.blob().catch(() => undefined);
+  if (!file || !(entries ? /\]\s*\}\s*$/ : /\}\s*\}\s*$/).test(await file.slice(-32).text())) {
+    throw new Error('The download broke off, so no file was saved. Try again.');
+  }
+  return file;
+}
+
+/** @type {(statement: Statement, file: Blob) => string} gives a message for the user */
+export function saveFile({view, period, number}, file) {
+  const name = `${view}-${period}-${number}.statement.json`;
+  save(file, name);
+  return `Downloaded ${name}.`;
+}
+
+/**
+ * A statement with all its lines.
+ * @template {{id: string, items: unknown[], erased: number, next?: string}} T
+ * @param {(limit: number, after?: string) => Promise<T>} readPage
+ * @param {(lines: number) => void} [progress]
+ */
+export async function readAllLines(readPage, progress) {
+  const all = await readPage(PAGE_SIZE);
+  while (all.next) {
+    progress?.(all.items.length);
+    // The node refuses the cursor of a statement that a rival has replaced. The next poll then starts again.
+    const page = await readPage(PAGE_SIZE, all.next).catch(async failure => {
+      throw (await readPage(1)).id === all.id ? failure : new Error('Another statement has superseded this one.');
+    });
+    Object.assign(all, {items: all.items.concat(page.items), erased: all.erased + page.erased, next: page.next});
+  }
+  return all;
+}
