@@ -8,7 +8,7 @@ export const CHUNK = 65_536n;
 
 export const utf8 = text => new TextEncoder().encode(text);
 
-function joined(...parts) {
+export function joined(...parts) {
   const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
   for (const part of parts) {

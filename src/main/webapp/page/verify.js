@@ -10,14 +10,13 @@ import {LOG_KEY, labelOf, parseKey} from './tlog/note.js';
 import {Policy} from './tlog/policy.js';
 import {verifyReceipt} from './tlog/receipt.js';
 import {compare} from './tlog/shown.js';
+import {section, verdict, witnessList} from './tlog/verdict.js';
 import {nodePolicy, trustButton, trusted} from './trust.js';
-import {badge, button, facts, hint, notice, timestamp, toolbar} from './ui.js';
+import {button, facts, hint, toolbar} from './ui.js';
 import {messageOf} from './view.js';
 
-/** @import {Signers} from './tlog/policy.js' */
 /** @import {Proved, ProvedEntry} from './tlog/receipt.js' */
 /** @import {Shown} from './tlog/shown.js' */
-/** @import {Tone} from './ui.js' */
 /** @import {View} from './view.js' */
 /** @import {NodeKeys, SignedLog} from './views/tlog.js' */
 
@@ -69,12 +68,6 @@ export function verifyEntry(view, shown) {
   const dialog = view.modal(title, content);
 }
 
-/** @type {(tone: Tone, title: string, ...sentences: unknown[]) => HTMLElement} */
-export const verdict = (tone, title, ...sentences) => notice(tone, el('strong', {}, title), sentences.filter(Boolean).map(text => el('p', {}, text)));
-
-/** @type {(title: string, ...content: unknown[]) => HTMLElement} */
-export const section = (title, ...content) => el('section', {'data-key': title}, el('h3', {}, title), content);
-
 /** @type {(receipt: string, shown: Shown, node: string) => Promise<HTMLElement[]>} */
 async function check(receipt, shown, node) {
   const own = trusted();
@@ -118,21 +111,6 @@ export const entryFacts = entry =>
     Type: entry.mediaType,
     Payload: `${size(entry.size)}${entry.payload ? '' : ', not in this receipt'}`,
   });
-
-/** @param {Signers} signers */
-export function witnessList({witnesses, unchecked}) {
-  const items = [
-    ...witnesses.map(({name, seconds}) => [badge('good', 'Cosigned'), ` ${name} at `, timeOf(seconds)]),
-    ...unchecked.map(name => [badge('neutral', 'Not checked'), ` ${name}: its key is not in the policy`]),
-  ];
-  return items.length > 0 ? el('ul', {}, items.map(item => el('li', {}, item))) : hint('None has cosigned this head.');
-}
-
-/** @param {bigint} seconds may be beyond the range of dates */
-function timeOf(seconds) {
-  const time = new Date(Number(seconds) * 1000).toJSON();
-  return time ? timestamp(time) : `second ${seconds}`;
-}
 
 /**
  * A node's key signs only as a writer. The key of a single log does not say whose it is, so the node is asked.

@@ -1,7 +1,8 @@
 /** Reads a correction, as the server's Correction and CorrectionBody do. */
 
-import {Mismatch, hex} from '../proof.js';
-import {Reader, base64} from '../tlog/bytes.js';
+import {Mismatch, hex, joined} from '../proof.js';
+import {Reader, base64, toBase64Url} from '../tlog/bytes.js';
+import {idOfCopy, identityHash} from './identity.js';
 import {parseJson, shown} from './json.js';
 
 /** @import {ProvedEntry} from '../tlog/receipt.js' */
@@ -15,33 +16,41 @@ import {parseJson, shown} from './json.js';
  * @property {bigint} origin a hash of the origin that appended it
  * @property {bigint} appended
  * @property {bigint} retention how long that node remembered ids
- * @property {string} [original] the origin and version of the event's entry; absent in a copy from another cluster
  */
 
 const PREFIX = 'application/vnd.parley.correction+json; event=';
 const SUBJECT_BYTES = 32;
+/** The fields between the subject and the place of the original. */
+const FIELD_BYTES = [4, 4, 4, 8, 8, 1];
 
-/** @type {(entry: ProvedEntry) => Correction | undefined} an earlier release lets users append this media type, so the writer must fit too */
+/** @param {string} mediaType */
+function parameterOf(mediaType) {
+  const text = mediaType.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/');
+  return new Reader('mediaType', base64('mediaType', text.padEnd(Math.ceil(text.length / 4) * 4, '=')));
+}
+
+/** @type {(original: {mediaType: string, stream: string}, site: string) => Promise<string>} the copy of a correction names the copy of its event */
+export async function typeOfCopy({mediaType, stream}, site) {
+  const reader = parameterOf(mediaType);
+  const subject = await identityHash({id: await idOfCopy(site, reader.bytes(SUBJECT_BYTES))}, stream);
+  return PREFIX + toBase64Url(joined(subject, ...FIELD_BYTES.map(length => reader.bytes(length))));
+}
+
+/** @type {(entry: Pick<ProvedEntry, 'mediaType' | 'writer' | 'stream'>) => Correction | undefined} an earlier release lets users append this media type, so the writer must fit too */
 export function correctionIn({mediaType, writer, stream}) {
   if (!mediaType.startsWith(PREFIX) || (writer !== undefined && !/^(corrector|site):/.test(writer))) {
     return undefined;
   }
-  const text = mediaType.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/');
-  const reader = new Reader('mediaType', base64('mediaType', text.padEnd(Math.ceil(text.length / 4) * 4, '=')));
+  const reader = parameterOf(mediaType);
   const subject = `${hex(reader.bytes(SUBJECT_BYTES))} ${stream}`;
-  const [content, node, origin, appended, retention] = [4, 4, 4, 8, 8, 1].map(bytes => reader.number(bytes));
-  const correction = {subject, content, node, origin, appended, retention};
-  if (reader.rest.length === 0) {
-    return correction;
-  }
-  const [version, incarnation] = [reader.number(8), reader.bytes(8)];
-  return {...correction, original: `${new TextDecoder().decode(reader.rest)}~${hex(incarnation)}~${version}`};
+  const [content, node, origin, appended, retention] = FIELD_BYTES.map(bytes => reader.number(bytes));
+  return {subject, content, node, origin, appended, retention};
 }
 
-/** @type {(entry: ProvedEntry, correction: Correction) => ProvedEntry} the event as a correction has replaced it */
+/** @type {(entry: ProvedEntry, correction: Correction) => ProvedEntry & {site?: string}} the event as a correction has replaced it, with the site that it came from */
 export function replacementIn(entry, {appended}) {
   const body = parseJson('correction', entry.payload ?? '');
-  const [mediaType, text, encoded] = ['mediaType', 'text', 'base64'].map(name => (body instanceof Map ? body.get(name) : undefined));
+  const [mediaType, text, encoded, site] = ['mediaType', 'text', 'base64', 'site'].map(name => (body instanceof Map ? body.get(name) : undefined));
   if (mediaType === undefined) {
     throw new Error('got a void, which has no values of its own');
   }
@@ -49,7 +58,7 @@ export function replacementIn(entry, {appended}) {
     throw new Mismatch('replacement', shown(text ?? encoded), 'a string');
   }
   const payload = text === undefined ? base64('replacement', encoded) : new TextEncoder().encode(text);
-  return {...entry, mediaType, payload, micros: appended, siteMicros: undefined, copyOf: undefined};
+  return {...entry, mediaType, payload, site, micros: appended, siteMicros: undefined, copyOf: undefined};
 }
 
 /** @type {(one: Correction, other: Correction) => boolean} of two with one subject, either may correct an event that has only reused the id */

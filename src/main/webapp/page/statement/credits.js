@@ -23,12 +23,13 @@ export function signedParts({credited, detail, groups, credits = []}, name, kind
   if (!credited || detail === 'none' || !isDifference(kind)) {
     return undefined;
   }
-  /** @type {(all: Line['groups']) => string | null} */
-  function total(all) {
-    const figures = [...(kind === 'count' ? ['0'] : []), ...all.flatMap(({values}) => values[name] ?? [])];
-    return figures.length === 0 ? null : plain(figures.map(exact).reduce(sum));
-  }
-  return [total(groups), total(credits)];
+  return [groupTotal(groups, name, kind), groupTotal(credits, name, kind)];
+}
+
+/** @type {(groups: Line['groups'], name: string, kind: string) => string | null} of a count or a sum */
+export function groupTotal(groups, name, kind) {
+  const figures = [...(kind === 'count' ? ['0'] : []), ...groups.flatMap(({values}) => values[name] ?? [])];
+  return figures.length === 0 ? null : plain(figures.map(exact).reduce(sum));
 }
 
 /** @type {(figure: string) => Decimal} a total may have more digits than an entry's number */

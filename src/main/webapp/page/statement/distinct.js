@@ -1,6 +1,9 @@
 /** Refuses an entry that a customer's file counts twice, as the command's DistinctEvents does. */
 
+import {hex} from '../proof.js';
 import {correctOneEvent} from './correction.js';
+import {contentOf, hasIdentity, subjectOf} from './identity.js';
+import {appended} from './reading.js';
 
 /** @import {ProvedEntry} from '../tlog/receipt.js' */
 /** @import {Correction} from './correction.js' */
@@ -12,6 +15,8 @@ export class Distinct {
 
   /** @type {Map<string, {correction: Correction, place: Place}[]>} */
   #corrections = new Map();
+  /** @type {Map<string, Place>} by their subject with their time, and with their content */
+  #originals = new Map();
 
   /**
    * An event may be credited and billed again, but only through two entries.
@@ -20,30 +25,38 @@ export class Distinct {
    * @param {string} event tells the events of one identity apart
    * @param {Correction} [correction]
    */
-  add(place, {origin, version, sequence, stream, id, source, sourceSequence}, event, correction) {
-    this.#mark('entry', [origin, String(sequence)], place);
+  async add(place, entry, event, correction) {
+    this.#mark('entry', [entry.origin, String(entry.sequence)], place);
     if (correction) {
       this.#addCorrection(place, correction);
       return;
     }
-    if ((id ?? source) !== undefined) {
-      this.#mark('identity', [place.list, stream, id, source, String(sourceSequence), event], place);
+    const subject = `${place.list} ${hex(await subjectOf(entry, entry.stream))} ${entry.stream}`;
+    const time = appended(entry);
+    const content = hasIdentity(entry) ? await contentOf(entry) : undefined;
+    if (content !== undefined) {
+      this.#mark('identity', [subject, event], place);
+      this.#originals.set(`${subject} with ${content}`, place);
     }
-    this.#mark('event', [place.list, `${origin}~${version}`], place);
+    const rival = this.#corrections.get(subject)?.find(other => other.correction.appended === time || other.correction.content === content);
+    if (rival) {
+      throw repeated('event', rival.place);
+    }
+    this.#originals.set(`${subject} at ${time}`, place);
   }
 
   /** @type {(place: Place, correction: Correction) => void} */
   #addCorrection(place, correction) {
     const subject = `${place.list} ${correction.subject}`;
     const others = this.#corrections.get(subject) ?? [];
-    const rival = others.find(other => correctOneEvent(correction, other.correction));
+    const rival =
+      others.find(other => correctOneEvent(correction, other.correction))?.place ??
+      this.#originals.get(`${subject} at ${correction.appended}`) ??
+      this.#originals.get(`${subject} with ${correction.content}`);
     if (rival) {
-      throw repeated('event', rival.place);
+      throw repeated('event', rival);
     }
     this.#corrections.set(subject, [...others, {correction, place}]);
-    if (correction.original) {
-      this.#mark('event', [place.list, correction.original], place);
-    }
   }
 
   /** @type {(what: string, parts: unknown[], place: Place) => void} */

@@ -1,6 +1,6 @@
 /** Checks a customer's statement file. It makes no request, and must agree with `parley verify`. */
 
-import {Mismatch, Unsupported, hex} from '../proof.js';
+import {Mismatch, Unsupported} from '../proof.js';
 import {verifyReceipt} from '../tlog/receipt.js';
 import {correctionIn, replacementIn} from './correction.js';
 import {difference, isDifference, signedParts} from './credits.js';
@@ -8,18 +8,19 @@ import {RULES, measuresOf} from './definition.js';
 import {Distinct} from './distinct.js';
 import {isSame, parseJson, shown} from './json.js';
 import {STATEMENT_WRITER, readerOf} from './reading.js';
+import {Shares} from './shares.js';
+import {SignerCounts} from './signers.js';
 import {parseEventTime} from './time.js';
 
-/** @import {Head} from '../tlog/note.js' */
-/** @import {Policy, Signers} from '../tlog/policy.js' */
+/** @import {Policy} from '../tlog/policy.js' */
 /** @import {Proved} from '../tlog/receipt.js' */
 /** @import {Parts} from './credits.js' */
 /** @import {Signed} from './definition.js' */
 /** @typedef {Pick<Policy, 'verify'>} Verifier */
 /** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
 /** @typedef {{view: string, period: string, number: number, start: string, end: string, reading?: number, definition: Signed & {'rules of a later release'?: unknown}}} Opening */
-/** @typedef {{values: Record<string, string | null>}} Group */
-/** @typedef {Group & {key: string | null, entries: number, detail: string, groups: Group[], credited?: number, credits?: Group[]}} Line */
+/** @typedef {{stream: string, site?: string, entries: number, values: Record<string, string | null>}} Group */
+/** @typedef {Pick<Group, 'entries' | 'values'> & {key: string | null, detail: string, groups: Group[], credited?: number, credits?: Group[]}} Line */
 /** @typedef {(done: number, all: number) => Promise<void>} Progress is awaited after each entry, and may fail to end the check */
 
 /**
@@ -31,7 +32,7 @@ import {parseEventTime} from './time.js';
  * @property {string[]} uncheckedUnique names of values
  */
 
-/** @typedef {{opening: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, recount?: Recount}} Checked `proved` is the line's receipt */
+/** @typedef {{opening: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, signers: SignerCounts[], recount?: Recount}} Checked `proved` is the line's receipt, and `signers` has an item for each of the file's lists */
 
 const FORMAT = 'parley-statement@v1';
 const TITLE = ['view', 'period', 'number'];
@@ -54,30 +55,30 @@ export async function checkStatement(text, policy, progress) {
   const receipts = objectOf('receipts', file.get('receipts'));
   requireOnly('receipts', receipts, ['opening', 'line', 'seal']);
 
-  const verifier = remembering(policy);
-  const opening = await recordOf('opening', receipts, verifier);
-  const line = await recordOf('line', receipts, verifier, opening);
+  const opening = await recordOf('opening', receipts, policy);
+  const line = await recordOf('line', receipts, policy, opening);
   const final = receipts.has('seal');
   if (final) {
-    await recordOf('seal', receipts, verifier, opening);
+    await recordOf('seal', receipts, policy, opening);
   }
   if (line.entry.origin !== opening.entry.origin || line.entry.sequence <= opening.entry.sequence) {
     throw new Error('The line does not follow the opening in its log.');
   }
   compareReadable(file, opening.json, line.json, final);
 
+  const {entries, credited = 0} = payloadOf(line);
+  const signers = [new SignerCounts(policy, entries, ['entry', 'entries']), new SignerCounts(policy, credited, ['credit', 'credits'])];
   /** @type {Checked} */
-  const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp};
+  const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp, signers};
   const {definition, reading = SECOND_READING} = checked.opening;
   const {[RULES]: rules = 1} = definition;
   if (![1, ...LATER_RULES].some(known => known === rules) || reading !== SECOND_READING) {
     throw new Unsupported('The statement follows the rules of a later release than this page.');
   }
-  const {credited = 0} = checked.line;
   if (credited < 0 || (credited > 0 && checked.opening.number === 1)) {
     throw new Error('The line credits entries that no earlier statement can have billed.');
   }
-  return LISTS.some(list => file.has(list)) ? {...checked, recount: await recount(file, checked, verifier, progress)} : checked;
+  return LISTS.some(list => file.has(list)) ? {...checked, recount: await recount(file, checked, policy, progress)} : checked;
 }
 
 /** @param {Proved} proved */
@@ -97,24 +98,6 @@ function requireOnly(what, object, names) {
   if (unknown !== undefined) {
     throw new Mismatch(what, `the member ${shown(unknown)}`, `only ${names.join(', ')}`);
   }
-}
-
-/**
- * Thousands of receipts share a few heads, whose signatures take most of the time.
- * @type {(policy: Policy) => Verifier}
- */
-function remembering(policy) {
-  /** @type {Map<string, Signers>} */
-  const known = new Map();
-  return {
-    /** @param {Head} head */
-    async verify(head) {
-      const note = JSON.stringify([head.text, head.signatures.map(({name, id, bytes}) => [name, id, hex(bytes)])]);
-      const signers = known.get(note) ?? (await policy.verify(head));
-      known.set(note, signers);
-      return signers;
-    },
-  };
 }
 
 /** @type {<T>(what: string, task: () => Promise<T>) => Promise<T>} names the part of the file in an error */
@@ -187,8 +170,8 @@ function receiptsOf(file, list, most) {
   return receipts;
 }
 
-/** @type {(file: Map<string, unknown>, checked: Checked, verifier: Verifier, progress: Progress) => Promise<Recount>} */
-async function recount(file, {opening, line}, verifier, progress) {
+/** @type {(file: Map<string, unknown>, checked: Checked, policy: Policy, progress: Progress) => Promise<Recount>} */
+async function recount(file, {opening, line, signers}, policy, progress) {
   const counts = [line.entries, line.credited ?? 0];
   const lists = LISTS.map((list, side) => receiptsOf(file, list, counts[side]));
   const present = lists[0].length + lists[1].length;
@@ -197,23 +180,29 @@ async function recount(file, {opening, line}, verifier, progress) {
   const countsReuse = LATER_RULES.some(rules => rules === opening.definition[RULES]);
   const [start, end] = [opening.start, opening.end].map(bound => parseEventTime('period', bound) ?? 0n);
   const totals = LISTS.map(() => measures.map(({aggregate}) => new aggregate()));
+  const shares = policy.sites.size > 0 && line.detail !== 'none' ? LISTS.map(() => new Shares(measures)) : [];
   const distinct = new Distinct();
   let undated = 0;
   let done = 0;
   for (const [side, list] of LISTS.entries()) {
     for (const [index, receipt] of lists[side].entries()) {
       await within(`${list}[${index}]`, async () => {
-        const {entry} = await withBody(receipt, verifier);
+        const {entry} = await withBody(receipt, policy);
         const correction = correctionIn(entry);
-        const reading = read(correction ? replacementIn(entry, correction) : entry);
+        const replacement = correction && replacementIn(entry, correction);
+        const reading = read(replacement ?? entry);
         requireSame('key', reading.key, line.key);
         if (reading.time === undefined) {
           undated++;
         } else if (reading.time < start || reading.time >= end) {
           throw new Mismatch('time', new Date(Number(reading.time / 1000n)).toJSON(), `one in the period ${opening.period}`);
         }
-        distinct.add({list, index}, entry, countsReuse ? reading.event : '', correction);
-        totals[side].forEach((total, i) => total.add(reading.values[i], {time: reading.time ?? 0n, micros: entry.micros, origin: entry.origin}));
+        await distinct.add({list, index}, entry, countsReuse ? reading.event : '', correction);
+        await signers[side].add(entry);
+        const share = shares[side]?.add({stream: entry.stream, site: entry.from?.site ?? replacement?.site}) ?? [];
+        for (const all of [totals[side], share]) {
+          all.forEach((total, i) => total.add(reading.values[i], {time: reading.time ?? 0n, micros: entry.micros, origin: entry.origin}));
+        }
       });
       await progress(++done, present);
     }
@@ -229,6 +218,9 @@ async function recount(file, {opening, line}, verifier, progress) {
       compareValue(line, name, kind, [totals[0][i].result(), totals[1][i].result()]);
     }
   });
+  if (absent === 0) {
+    shares.forEach((found, side) => found.compare([line.groups, line.credits ?? []][side]));
+  }
   return {absent, undated, uncheckedLatest, uncheckedUnique};
 }
 

@@ -2,6 +2,7 @@
 
 import {Mismatch} from '../proof.js';
 import {measuresOf, requireKnown} from './definition.js';
+import {firstWrite} from './identity.js';
 import {isScalar, shown} from './json.js';
 import {Rules, SecondRules} from './rules.js';
 import {sourceOf} from './source.js';
@@ -64,13 +65,7 @@ const withoutZeros = number => (number.includes('.') ? number.replace(/\.?0*$/, 
  * An entry that was written again, or came from a site, counts at the time of its original.
  * @param {ProvedEntry} entry
  */
-function appended({copyOf = '', siteMicros, micros}) {
-  if (siteMicros !== undefined) {
-    return siteMicros;
-  }
-  const [, original] = /^\S+\/\d+ at (\d{4}-\S+Z)$/.exec(copyOf) ?? [];
-  return original ? parseEventTime('time of the original', original) : micros;
-}
+export const appended = entry => entry.siteMicros ?? firstWrite(entry).micros;
 
 /** @type {(measure: Measure, at: Source['at'], rules: Rules) => string[]} */
 function measured({name, aggregate, path, optional}, at, rules) {

@@ -31,6 +31,12 @@ export function base64Hash(what, text) {
   return bytes;
 }
 
+/** @param {Uint8Array} bytes only a few */
+export const toBase64 = bytes => btoa(String.fromCharCode(...bytes));
+
+/** @param {Uint8Array} bytes only a few */
+export const toBase64Url = bytes => toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+
 /** @type {(what: string, text: string) => bigint} */
 export function decimal(what, text) {
   if (!/^(0|[1-9]\d{0,18})$/.test(text)) {

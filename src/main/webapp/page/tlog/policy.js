@@ -1,6 +1,6 @@
 /** Whose signatures a head needs: c2sp.org/tlog-policy. A node's key stands for all its logs, and it is no witness of them. */
 
-import {Mismatch, Unsupported} from '../proof.js';
+import {Mismatch, Unsupported, hex} from '../proof.js';
 import {decimal, equal, quoted} from './bytes.js';
 import {LOG_KEY, WITNESS_KEY, keyOf, labelOf, parseKey, signatureBy} from './note.js';
 
@@ -28,6 +28,10 @@ export class Policy {
   #groups = new Map();
 
   #quorum = '';
+  /** @type {Map<string, Signers>} thousands of receipts share a few heads, whose signatures take most of the time */
+  #verified = new Map();
+  /** @type {Map<string, Policy>} the keys of each site, which are trusted for nothing but its originals */
+  sites = new Map();
 
   /** @param {string} text a policy, or only keys of logs or nodes, one per line */
   static async parse(text) {
@@ -65,6 +69,11 @@ export class Policy {
         throw new Error(`${first} has the key of another witness.`);
       }
       this.#witnesses.set(this.#unused(first), key);
+    } else if (keyword === 'site' && second && rest.length === 0) {
+      const site = this.sites.get(first) ?? new Policy();
+      site.#quorum = NONE;
+      site.#logs.push(await parseKey(second, LOG_KEY));
+      this.sites.set(first, site);
     } else if (keyword === 'group' && rest.length > 0) {
       this.#groups.set(this.#unused(first), this.#group(second, rest));
     } else if (keyword === 'quorum' && first && !second) {
@@ -73,7 +82,7 @@ export class Policy {
       }
       this.#quorum = first === NONE ? first : this.#defined(first);
     } else {
-      throw new Mismatch('policy', quoted(words.join(' ')), '“log KEY”, “witness NAME KEY”, “group NAME K MEMBERS” or “quorum NAME”');
+      throw new Mismatch('policy', quoted(words.join(' ')), '“log KEY”, “site NAME KEY”, “witness NAME KEY”, “group NAME K MEMBERS” or “quorum NAME”');
     }
   }
 
@@ -118,6 +127,14 @@ export class Policy {
    * @returns {Promise<Signers>}
    */
   async verify(head) {
+    const note = JSON.stringify([head.text, head.signatures.map(({name, id, bytes}) => [name, id, hex(bytes)])]);
+    const signers = this.#verified.get(note) ?? (await this.#signers(head));
+    this.#verified.set(note, signers);
+    return signers;
+  }
+
+  /** @param {Head} head */
+  async #signers(head) {
     const signer = await this.#signer(head);
     const cosigned = new Set([NONE]);
     const itself = nodeKeyName(head)?.replace(/[^/]*$/, 'witness/$&');
