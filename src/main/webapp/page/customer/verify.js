@@ -4,10 +4,9 @@ import {call, path} from '../client.js';
 import {el, show} from '../dom.js';
 import {save} from '../payload.js';
 import {verifyStatement} from '../statement/report.js';
-import {verdict} from '../tlog/verdict.js';
+import {paced, verdict} from '../tlog/verdict.js';
 import {trustButton, trusted} from '../trust.js';
 import {button, checkbox, hint, toolbar} from '../ui.js';
-import {paced} from '../verify-file.js';
 import {messageOf} from '../view.js';
 import {readFile, saveFile} from '../views/views/requests.js';
 

@@ -151,6 +151,7 @@ class PageIT extends ClusterTest {
 
     page.press("Log out");
     page.logIn(cluster.server(0), Admin.READER, Admin.password());
+    page.open("cluster", "First steps");
     page.seeMatch(keyed("First steps"), ".*only read.*An administrator defines one.*");
     assertFalse(page.text("main").contains("Append entry"));
   }
