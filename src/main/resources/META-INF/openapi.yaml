@@ -1127,6 +1127,7 @@ paths:
       description: Lists the nodes' keys, the keys of logs that those do not cover, and all witnesses. A node's key, such as `parley/n1+…`, stands for all logs of that node.
       parameters:
       - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
+      - {name: sites, in: query, description: Adds a line `site NAME KEY` for each key of a site. Needs the right to read all streams and names, schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -7111,6 +7112,34 @@ paths:
       responses:
         '200':
           description: A C2SP tlog-policy with all keys of the site and no witnesses
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/policy:
+    get:
+      operationId: getViewPolicy
+      tags: [views]
+      summary: A trust policy for a view's statements, with the keys of its sites
+      description: Needs the right to read every stream that the view can match. A link gets only the sites that it names, or else those in its keys' lines.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The cluster's policy, and a line `site NAME KEY` for each key of a site that sends to the view or has done so
           content: {text/plain: {schema: {type: string}}}
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}

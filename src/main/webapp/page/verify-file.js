@@ -3,10 +3,9 @@
 import {el, show} from './dom.js';
 import {Unsupported} from './proof.js';
 import {verifyStatement} from './statement/report.js';
-import {count, number} from './text.js';
 import {Policy} from './tlog/policy.js';
 import {verifyReceipt} from './tlog/receipt.js';
-import {failed, section, signatures, verdict} from './tlog/verdict.js';
+import {failed, paced, section, signatures, verdict} from './tlog/verdict.js';
 import {trustButton, trusted} from './trust.js';
 import {button, field, hint, toolbar} from './ui.js';
 import {entryFacts} from './verify.js';
@@ -15,9 +14,6 @@ import {entryFacts} from './verify.js';
 /** @import {View} from './view.js' */
 
 const TITLE = 'Verify a file';
-
-/** A long check lets the browser draw, and handle input, this often. */
-const SLICE_MILLIS = 50;
 
 /** @param {View} view */
 export const verifyFileButton = view => button(TITLE, () => open(view));
@@ -40,21 +36,10 @@ function open(view) {
       draw(file && verdict('warning', 'Not checked', 'Press Trusted keys, and enter the keys or the policy that you have from the nodes’ operator.'));
       return;
     }
-    let paused = performance.now();
-    /** @type {Progress} */
-    const progress = async (done, all) => {
-      signal.throwIfAborted();
-      // A hidden tab delays its timers, and has nothing to draw.
-      if (performance.now() - paused > SLICE_MILLIS && !document.hidden) {
-        draw(verdict('neutral', 'Verifying…', `${number(done)} of ${count(all, 'entry', 'entries')}`));
-        await new Promise(resolve => setTimeout(resolve));
-        paused = performance.now();
-      }
-    };
     draw(verdict('neutral', 'Verifying…'));
     try {
       const text = await file.text().catch(() => Promise.reject(new Unsupported('The browser cannot read the file. Choose it again, or use parley verify.')));
-      draw(await check(text, keys, required.checked, progress));
+      draw(await check(text, keys, required.checked, paced(draw, signal)));
     } catch (failure) {
       draw(failed(failure));
     }

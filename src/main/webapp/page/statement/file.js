@@ -78,6 +78,9 @@ export async function checkStatement(text, policy, progress) {
   if (credited < 0 || (credited > 0 && checked.opening.number === 1)) {
     throw new Error('The line credits entries that no earlier statement can have billed.');
   }
+  if (!(entries >= 0 && entries + credited > 0)) {
+    throw new Error('The signed line has no entries.');
+  }
   return LISTS.some(list => file.has(list)) ? {...checked, recount: await recount(file, checked, policy, progress)} : checked;
 }
 

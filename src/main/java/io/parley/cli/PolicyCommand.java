@@ -9,6 +9,7 @@ import io.parley.cli.support.OutputOptions;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,10 +32,22 @@ final class PolicyCommand extends NodeCommand {
           "How many witnesses must cosign, or none. By default, they and the writer are a majority of the nodes.")
   @Nullable String quorum;
 
+  @Option(
+      names = "--sites",
+      description = "Add the keys of all sites, to check their signatures in statements.")
+  boolean sites;
+
   @Override
   protected Exit run() {
     Optional<OutputFile> file = output.file();
-    String path = "/tlog/policy" + (quorum == null ? "" : "?quorum=" + Api.encode(quorum));
+    StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+    if (quorum != null) {
+      query.add("quorum=" + Api.encode(quorum));
+    }
+    if (sites) {
+      query.add("sites=true");
+    }
+    String path = "/tlog/policy" + query;
     String policy = api().retrying(() -> api().text(api().request(path)));
     if (file.isPresent()) {
       file.get().save(part -> Files.writeString(part, policy, StandardOpenOption.SYNC));

@@ -1,6 +1,8 @@
 package io.parley.cli;
 
 import io.parley.archive.store.S3Store;
+import io.parley.cli.signer.SiteOptions;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.Recomputation;
 import io.parley.cli.statement.SignedLog;
 import io.parley.cli.support.Backoff;
@@ -61,6 +63,8 @@ final class RecomputeCommand implements Callable<Integer> {
 
   @Mixin TrustOptions trust = new TrustOptions();
 
+  @Mixin SiteOptions sites = new SiteOptions();
+
   @Option(
       names = "--progress",
       negatable = true,
@@ -76,12 +80,13 @@ final class RecomputeCommand implements Callable<Integer> {
     Terminal terminal = Objects.requireNonNull(main).terminal;
     checkArguments();
     Policy policy = trust.policy();
+    SiteProofs proofs = sites.proofs(policy);
     try (S3Store store = bucket.open(url, connection, terminal)) {
       AuditTarget target =
           store == null
               ? AuditTarget.of(url, () -> connection.connect(terminal, url))
               : AuditTarget.of(store);
-      return new Recomputation(logs(target, policy, terminal), view, terminal)
+      return new Recomputation(logs(target, policy, terminal), view, proofs, terminal)
           .run(period, number)
           .code;
     } catch (Http.ForbiddenException e) {

@@ -1,5 +1,6 @@
 package io.parley.cli;
 
+import io.parley.cli.signer.SiteOptions;
 import io.parley.cli.statement.FileCheck;
 import io.parley.cli.statement.Rivals;
 import io.parley.cli.statement.StatementFile;
@@ -61,6 +62,8 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Mixin TrustOptions trust = new TrustOptions();
 
+  @Mixin SiteOptions sites = new SiteOptions();
+
   @Option(
       names = "--payload",
       paramLabel = "FILE",
@@ -114,7 +117,7 @@ final class VerifyCommand implements Callable<Integer> {
   public Integer call() {
     Terminal terminal = Objects.requireNonNull(main).terminal;
     List<String> arguments = new ArrayList<>(checkpoint.arguments());
-    boolean receipt = trust.given() || expected != null || extract != null;
+    boolean receipt = trust.given() || sites.required || expected != null || extract != null;
     if (receipt != arguments.isEmpty()) {
       throw CommandException.usage(
           "give either the options of a receipt or a statement (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
@@ -149,6 +152,10 @@ final class VerifyCommand implements Callable<Integer> {
   private Optional<FileCheck.Result> check(Path file, Policy policy, Terminal terminal) {
     try (BufferedInputStream in = new BufferedInputStream(UserFiles.open(file))) {
       if (!StatementFile.isIn(in)) {
+        if (sites.required) {
+          throw CommandException.usage(
+              "--require-sites needs a statement file; for one entry, use parley receipt --original");
+        }
         show(UserFiles.parse(file, in, text -> receipt(text).verify(policy)), terminal);
         return Optional.empty();
       }
@@ -156,7 +163,7 @@ final class VerifyCommand implements Callable<Integer> {
         throw CommandException.usage(
             "--payload and --extract need a receipt, not a statement file");
       }
-      FileCheck.Result result = FileCheck.verify(file, in, policy);
+      FileCheck.Result result = FileCheck.verify(file, in, policy, sites.proofs(policy));
       result.report().forEach(terminal::print);
       return Optional.of(result);
     } catch (IOException e) {

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** An entry of another cluster, with its proof under that cluster's signature. */
+/**
+ * An entry of another cluster, with its proof under that cluster's signature. The command's jar has
+ * no other class of this package.
+ */
 public final class Original {
 
   private final Entry entry;
@@ -63,14 +66,18 @@ public final class Original {
 
   /** The receipt that its own cluster would give, without witnesses. */
   public Receipt receipt(boolean withBody) {
-    String log = KeyNames.log(entry.origin());
-    SignedNote note =
-        new SignedNote(
-            new TreeHead(log, headSize, root()).text(),
-            List.of(new NoteSignature(log, keyId, signature)));
+    SignedNote note = head();
     return withBody
         ? Receipt.of(entry.canonical(), entry.salt(), entry.payload(), inclusion(), note)
         : Receipt.of(entry.canonical(), null, null, inclusion(), note);
+  }
+
+  /** The head to which the path leads, with a signature that is not verified. */
+  public SignedNote head() {
+    String log = KeyNames.log(entry.origin());
+    return new SignedNote(
+        new TreeHead(log, headSize, root()).text(),
+        List.of(new NoteSignature(log, keyId, signature)));
   }
 
   /** Where the path leads. */

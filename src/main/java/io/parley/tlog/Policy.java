@@ -30,11 +30,17 @@ public final class Policy {
   private final List<VerifierKey> logs;
   private final List<VerifierKey> witnesses;
   private final Quorum quorum;
+  private final Map<String, Policy> sites;
 
-  Policy(List<VerifierKey> logs, List<VerifierKey> witnesses, Quorum quorum) {
+  Policy(
+      List<VerifierKey> logs,
+      List<VerifierKey> witnesses,
+      Quorum quorum,
+      Map<String, Policy> sites) {
     this.logs = List.copyOf(logs);
     this.witnesses = List.copyOf(witnesses);
     this.quorum = quorum;
+    this.sites = Map.copyOf(sites);
   }
 
   /** Reads a policy file. An error names its line. */
@@ -44,7 +50,8 @@ public final class Policy {
 
   /** Trusts one key, and demands no witness. */
   public static Policy of(VerifierKey log) {
-    return new Policy(List.of(require(log, VerifierKey.Type.SIGNATURE)), List.of(), Quorum.NONE);
+    return new Policy(
+        List.of(require(log, VerifierKey.Type.SIGNATURE)), List.of(), Quorum.NONE, Map.of());
   }
 
   static VerifierKey require(VerifierKey key, VerifierKey.Type type) {
@@ -61,7 +68,12 @@ public final class Policy {
 
   /** The same keys, without demanding any witness. */
   public Policy withoutQuorum() {
-    return new Policy(logs, witnesses, Quorum.NONE);
+    return new Policy(logs, witnesses, Quorum.NONE, sites);
+  }
+
+  /** The policy for the logs of each site, by its name. {@link #verify} trusts no site's key. */
+  public Map<String, Policy> sites() {
+    return sites;
   }
 
   /** Checks a signed head. Signatures by unknown keys are ignored. */

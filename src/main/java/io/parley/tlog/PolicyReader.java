@@ -18,6 +18,7 @@ final class PolicyReader {
   private final List<VerifierKey> logs = new ArrayList<>();
   private final List<VerifierKey> witnesses = new ArrayList<>();
   private final Map<String, Quorum> named = new HashMap<>();
+  private final Map<String, List<VerifierKey>> sites = new HashMap<>();
   private final Set<String> grouped = new HashSet<>();
   private @Nullable Quorum quorum;
 
@@ -40,7 +41,10 @@ final class PolicyReader {
       throw new IllegalArgumentException(
           "policy: got no quorum, want a line \"quorum NAME\" or \"quorum none\"");
     }
-    return new Policy(logs, witnesses, quorum);
+    Map<String, Policy> ofSites = new HashMap<>();
+    sites.forEach(
+        (name, keys) -> ofSites.put(name, new Policy(keys, List.of(), Quorum.NONE, Map.of())));
+    return new Policy(logs, witnesses, quorum, ofSites);
   }
 
   private void line(List<String> words) {
@@ -53,6 +57,11 @@ final class PolicyReader {
         VerifierKey key = key(words, 2, VerifierKey.Type.COSIGNATURE, "witness NAME KEY [URL]");
         witness(words.get(1), key);
       }
+      case "site" -> {
+        require(words.size() == 3, words, "site NAME KEY");
+        VerifierKey key = key(words, 2, VerifierKey.Type.SIGNATURE, "site NAME KEY");
+        sites.computeIfAbsent(words.get(1), first -> new ArrayList<>()).add(key);
+      }
       case "group" -> {
         require(words.size() > 3, words, "group NAME COUNT MEMBERS");
         group(words.get(1), words.get(2), words.subList(3, words.size()));
@@ -62,7 +71,8 @@ final class PolicyReader {
         require(quorum == null, words, "only one quorum");
         quorum = words.get(1).equals("none") ? Quorum.NONE : find(words.get(1));
       }
-      default -> throw Syntax.invalid("keyword", words.get(0), "log, witness, group or quorum");
+      default ->
+          throw Syntax.invalid("keyword", words.get(0), "log, site, witness, group or quorum");
     }
   }
 

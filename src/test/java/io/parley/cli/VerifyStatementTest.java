@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import io.parley.Trials;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.FileCheck;
 import io.parley.cli.support.Json;
 import io.parley.replica.Entry;
@@ -24,6 +25,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -81,7 +83,10 @@ class VerifyStatementTest {
     byte[] file = Json.write(sample.file("acme", first, second)).getBytes(UTF_8);
     Policy policy = Policy.parse(SampleLog.POLICY);
     assertFalse(
-        FileCheck.verify(folder, new ByteArrayInputStream(file), policy).report().isEmpty());
+        FileCheck.verify(
+                folder, new ByteArrayInputStream(file), policy, new SiteProofs(Map.of(), false))
+            .report()
+            .isEmpty());
     // The full tier tries every digit.
     int step = 100 / Math.min(100, Trials.of(100));
     int digits = 0;
@@ -92,7 +97,12 @@ class VerifyStatementTest {
         Exception failure =
             assertThrows(
                 Exception.class,
-                () -> FileCheck.verify(folder, new ByteArrayInputStream(copy), policy),
+                () ->
+                    FileCheck.verify(
+                        folder,
+                        new ByteArrayInputStream(copy),
+                        policy,
+                        new SiteProofs(Map.of(), false)),
                 "byte " + at);
         assertTrue(
             failure instanceof VerificationException || failure instanceof IOException,

@@ -54,6 +54,17 @@ public final class PolicyText {
     return policy.lines.toString();
   }
 
+  /** The lines that add the keys of these sites to a policy. */
+  public static String ofSites(Map<String, List<String>> keys) {
+    if (keys.isEmpty()) {
+      return "";
+    }
+    StringJoiner lines = new StringJoiner("\n", "\n", "\n");
+    lines.add("# Confirm these keys with the sites themselves, and not with headquarters.");
+    keys.forEach((site, its) -> its.forEach(key -> lines.add("site " + site + " " + key)));
+    return lines.toString();
+  }
+
   private void addNodeKeys() {
     lines.add("\n# A node's key is trusted for all logs of that node.");
     for (PublicKeys keys : TlogJson.byNode(state)) {

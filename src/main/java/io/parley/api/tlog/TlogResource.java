@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.access.Rights;
 import io.parley.api.http.ContentCodings;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.response.Downloads;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
@@ -14,7 +15,9 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.head.HeadService;
+import io.parley.node.site.Sites;
 import io.parley.persistence.query.LogReader;
+import io.parley.replica.StreamPattern;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -43,6 +46,7 @@ public class TlogResource {
   @Inject private Service<HeadService> heads;
   @Inject private Service<LogReader> logReader;
   @Inject private Service<DataServices> data;
+  @Inject private Service<Sites> sites;
   @Inject private PageBudget budget;
   @Inject private Downloads downloads;
 
@@ -63,8 +67,17 @@ public class TlogResource {
   @GET
   @Path("policy")
   @Produces(SignedLogs.TEXT)
-  public Response policy(@QueryParam("quorum") @Nullable String quorum) {
-    return Response.ok(PolicyText.of(heads.get(), quorum).getBytes(UTF_8), SignedLogs.TEXT).build();
+  public Response policy(
+      @QueryParam("quorum") @Nullable String quorum,
+      @QueryParam("sites") @Nullable String withSites,
+      @Context HttpServletRequest request) {
+    String policy = PolicyText.of(heads.get(), quorum);
+    if (QueryFlag.of("sites", withSites)) {
+      RequestContext.of(request).caller().rights().requireReadEverything("A policy with all sites");
+      List<String> names = sites.get().sendingTo(List.of(new StreamPattern("**")));
+      policy += PolicyText.ofSites(sites.get().keysOf(names));
+    }
+    return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
   }
 
   @GET

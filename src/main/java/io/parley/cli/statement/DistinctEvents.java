@@ -25,6 +25,7 @@ final class DistinctEvents {
   private final int rules;
   private final IdentitySet identities = new IdentitySet();
   private final IdentitySet originals = new IdentitySet();
+  private final IdentitySet contents = new IdentitySet();
   private final Map<Key, List<Correction>> corrections = new HashMap<>();
 
   DistinctEvents(int rules) {
@@ -43,22 +44,25 @@ final class DistinctEvents {
       Key mark = rules == Heading.FIRST_RULES ? identity : mark(identity, row.sighting().event());
       require(!identities.has(mark), "has the identity of another entry in the file");
       identities.add(mark);
+      contents.add(mark(row.event(), row.sighting().content()));
     }
-    if (rules >= Heading.CORRECTION_RULES) {
-      Key event = row.event();
-      long appended = EntryReader.appended(entry);
+    // A dishonest statement may bill a correction under rules that know of none.
+    Key event = row.event();
+    long appended = EntryReader.appended(entry);
+    for (Correction one : corrections.getOrDefault(event, List.of())) {
       require(
-          corrections.getOrDefault(event, List.of()).stream()
-              .noneMatch(one -> one.appended() == appended),
+          one.appended() != appended
+              && (identity == null || one.content() != row.sighting().content()),
           CORRECTED);
-      originals.add(mark(event, appended));
     }
+    originals.add(mark(event, appended));
   }
 
   private void add(Correction correction, Key event) {
     List<Correction> others = corrections.computeIfAbsent(event, first -> new ArrayList<>());
     require(
         !originals.has(mark(event, correction.appended()))
+            && !contents.has(mark(event, correction.content()))
             && others.stream()
                 .noneMatch(one -> one.isOfEventOf(correction) || correction.isOfEventOf(one)),
         CORRECTED);

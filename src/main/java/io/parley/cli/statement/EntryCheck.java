@@ -2,6 +2,9 @@ package io.parley.cli.statement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.cli.signer.Shares;
+import io.parley.cli.signer.SignerCounts;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
@@ -21,6 +24,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,17 +36,23 @@ final class EntryCheck {
   private final Receipts receipts;
   private final EntryReader reader;
   private final Tally tally;
+  private final SiteProofs proofs;
+  private final SignerCounts billedBy;
+  private final SignerCounts creditedBy;
   private final IdentitySet places = new IdentitySet();
   private final Map<Side, DistinctEvents> events = new EnumMap<>(Side.class);
   private final Map<Side, Long> counts = new EnumMap<>(Side.class);
 
-  EntryCheck(SignedLine signed, Receipts receipts) {
+  EntryCheck(SignedLine signed, Receipts receipts, SiteProofs proofs) {
     this.signed = signed;
     this.heading = signed.heading();
     this.line = signed.line();
     this.receipts = receipts;
     this.reader = new EntryReader(heading.definition());
     this.tally = new Tally(heading.definition(), null, 1);
+    this.proofs = proofs;
+    this.billedBy = new SignerCounts(line.entries(), Side.BILLED::text);
+    this.creditedBy = new SignerCounts(line.credited(), Side.CREDITED::text);
   }
 
   void add(Side side, String receipt) {
@@ -55,6 +65,11 @@ final class EntryCheck {
       StatementFile.require(!places.has(mark), "is in the file twice");
       places.add(mark);
       events.computeIfAbsent(side, first -> new DistinctEvents(heading.rules())).add(entry, row);
+      Optional<String> fault =
+          (side == Side.BILLED ? billedBy : creditedBy).add(proofs.signerOf(entry));
+      if (fault.isPresent()) {
+        throw new VerificationException(fault.get());
+      }
       if (side == Side.BILLED) {
         tally.add(row);
       } else {
@@ -135,11 +150,27 @@ final class EntryCheck {
       }
     }
     compareParts();
+    if (proofs.hasKeys() && line.detail() != Line.Detail.NONE) {
+      Shares.compare(measures, line.groups(), found.groups());
+      Shares.compare(measures, line.credits(), found.credits());
+    }
     return "yes: the file has all %s, and they give these values".formatted(Side.contents(line))
         + (skipped.isEmpty()
             ? ""
             : ", except that %s cannot be checked: a supplement counts only new values"
                 .formatted(String.join(", ", skipped)));
+  }
+
+  /** Says who has signed the entries, or fails if a required signature is not proved. */
+  List<String> signers() {
+    List<SignerCounts> both = List.of(billedBy, creditedBy);
+    List<String> unsigned = both.stream().flatMap(one -> one.unsigned().stream()).toList();
+    StatementFile.require(
+        !proofs.areRequired() || unsigned.isEmpty(),
+        "a site's signature is required, but the line has " + String.join("; ", unsigned));
+    return proofs.hasKeys() || both.stream().anyMatch(SignerCounts::lacksKeys)
+        ? both.stream().flatMap(one -> one.phrases().stream()).toList()
+        : List.of();
   }
 
   /** The report shows both parts of a difference, so each must be right. */

@@ -2,6 +2,7 @@ package io.parley.cli.statement;
 
 import static io.parley.cli.statement.StatementFile.require;
 
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
 import io.parley.statement.Heading;
 import io.parley.tlog.Policy;
@@ -42,12 +43,14 @@ public final class FileCheck {
       Path path, String title, String identity, boolean isFinal, List<String> report) {}
 
   private final Receipts receipts;
+  private final SiteProofs proofs;
   private final List<String> report = new ArrayList<>();
   private @Nullable SignedLine signed;
   private @Nullable EntryCheck entries;
   private boolean skippedEntries;
 
-  private FileCheck(Policy policy) {
+  private FileCheck(Policy policy, SiteProofs proofs) {
+    this.proofs = proofs;
     this.receipts = new Receipts(policy);
   }
 
@@ -56,8 +59,9 @@ public final class FileCheck {
    *
    * @param in the content of {@code path}
    */
-  public static Result verify(Path path, InputStream in, Policy policy) throws IOException {
-    FileCheck check = new FileCheck(policy);
+  public static Result verify(Path path, InputStream in, Policy policy, SiteProofs proofs)
+      throws IOException {
+    FileCheck check = new FileCheck(policy, proofs);
     StatementFile file = StatementFile.read(in, check::entriesAfter);
     SignedLine line = check.signed(file);
     compare(file, line);
@@ -91,7 +95,7 @@ public final class FileCheck {
       return (side, receipt) -> {};
     }
     if (entries == null) {
-      entries = new EntryCheck(signed(file), receipts);
+      entries = new EntryCheck(signed(file), receipts, proofs);
     }
     return entries::add;
   }
@@ -170,6 +174,8 @@ public final class FileCheck {
       add("value", value(line, i));
     }
     add("added up", added);
+    EntryCheck checked = entries == null ? new EntryCheck(line, receipts, proofs) : entries;
+    checked.signers().forEach(phrase -> add("sites", phrase));
     add("definition", heading.definition().json().toString());
     add("id", line.id());
     add("opened", opened(line));

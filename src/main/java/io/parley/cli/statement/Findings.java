@@ -12,6 +12,7 @@ final class Findings {
   private final List<String> unchecked = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private boolean lags;
+  private boolean unsigned;
 
   /** The statement contradicts the logs or itself. */
   void differs(String sentence) {
@@ -29,6 +30,15 @@ final class Findings {
     lags = true;
   }
 
+  boolean isLagging() {
+    return lags;
+  }
+
+  /** An entry lacks the site's signature that the user requires. */
+  void lacksSignatures() {
+    unsigned = true;
+  }
+
   void note(String sentence) {
     notes.add(sentence);
   }
@@ -43,9 +53,13 @@ final class Findings {
    * @param extent how much was recomputed
    */
   Exit print(Terminal terminal, String statement, String extent) {
-    Exit exit = hasDifferences() ? Exit.FAILED : lags ? Exit.BEHIND : Exit.OK;
+    Exit exit = (hasDifferences() || unsigned) ? Exit.FAILED : lags ? Exit.BEHIND : Exit.OK;
     if (hasDifferences()) {
       terminal.print("FAILED %s: it differs from the log".formatted(statement));
+    } else if (unsigned) {
+      terminal.print(
+          "FAILED %s: a site's signature is required, but is not proved for all entries"
+              .formatted(statement));
     } else if (unchecked.isEmpty()) {
       terminal.print("ok %s: %s; every line and the summary match".formatted(statement, extent));
     } else {

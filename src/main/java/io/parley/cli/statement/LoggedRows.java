@@ -1,8 +1,10 @@
 package io.parley.cli.statement;
 
+import io.parley.cli.signer.Signer;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.statement.IdentitySet;
 import io.parley.view.Correction;
 import io.parley.view.EntryReader;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,7 @@ final class LoggedRows {
   private final IdentitySet repeated = new IdentitySet();
   private final IdentitySet corrected = new IdentitySet();
   private final Map<Origin, Cut> cuts = new HashMap<>();
+  private final Map<EntryRef, Signer> signers = new HashMap<>();
 
   /** Reads the headers of all streams, and shows them to an observer. */
   LoggedRows(Collection<SignedLog> logs, ViewDefinition view, Consumer<Entry> observer) {
@@ -97,8 +101,15 @@ final class LoggedRows {
     return cuts.getOrDefault(origin, Cut.NONE);
   }
 
-  /** Reads the bodies, and applies the corrections. The rows come in any order. */
-  void forEach(BiConsumer<ViewRow, Copies> present, Gone gone) {
+  /**
+   * Reads the bodies, and applies the corrections. The rows come in any order.
+   *
+   * @param signer gives what {@link #signerOf} returns, or null for a row that is never asked for
+   */
+  void forEach(
+      BiFunction<Entry, ViewRow, @Nullable Signer> signer,
+      BiConsumer<ViewRow, Copies> present,
+      Gone gone) {
     Map<Key, Held> held = new HashMap<>();
     Consumer<SignedLog.Item> action =
         item -> {
@@ -106,6 +117,9 @@ final class LoggedRows {
           ViewRow row = gap == null ? read(item.entry()) : unread(item.entry());
           if (row == null) {
             return;
+          }
+          if (gap == null) {
+            signers.compute(row.ref(), (ref, before) -> signer.apply(item.entry(), row));
           }
           if (hasCompany(row)) {
             hold(
@@ -115,6 +129,7 @@ final class LoggedRows {
                 item);
           } else if (gap == null) {
             present.accept(row, Copies.NONE);
+            signers.remove(row.ref());
           } else {
             gone.accept(row, Copies.NONE, gap);
           }
@@ -128,6 +143,13 @@ final class LoggedRows {
           .forEach(row -> present.accept(row, copies));
       event.gone().forEach((row, gap) -> gone.accept(row, copies, gap));
     }
+  }
+
+  /**
+   * For the row that {@link #forEach} is showing, and its copies. One without a body has no proof.
+   */
+  Signer signerOf(ViewRow row) {
+    return signers.getOrDefault(row.ref(), new Signer.Headquarters());
   }
 
   /** Null for an entry that means nothing to the view. */

@@ -1,5 +1,7 @@
 package io.parley.cli.statement;
 
+import io.parley.cli.signer.SeenOriginals;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -30,16 +32,19 @@ public final class Recomputation {
   private final Map<Origin, SignedLog> logs = new TreeMap<>();
   private final Terminal terminal;
   private final String view;
+  private final SiteProofs proofs;
+  private final SeenOriginals originals = new SeenOriginals();
   private final LoggedStatements statements;
   private final List<Recount> recounts = new ArrayList<>();
   private long unbilled;
   private long uncredited;
 
   /** Finds the statements of a view. */
-  public Recomputation(List<SignedLog> logs, String view, Terminal terminal) {
+  public Recomputation(List<SignedLog> logs, String view, SiteProofs proofs, Terminal terminal) {
     logs.forEach(log -> this.logs.put(log.origin(), log));
     this.terminal = terminal;
     this.view = view;
+    this.proofs = proofs;
     this.statements = new LoggedStatements(this.logs, view);
   }
 
@@ -58,7 +63,10 @@ public final class Recomputation {
     if (recounts.size() > 1
         && heading.definition().values().stream()
             .anyMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
-      rows.forEach((row, copies) -> addEarlier(row, copies, rows), (row, copies, gap) -> {});
+      rows.forEach(
+          (entry, row) -> null,
+          (row, copies) -> addEarlier(row, copies, rows),
+          (row, copies, gap) -> {});
     }
     terminal.print("definition: " + heading.definition().json());
     Exit exit = Exit.OK;
@@ -141,7 +149,11 @@ public final class Recomputation {
               .formatted(heading));
     }
     return new Recount(
-        stored, definition(heading), new Coverage(stored, earlier, logs), statements);
+        stored,
+        definition(heading),
+        new Coverage(stored, earlier, logs),
+        statements,
+        new StatementSigners(proofs, statement.summary().figures(), originals));
   }
 
   /** With the bounds of all closed periods, whatever rules this machine has for the zone. */
@@ -175,6 +187,10 @@ public final class Recomputation {
         Recount.billing(
             statements, statements.chain(), definition(heading), VersionVector.of(ends));
     rows.forEach(
+        (entry, row) ->
+            row.correction() != null || heading.period().has(row.reading().time())
+                ? proofs.signerOf(entry)
+                : null,
         (row, copies) -> {
           Recount.Verdict verdict = Recount.Verdict.NOT_BILLED;
           for (Recount recount : recounts) {

@@ -46,6 +46,7 @@ final class Recount {
   private final LoggedStatements statements;
   private final Billing billing;
   private final CorrectionDoubts doubts;
+  private final StatementSigners signers;
 
   /** A tally for each key, because one for all would drop keys and need the logs again. */
   private final SortedMap<String, Tally> tallies = new TreeMap<>();
@@ -60,7 +61,12 @@ final class Recount {
   private boolean billsReusedId;
 
   Recount(
-      StoredStatement stored, ViewDefinition view, Coverage coverage, LoggedStatements statements) {
+      StoredStatement stored,
+      ViewDefinition view,
+      Coverage coverage,
+      LoggedStatements statements,
+      StatementSigners signers) {
+    this.signers = signers;
     this.stored = stored;
     this.coverage = coverage;
     this.summary = stored.statement.summary();
@@ -133,12 +139,14 @@ final class Recount {
               && (row.identity() == null || coverage.unseen(rows) == 0);
       rejectedAtLeast += alone && coverage.covers(row) ? 1 : 0;
     }
+    checkCorrections(row, copies, rows);
     if (before != Verdict.NOT_BILLED) {
       return credit(row, copies, rows, before);
     }
     Verdict verdict = judge(row, copies, rows);
     if (verdict == Verdict.BILLED) {
       bill(row, copies);
+      signers.bill(row, rows);
     } else if (verdict != Verdict.NOT_BILLED) {
       repeatsOfUnseen += verdict == Verdict.MAY_REPEAT_UNSEEN ? 1 : 0;
       coverage.unknown(row, verdict.gap());
@@ -146,10 +154,25 @@ final class Recount {
     return verdict;
   }
 
+  /** Checks who has voided a row, if this statement is the first to find it voided. */
+  private void checkCorrections(ViewRow row, Copies copies, LoggedRows rows) {
+    if (coverage.isVoided(row)
+        && heading.period().has(row.reading().time())
+        && (billing.isNew(row) || billing.isNewlyVoided(row))) {
+      signers.voided(
+          row,
+          copies.corrections().stream()
+              .filter(one -> coverage.covers(one) && row.voidedBy().contains(one.stamp()))
+              .toList(),
+          rows);
+    }
+  }
+
   private Verdict credit(ViewRow row, Copies copies, LoggedRows rows, Verdict before) {
     if (billing.isNewlyVoided(row)) {
       if (before == Verdict.BILLED) {
         tally(row).credit(row);
+        signers.credit(row, rows);
       } else {
         coverage.unknownCredit(row, before.gap());
       }
@@ -227,6 +250,7 @@ final class Recount {
       findings.note(
           "an entry that this source lacks can explain a difference if its id was used again with other content; recompute from a source that has all entries");
     }
+    signers.check(findings);
     Summary.Figures figures = summary.figures();
     return "recomputed %s of its %s"
             .formatted(Units.number(total.count()), Units.entries(figures.entries()))

@@ -47,6 +47,9 @@ record SignedLine(
     require(
         parsed.credited() == 0 || (parsed.credited() > 0 && heading.number() > 1),
         "receipts.line: it credits entries that no earlier statement can have billed");
+    require(
+        parsed.entries() > 0 || (parsed.entries() == 0 && parsed.credited() > 0),
+        "the signed line has no entries");
     return new SignedLine(
         heading,
         read(Records.OPENING, opening, json -> json),

@@ -51,10 +51,14 @@ public record Site(
 
   /** Whether a view with these streams reads any that the site sends. */
   boolean feeds(List<StreamPattern> streams) {
+    return overlap(streams, rules.getUpList());
+  }
+
+  static boolean overlap(List<StreamPattern> streams, List<String> patterns) {
     return streams.stream()
         .anyMatch(
             read ->
-                rules.getUpList().stream()
+                patterns.stream()
                     .anyMatch(sent -> Patterns.intersection(read.text(), sent).isPresent()));
   }
 }

@@ -5,10 +5,12 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.transfer.Host;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.SiteReports;
+import io.parley.node.view.SiteReports.Shortfall;
 import io.parley.node.writer.Write;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
+import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.Patterns;
 import io.parley.site.Original;
@@ -27,13 +29,17 @@ import io.parley.site.proto.Report;
 import io.parley.site.proto.SiteAccess;
 import io.parley.site.proto.SiteKey;
 import io.parley.view.ViewDefinition;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The administration of a cluster's sites. Thread-safe. */
 public final class Sites implements SiteReports {
@@ -217,6 +223,28 @@ public final class Sites implements SiteReports {
       throw DefinitionService.unknown(KIND, name);
     }
     return keys.of(name);
+  }
+
+  /** The keys of those sites that have any, as a policy writes them. */
+  public SortedMap<String, List<String>> keysOf(Collection<String> names) {
+    SortedMap<String, List<String>> all = new TreeMap<>();
+    names.forEach(name -> all.put(name, keys.of(name).stream().map(SiteKey::getVkey).toList()));
+    all.values().removeIf(List::isEmpty);
+    return all;
+  }
+
+  /** The names of the sites that send any of these streams, or have done so. */
+  public List<String> sendingTo(List<StreamPattern> streams) {
+    return Stream.concat(
+            directory.all().stream().filter(site -> site.feeds(streams)).map(Site::name),
+            senders.names().stream().filter(name -> hasSent(name, streams)))
+        .distinct()
+        .toList();
+  }
+
+  private boolean hasSent(String name, List<StreamPattern> streams) {
+    return Received.from(host.records(), name).progress().getLanesList().stream()
+        .anyMatch(lane -> Site.overlap(streams, lane.getPatternsList()));
   }
 
   /** By name. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.FileCheck;
 import io.parley.tlog.Policy;
 import java.io.ByteArrayInputStream;
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +67,8 @@ class CreditFileTest {
         FileCheck.verify(
                 Path.of("acme.json"),
                 new ByteArrayInputStream(file.getBytes(UTF_8)),
-                Policy.parse(call("GET", "tlog/policy?quorum=1", "")))
+                Policy.parse(call("GET", "tlog/policy?quorum=1", "")),
+                new SiteProofs(Map.of(), false))
             .report()
             .toString();
     assertTrue(report.contains("n = -72.00 (19.00 billed, 91.00 credited)"), report);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.statement.StatementQuery;
 import io.parley.api.view.ViewQuery;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.Recomputation;
 import io.parley.cli.support.Terminal;
 import io.parley.replica.EntryFilter;
@@ -129,7 +130,12 @@ record Answers(Server node) {
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
     var unused =
-        new Recomputation(List.copyOf(NodeLog.all(node)), Company.VIEW, terminal).run(period, null);
+        new Recomputation(
+                List.copyOf(NodeLog.all(node)),
+                Company.VIEW,
+                new SiteProofs(Map.of(), false),
+                terminal)
+            .run(period, null);
     return bytes.toString(UTF_8);
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.view.ViewType;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.Gap;
 import io.parley.cli.statement.Recomputation;
 import io.parley.cli.statement.SignedLog;
@@ -107,7 +108,8 @@ class RecomputedCreditsTest extends SalesFixture {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
-    var unused = new Recomputation(logs, VIEW, terminal).run(period, null);
+    var unused =
+        new Recomputation(logs, VIEW, new SiteProofs(Map.of(), false), terminal).run(period, null);
     return bytes.toString(UTF_8);
   }
 

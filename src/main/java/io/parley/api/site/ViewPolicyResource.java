@@ -1,0 +1,51 @@
+package io.parley.api.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.access.Caller;
+import io.parley.api.route.RequestContext;
+import io.parley.api.tlog.PolicyText;
+import io.parley.api.tlog.SignedLogs;
+import io.parley.api.view.ViewReads;
+import io.parley.node.Service;
+import io.parley.node.head.HeadService;
+import io.parley.node.site.Sites;
+import io.parley.node.statement.Statements;
+import io.parley.node.view.Views;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import org.jspecify.annotations.Nullable;
+
+/** The policy that verifies a view's statements down to the signatures of its sites. */
+@Path("views/{view}/policy")
+@ApplicationScoped
+public class ViewPolicyResource {
+  @Inject private Service<HeadService> heads;
+  @Inject private Service<Views> views;
+  @Inject private Service<Statements> statements;
+  @Inject private Service<Sites> sites;
+  @Inject private ViewReads reads;
+
+  @GET
+  @Produces(SignedLogs.TEXT)
+  public Response policy(
+      @PathParam("view") String view,
+      @QueryParam("quorum") @Nullable String quorum,
+      @Context HttpServletRequest request) {
+    Caller caller = RequestContext.of(request).caller();
+    ViewSites senders = new ViewSites(views.get().get(view), statements.get(), sites.get());
+    String ofSites =
+        PolicyText.ofSites(
+            reads.limited(request, () -> senders.keys(caller.rights(), caller.scope())));
+    String policy = PolicyText.of(heads.get(), quorum) + ofSites;
+    return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
+  }
+}

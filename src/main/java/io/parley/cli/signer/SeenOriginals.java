@@ -1,0 +1,24 @@
+package io.parley.cli.signer;
+
+import io.parley.statement.IdentitySet;
+import io.parley.view.rows.Key;
+
+/**
+ * Finds a second copy of an original. Its id may not show that, because a shop that was renamed has
+ * its key under two names, which give its copies different ids.
+ */
+public final class SeenOriginals {
+  private final IdentitySet seen = new IdentitySet();
+
+  /** Returns the same signer, or refutes it. */
+  public Signer add(Signer signer) {
+    if (signer instanceof Signer.Site site) {
+      Key original = new Key(site.original().bytes());
+      if (seen.has(original)) {
+        return new Signer.Refuted("has the same original as another entry");
+      }
+      seen.add(original);
+    }
+    return signer;
+  }
+}

@@ -1,0 +1,81 @@
+package io.parley.cli.signer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/** Counts who has signed the billed or the credited entries of a line or a statement. */
+public final class SignerCounts {
+  private final LongFunction<String> amount;
+  private final Map<String, Long> signed = new TreeMap<>();
+  private final Map<String, Long> keyless = new TreeMap<>();
+  private final SeenOriginals originals = new SeenOriginals();
+  private long own;
+  private long refuted;
+  private long absent;
+
+  /**
+   * @param all how many the line or the statement says that it has
+   * @param amount writes a number with its noun
+   */
+  public SignerCounts(long all, LongFunction<String> amount) {
+    this.absent = all;
+    this.amount = amount;
+  }
+
+  /** Returns the entry's {@link Signer.Refuted#fault}, if it has one. */
+  public Optional<String> add(Signer entry) {
+    Signer signer = originals.add(entry);
+    absent--;
+    if (signer instanceof Signer.Refuted wrong) {
+      refuted++;
+      return Optional.of(wrong.fault());
+    }
+    if (signer instanceof Signer.Site site) {
+      signed.merge(site.name(), 1L, Long::sum);
+    } else if (signer instanceof Signer.Unknown unknown) {
+      keyless.merge(unknown.site(), 1L, Long::sum);
+    } else {
+      own++;
+    }
+    return Optional.empty();
+  }
+
+  public boolean lacksKeys() {
+    return !keyless.isEmpty();
+  }
+
+  /** Whether an entry that was added has no proved signature of a site. */
+  public boolean hasSeenUnsigned() {
+    return own > 0 || refuted > 0 || lacksKeys();
+  }
+
+  /** A phrase for each site that has signed some, and then {@link #unsigned}. */
+  public List<String> phrases() {
+    List<String> phrases = new ArrayList<>();
+    signed.forEach((site, count) -> describe(phrases, count, "signed by site " + site));
+    phrases.addAll(unsigned());
+    return phrases;
+  }
+
+  /** Phrases for the entries without a proved signature of a site. */
+  public List<String> unsigned() {
+    List<String> phrases = new ArrayList<>();
+    describe(phrases, own, "signed only by headquarters");
+    describe(phrases, refuted, "with a proof that fails");
+    keyless.forEach(
+        (site, count) ->
+            describe(phrases, count, "not checked, because the policy has no key of site " + site));
+    describe(phrases, absent, "absent, and so not checked");
+    return phrases;
+  }
+
+  private void describe(List<String> phrases, long count, String text) {
+    if (count > 0) {
+      phrases.add(amount.apply(count) + " " + text);
+    }
+  }
+}
