@@ -62,6 +62,7 @@
     <jazzer.version>0.28.0</jazzer.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <selenium.version>4.54.0</selenium.version>
+    <keycloak.version>26.7.3</keycloak.version>
     <uplot.version>1.6.30</uplot.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <jmh.version>1.37</jmh.version>
@@ -87,7 +88,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
-    <indexed.libraries>aalto-xml|bc.*-jdk18on|commons-codec|commons-compress|commons-io|commons-lang3|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|protobuf-java</indexed.libraries>
+    <indexed.libraries>aalto-xml|bc.*-jdk18on|commons-codec|commons-compress|commons-io|commons-lang3|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|oauth2-oidc-sdk|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
     <classes.index>${project.build.directory}/index/classes</classes.index>
     <outside.war>cli|client|local|run|verify</outside.war>
@@ -106,6 +107,7 @@
     <parley.trials.percent>10</parley.trials.percent>
     <benchmarks.phase>none</benchmarks.phase>
     <newer.servers.phase>none</newer.servers.phase>
+    <keycloak.phase>none</keycloak.phase>
     <surefire.excludesFile>${extended.tests}</surefire.excludesFile>
     <it.suites.excluded>PayaraSuite,${extended.suites}</it.suites.excluded>
     <it.forks>4</it.forks>
@@ -228,6 +230,18 @@
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
       <version>10.11.1</version>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+      <version>11.39</version>
+      <exclusions>
+        <!-- Nothing reads these annotations. -->
+        <exclusion>
+          <groupId>com.github.stephenc.jcip</groupId>
+          <artifactId>jcip-annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -919,6 +933,25 @@
               <silent>true</silent>
             </configuration>
           </execution>
+          <execution>
+            <id>unpack-keycloak</id>
+            <phase>${keycloak.phase}</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.keycloak</groupId>
+                  <artifactId>keycloak-quarkus-dist</artifactId>
+                  <version>${keycloak.version}</version>
+                  <type>zip</type>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${servers}</outputDirectory>
+              <silent>true</silent>
+            </configuration>
+          </execution>
           <!-- What a domain of Payara's needs in its lib folder: Hibernate, and what it needs that the server does not have.
                Not jakarta.* and not jboss-logging, which the server has. -->
           <execution>
@@ -1200,6 +1233,7 @@
                 <indexed jar="${org.apache.lucene:lucene-core:jar}"/>
                 <indexed jar="${io.micrometer:micrometer-core:jar}"/>
                 <indexed jar="${com.nimbusds:nimbus-jose-jwt:jar}"/>
+                <indexed jar="${com.nimbusds:oauth2-oidc-sdk:jar}"/>
                 <indexed jar="${com.google.protobuf:protobuf-java:jar}"/>
                 <zip destfile="${indexed.directory}/hazelcast-${hazelcast.version}-indexed.jar" duplicate="preserve">
                   <fileset dir="${empty.index}"/>
@@ -1375,7 +1409,7 @@
                   <filterchain><expandproperties/></filterchain>
                 </copy>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/load/**,io/parley/segment/**,io/parley/statement/**,io/parley/text/**,io/parley/verify/**,io/parley/view/**"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/load/**,io/parley/segment/**,io/parley/site/Original.class,io/parley/statement/**,io/parley/text/**,io/parley/verify/**,io/parley/view/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
@@ -1496,6 +1530,7 @@
             <it.payara.zip>${settings.localRepository}/fish/payara/distributions/payara/${payara.version}/payara-${payara.version}.zip</it.payara.zip>
             <it.preview.home>${servers}/wildfly-preview-${wildfly.version}</it.preview.home>
             <it.payara7.home>${servers}/payara7</it.payara7.home>
+            <it.keycloak.home>${servers}/keycloak-${keycloak.version}</it.keycloak.home>
             <it.jdk>${it.jdk}</it.jdk>
             <!-- The database for sinks, which the tests' JVM serves, would listen on every address. -->
             <h2.bindAddress>127.0.0.1</h2.bindAddress>
@@ -1559,6 +1594,7 @@
         <parley.trials.percent>100</parley.trials.percent>
         <benchmarks.phase>prepare-package</benchmarks.phase>
         <newer.servers.phase>pre-integration-test</newer.servers.phase>
+        <keycloak.phase>pre-integration-test</keycloak.phase>
         <it.suites.excluded>PayaraShortSuite</it.suites.excluded>
         <it.forks>3</it.forks>
       </properties>

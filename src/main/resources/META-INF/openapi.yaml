@@ -5593,6 +5593,71 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on:
+    get:
+      operationId: signOnStatus
+      tags: [operations]
+      summary: Whether this node offers single sign-on
+      security: []
+      responses:
+        '200':
+          description: Whether a provider is configured
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignOnStatus'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on/start:
+    post:
+      operationId: startSignOn
+      tags: [operations]
+      summary: Start a sign-on with OpenID Connect
+      description: The node keeps nothing, so any node can finish it. 503 means that the provider is down or misconfigured.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignOnStart'}}}
+      responses:
+        '200':
+          description: Where to send the browser, and what it must keep
+          content: {application/json: {schema: {$ref: '#/components/schemas/StartedSignOn'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on/finish:
+    post:
+      operationId: finishSignOn
+      tags: [operations]
+      summary: Exchange the provider's code for a token
+      description: 403 means that the code or the ID token is invalid, or that the user is in no mapped group.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignOnFinish'}}}
+      responses:
+        '200':
+          description: A bearer token with the roles and rights of the user's groups
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignOnSession'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/drain:
     get:
       operationId: drainProgress
@@ -9329,6 +9394,39 @@ components:
         keep: {type: integer, format: int32}
         overdue: {type: boolean, description: Whether two intervals have passed without a backup}
         items: {type: array, items: {$ref: '#/components/schemas/Backup'}, description: 'The running or failed attempt, then the files, newest first'}
+    SignOnStatus:
+      type: object
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+    SignOnStart:
+      type: object
+      required: [redirectUri]
+      properties:
+        redirectUri: {type: string, description: An address that is registered at the provider}
+        reauthenticate: {type: boolean, description: Whether the provider must ask for credentials despite a session}
+    StartedSignOn:
+      type: object
+      required: [url, state, verifier]
+      properties:
+        url: {type: string}
+        state: {type: string, description: Accept only a redirect that has this state}
+        verifier: {type: string, description: The secret that finishes the sign-on}
+    SignOnFinish:
+      type: object
+      required: [redirectUri, code, verifier]
+      properties:
+        redirectUri: {type: string, description: The same as at the start}
+        code: {type: string}
+        verifier: {type: string}
+    SignOnSession:
+      type: object
+      required: [id, name, token, expires]
+      properties:
+        id: {type: string}
+        name: {type: string, description: The caller's name}
+        token: {type: string}
+        expires: {type: string, format: date-time}
     Drain:
       type: object
       properties:

@@ -1,10 +1,11 @@
-import {Refusal, call, get, isLoggedIn, logIn, logOut, loginName, loginToken, whenLoggedOut} from './client.js';
+import {Refusal, call, get, isLoggedIn, logOut, loginName, loginToken, whenLoggedOut} from './client.js';
 import {el, show} from './dom.js';
 import {acceptDrops} from './load/drop.js';
+import {brand, showLoginForm, showLoginNotice} from './login/form.js';
+import {finishSignOn, forgetSignOn, isReturning, revokeSignOn, signedOnName} from './login/sign-on.js';
 import {currentTab, navigation} from './navigation.js';
 import {matches} from './patterns.js';
-import {button, field, hint, input, submit} from './ui.js';
-import {verifyFileButton} from './verify-file.js';
+import {button, hint} from './ui.js';
 import {View, messageOf} from './view.js';
 import {ROLES} from './views/users.js';
 
@@ -16,7 +17,6 @@ const isForbidden = failure => failure instanceof Refusal && failure.status === 
 const header = el('header', {hidden: true});
 const banner = el('p', {class: 'banner', role: 'alert', hidden: true});
 const main = el('main');
-const brand = () => el('strong', {class: 'brand'}, el('img', {src: 'page/parley.svg', alt: ''}), 'Parley');
 
 /** @type {User | undefined} */
 let user;
@@ -33,7 +33,7 @@ async function identify() {
       throw failure;
     }
     const {headers} = await call('GET', 'tlog?limit=1').catch(other => Promise.reject(isForbidden(other) ? failure : other));
-    return {caller: {name: loginName(), roles: ['parley-auditor']}, node: headers.get('Parley-Served-By')?.split('~')[0], playground: []};
+    return {caller: {name: signedOnName() ?? loginName(), roles: ['parley-auditor']}, node: headers.get('Parley-Served-By')?.split('~')[0], playground: []};
   }
 }
 
@@ -79,7 +79,7 @@ function navigate() {
     header,
     el('div', {class: 'identity'}, brand(), el('span', {class: 'node', title: `Connected to node ${current.node}`}, current.node)),
     navigation(current, chosen),
-    el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', () => showLogin())),
+    el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', leave)),
   );
   header.querySelector('[aria-current]')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   view = new View(main, current, report);
@@ -98,46 +98,37 @@ function report(problem) {
 }
 
 function showLogin(problem = '') {
-  const name = main.querySelector('.login input')?.value;
   logOut();
+  forgetSignOn();
   view?.close();
   view = undefined;
   user = undefined;
   report(null);
   header.hidden = true;
-  const onsubmit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
-    logIn(String(form.get('name')).trim(), form.get('secret'));
+  showLoginForm(main, problem, start);
+}
+
+function leave() {
+  revokeSignOn().catch(failure => showLoginNotice('Logged out in this tab only', `The token was not revoked. ${messageOf(failure)}`));
+  showLogin();
+}
+
+/** A stray response from the provider, as after the Back button, does not end a login. */
+function resume(problem = '') {
+  if (isLoggedIn()) {
     start();
-  };
-  // A customer who checks a statement has no login.
-  const dialogs = el('div');
-  const guest = new View(dialogs, {name: '', node: '', playground: [], may: () => false}, () => {});
-  main.replaceChildren(
-    el(
-      'form',
-      {class: 'login panel form', onsubmit},
-      brand(),
-      el('h1', {}, 'Log in'),
-      problem && el('div', {class: 'notice bad', role: 'alert'}, el('strong', {}, 'Login failed'), el('p', {}, problem)),
-      field('Username', input('name', {autocomplete: 'username', required: false, value: name})),
-      field('Password', input('secret', {type: 'password', autocomplete: 'current-password'})),
-      submit('Log in'),
-      hint('To use a token, leave the username empty and paste the token as the password.'),
-      verifyFileButton(guest),
-    ),
-    dialogs,
-  );
-  main.querySelector(name ? '[name=secret]' : 'input').focus();
+  } else {
+    showLogin(problem);
+  }
 }
 
 document.body.replaceChildren(header, el('div', {class: 'workspace'}, banner, main));
 whenLoggedOut(showLogin);
 acceptDrops(() => user);
 addEventListener('hashchange', navigate);
-if (isLoggedIn()) {
-  start();
+if (isReturning()) {
+  main.replaceChildren(hint('Logging in…'));
+  finishSignOn().then(start, failure => resume(messageOf(failure)));
 } else {
-  showLogin();
+  resume();
 }

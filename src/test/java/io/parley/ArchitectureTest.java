@@ -87,6 +87,7 @@ class ArchitectureTest {
               "node.fork",
               "node.group",
               "node.head",
+              "node.oidc",
               "node.retention",
               "node.view"),
           List.of("node.erasure"),
@@ -101,7 +102,7 @@ class ArchitectureTest {
       List.of(
           List.of("api.admin", "api.export", "api.load"),
           List.of("api.link", "api.sink", "api.site", "api.statement"),
-          List.of("api.group", "api.tlog"),
+          List.of("api.group", "api.oidc", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.csv", "api.data", "api.definition"),

@@ -17,6 +17,7 @@ import io.parley.node.head.HeadService;
 import io.parley.node.link.Link;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
 import io.parley.node.sink.RestoreWatch;
@@ -97,6 +98,7 @@ public class Node implements NodeStatus {
   @Produces final Service<Access> access = () -> running().access;
   @Produces final Service<AuditTrail> audit = () -> running().audit;
   @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
+  @Produces final Service<Optional<SignOn>> signOn = () -> running().signOn;
   @Produces final Service<DiskUsage> disk = () -> running().disk;
   @Produces final Service<LogReader> logReader = () -> running().logReader;
   @Produces final Service<NamedCellReader> cellReader = () -> running().cellReader;

@@ -28,6 +28,7 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.sink.RestoreWatch;
 import io.parley.node.sink.SinkTask;
@@ -68,6 +69,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -86,6 +88,7 @@ final class RunningNode implements AutoCloseable {
   final LogReader logReader;
   final NamedCellReader cellReader;
   final Metrics metrics;
+  final Optional<SignOn> signOn;
   final HazelcastTransport transport;
   final Writer writer;
   final ReplicationWaits replication;
@@ -160,6 +163,7 @@ final class RunningNode implements AutoCloseable {
     this.logReader = new LogReader(store);
 
     this.metrics = new Metrics();
+    this.signOn = SignOn.of(settings, executor.getThreadFactory(), metrics.registry());
     this.commits = new CommitObserver(this, clusterUsers, executor);
 
     SecureRandom entropy = new SecureRandom();

@@ -18,7 +18,7 @@ import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.auth.AuthScope;
 import org.apache.hc.client5.http.auth.Credentials;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
-import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
@@ -36,7 +36,7 @@ import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Posts over kept connections, and follows no redirect. Java 17's own client cannot be closed, and
+ * Calls over kept connections, and follows no redirect. Java 17's own client cannot be closed, and
  * {@code HttpURLConnection} cannot abort a response that trickles in.
  */
 public final class HttpCalls implements Closeable {
@@ -136,7 +136,8 @@ public final class HttpCalls implements Closeable {
   public Response post(
       URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
       throws IOException {
-    Call call = new Call(url, headers, timeout, maxBytes, System.nanoTime() + timeout.toNanos());
+    Call call =
+        new Call(true, url, headers, timeout, maxBytes, System.nanoTime() + timeout.toNanos());
     Upload upload = new Upload(body);
     try {
       return exchange(call, upload, false);
@@ -148,8 +149,21 @@ public final class HttpCalls implements Closeable {
     }
   }
 
+  /** As {@link #post}, except that a proxy's refusal to connect is returned as the response. */
+  public Response get(URI url, Map<String, String> headers, Duration timeout, int maxBytes)
+      throws IOException {
+    Call call =
+        new Call(false, url, headers, timeout, maxBytes, System.nanoTime() + timeout.toNanos());
+    return exchange(call, new Upload(new byte[0]), false);
+  }
+
   private record Call(
-      URI url, Map<String, String> headers, Duration timeout, int maxBytes, long deadline) {
+      boolean isPost,
+      URI url,
+      Map<String, String> headers,
+      Duration timeout,
+      int maxBytes,
+      long deadline) {
     long nanosLeft() {
       return deadline - System.nanoTime();
     }
@@ -157,14 +171,18 @@ public final class HttpCalls implements Closeable {
 
   private Response exchange(Call call, Upload upload, boolean cautious) throws IOException {
     HttpClientContext context = context(call.timeout());
-    HttpPost request = new HttpPost(call.url());
+    HttpUriRequestBase request = new HttpUriRequestBase(call.isPost() ? "POST" : "GET", call.url());
     call.headers().forEach(request::setHeader);
-    upload.attach(request, cautious);
+    if (call.isPost()) {
+      upload.attach(request, cautious);
+    }
     context.setAttribute(PoolBuilder.REQUEST, request);
     Future<?> abort = timeouts.schedule(request::cancel, call.nanosLeft(), TimeUnit.NANOSECONDS);
     try {
       ClassicHttpResponse response = client.executeOpen(null, request, context);
-      requireFromServer(response.getCode(), upload, context);
+      if (call.isPost()) {
+        requireFromServer(response.getCode(), upload, context);
+      }
       return read(response, call.maxBytes());
     } catch (IOException | IllegalStateException e) {
       RouteInfo route = context.getHttpRoute();
@@ -189,7 +207,10 @@ public final class HttpCalls implements Closeable {
         Math.max(MIN_CONNECT_MILLIS, Math.min(MAX_CONNECT_MILLIS, timeout.toMillis() / 3));
     HttpClientContext context = HttpClientContext.create();
     context.setRequestConfig(
-        RequestConfig.custom().setConnectTimeout(Timeout.ofMilliseconds(millis)).build());
+        RequestConfig.custom()
+            .setProtocolUpgradeEnabled(false)
+            .setConnectTimeout(Timeout.ofMilliseconds(millis))
+            .build());
     try {
       proxy
           .login()

@@ -201,7 +201,10 @@ class OpenApiTest {
                               responses.keySet().stream().noneMatch(s -> s.startsWith("2")));
                           for (String status :
                               List.of("400", "401", "403", "421", "429", "500", "503")) {
-                            assertTrue(responses.containsKey(status), status + " of " + call);
+                            boolean exempt =
+                                status.equals("401") && List.of().equals(map(call).get("security"));
+                            assertTrue(
+                                exempt || responses.containsKey(status), status + " of " + call);
                           }
                           responses
                               .values()
@@ -223,6 +226,10 @@ class OpenApiTest {
             method.toUpperCase(Locale.ROOT),
             "",
             "/api/v1" + path.substring(BASE.length()).replaceAll("[{}]", ""));
+    if (route.is(Route.Trait.PUBLIC)) {
+      assertEquals(List.of(), call.get("security"), path);
+      return;
+    }
     Set<String> expected = new TreeSet<>(Set.of("Parley-Cursor", "Parley-Target"));
     route.headers().forEach(header -> expected.add(header.label()));
     if (route.headers().contains(ParleyHeader.NODES)) {

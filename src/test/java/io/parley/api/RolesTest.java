@@ -32,6 +32,13 @@ class RolesTest {
     return route(method, path).role();
   }
 
+  private static String label(Route route) {
+    if (route.is(Route.Trait.PUBLIC)) {
+      return "public";
+    }
+    return route.is(Route.Trait.SITE) ? "site" : route.role().label();
+  }
+
   private static Map<String, String> table() throws IOException {
     Map<String, String> table = new TreeMap<>();
     try (InputStream in = RolesTest.class.getResourceAsStream("/api/roles.tsv")) {
@@ -70,10 +77,9 @@ class RolesTest {
                   Arrays.stream(call.split(" ", -1)[1].substring(BASE.length()).split("/", -1))
                       .filter(s -> !s.isEmpty())
                       .toList();
-              Route route = route(method, path);
-              assertEquals(role, route.is(Route.Trait.SITE) ? "site" : route.role().label(), call);
+              assertEquals(role, label(route(method, path)), call);
               if (method.equals("GET")) {
-                assertEquals(role, needed("HEAD", path).label(), call);
+                assertEquals(role, label(route("HEAD", path)), call);
               }
             });
   }

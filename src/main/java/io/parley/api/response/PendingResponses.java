@@ -3,6 +3,7 @@ package io.parley.api.response;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ServletProblems;
 import io.parley.api.route.RequestContext;
+import io.parley.api.route.Route;
 import io.parley.api.session.SessionResponse;
 import io.parley.api.session.Sessions;
 import jakarta.inject.Inject;
@@ -29,8 +30,11 @@ public class PendingResponses extends HttpFilter {
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     RequestContext context = RequestContext.of(request);
-    SessionResponse answer = new SessionResponse(context.route(), response, sessions);
-    Optional<Problem> problem = sessions.problem(request, context);
+    // A caller without a login must not learn the nodes' names or how much they have written.
+    boolean isPublic = context.route().is(Route.Trait.PUBLIC);
+    HttpServletResponse answer =
+        isPublic ? response : new SessionResponse(context.route(), response, sessions);
+    Optional<Problem> problem = isPublic ? Optional.empty() : sessions.problem(request, context);
     if (problem.isPresent()) {
       ServletProblems.send(answer, problem.get(), request.getRequestURI());
       return;

@@ -49,6 +49,7 @@ public final class Settings {
               ArchiveSettings.ALL,
               SinkSettings.ALL,
               LinkSettings.ALL,
+              SignOnSettings.ALL,
               BackupSettings.ALL,
               AccessSettings.ALL)
           .flatMap(List::stream)

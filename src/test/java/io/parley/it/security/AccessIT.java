@@ -48,7 +48,7 @@ class AccessIT extends ApiTest {
 
   private static List<Call> calls() throws IOException {
     return Files.readAllLines(Path.of("src/test/resources/api/roles.tsv")).stream()
-        .filter(line -> !line.startsWith("#"))
+        .filter(line -> !line.startsWith("#") && !line.endsWith("\tpublic"))
         .map(
             line -> {
               String[] parts = line.split("[ \t]", -1);

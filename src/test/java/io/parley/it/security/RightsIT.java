@@ -110,7 +110,7 @@ class RightsIT extends ApiTest {
   void everyRouteHasARuleForRestrictedCallersAndFollowsIt() throws Exception {
     Map<String, String> rules = table("rights.tsv");
     Map<String, String> routes = new TreeMap<>(table("roles.tsv"));
-    routes.values().removeIf(Set.of(Role.ADMIN.label(), "site")::contains);
+    routes.values().removeIf(Set.of(Role.ADMIN.label(), "site", "public")::contains);
     assertEquals(routes.keySet(), new TreeSet<>(rules.keySet()), "the routes in rights.tsv");
 
     writeNames(hidden);

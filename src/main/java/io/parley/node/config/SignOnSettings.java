@@ -1,0 +1,101 @@
+package io.parley.node.config;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** The settings for single sign-on with OpenID Connect. */
+@NullMarked
+public final class SignOnSettings {
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
+
+  public static final Setting<Optional<URI>> ISSUER =
+      new Setting<>(
+          "parley.oidc.issuer",
+          "",
+          "an https URL without login or query; http only on loopback",
+          "The OpenID Connect provider, exactly as it names itself. If unset, the page offers no"
+              + " single sign-on.",
+          text -> text.isEmpty() ? Optional.empty() : Optional.of(issuer(text)),
+          // Somebody may write a password into the URL, which is refused.
+          true);
+
+  public static final Setting<String> CLIENT_ID =
+      new Setting<>(
+          "parley.oidc.client-id", "", "a text", "Parley's client id at the provider.", id -> id);
+
+  public static final Setting<Optional<Path>> CLIENT_SECRET_FILE =
+      Setting.file(
+          "parley.oidc.client-secret-file",
+          "A file with the client's secret, which others may not read. A public client has none.");
+
+  public static final Setting<String> GROUPS =
+      new Setting<>(
+          "parley.oidc.groups",
+          "",
+          "rules of the form GROUP: ROLES RIGHTS, separated by semicolons",
+          "What the members of the provider's groups may do.",
+          text -> text);
+
+  public static final Setting<List<String>> GROUPS_CLAIM =
+      claim("parley.oidc.groups-claim", "groups", "Where the provider lists a user's groups.");
+
+  public static final Setting<List<String>> NAME_CLAIM =
+      claim(
+          "parley.oidc.name-claim",
+          "preferred_username",
+          "Where the provider names a user. Users must not be able to choose its value.");
+
+  public static final Setting<String> SCOPES =
+      new Setting<>(
+          "parley.oidc.scopes",
+          "profile",
+          "scopes, separated by spaces or commas",
+          "What to ask the provider for, besides openid.",
+          text -> text);
+
+  public static final Setting<Duration> LIFETIME =
+      Setting.duration(
+          "parley.oidc.lifetime",
+          Duration.ofHours(8),
+          Duration.ofMinutes(1),
+          Duration.ofHours(24),
+          "How long a sign-on lasts, even if the user's groups change.");
+
+  static final List<Setting<?>> ALL =
+      List.of(
+          ISSUER,
+          CLIENT_ID,
+          CLIENT_SECRET_FILE,
+          GROUPS,
+          GROUPS_CLAIM,
+          NAME_CLAIM,
+          SCOPES,
+          LIFETIME);
+
+  private SignOnSettings() {}
+
+  /** Whether traffic to this URL is encrypted or stays on the machine. It resolves no name. */
+  public static boolean isSecure(URI url) {
+    return url.getHost() != null
+        && ("https".equalsIgnoreCase(url.getScheme())
+            || ("http".equalsIgnoreCase(url.getScheme())
+                && LOOPBACK.matcher(url.getHost()).matches()));
+  }
+
+  private static Setting<List<String>> claim(String name, String byDefault, String purpose) {
+    Setting<List<String>> model = AccessSettings.ROLES_CLAIM;
+    return new Setting<>(name, byDefault, model.allowed(), purpose, model.parser());
+  }
+
+  private static URI issuer(String text) {
+    URI url = Setting.httpUrl(text);
+    Setting.require(isSecure(url), "https");
+    return url;
+  }
+}
