@@ -6055,6 +6055,150 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/thresholds:
+    get:
+      operationId: listThresholds
+      tags: [views]
+      summary: A view's thresholds, by name
+      description: Needs the right to read every stream that the view can match.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: key, in: query, description: Only those that apply to this key, schema: {type: string}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ThresholdPage'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/thresholds/{threshold}:
+    put:
+      operationId: putThreshold
+      tags: [views]
+      summary: Set a threshold
+      description: Needs `parley-admin`, and is audited. When a key's total for a period reaches it, the stream `_thresholds.VIEW` gets one notice. No append is refused. While a registered peer is too old, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ThresholdDefinition'}}}
+      responses:
+        '200':
+          description: Replaced or unchanged
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Threshold'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Threshold'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Threshold'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteThreshold
+      tags: [views]
+      summary: Delete a threshold
+      description: Needs `parley-admin`, and is audited. Its notices stay.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/usage:
+    get:
+      operationId: getUsage
+      tags: [views]
+      summary: A key's totals beside its thresholds
+      description: Needs the right to read every stream that the view can match. A link with sites gets no items.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: key, in: query, description: 'Required, except with a link', schema: {type: string}}
+      - {name: period, in: query, description: The present one by default, schema: {type: string, example: 2027-04}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: By key, value and level
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ThresholdUsageList'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/views/{view}/periods:
     get:
       operationId: listPeriods
@@ -9868,6 +10012,47 @@ components:
         overdue: {type: boolean}
         missing: {type: array, items: {type: string}, description: 'The unreachable nodes that it waits for, and the sites, such as `site:berlin`'}
         statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+    ThresholdDefinition:
+      type: object
+      required: [value, at]
+      properties:
+        value: {type: string, description: 'The name of a count, sum, unique or max among the values of the view'}
+        at: {type: string, description: A decimal above 0, example: '1000'}
+        key: {type: string, description: 'Without it, the threshold applies to each key'}
+    Threshold:
+      type: object
+      required: [name, value, at, defined]
+      properties:
+        name: {type: string}
+        value: {type: string}
+        at: {type: string}
+        key: {type: string}
+        defined: {$ref: '#/components/schemas/Time'}
+        problem: {type: string, description: Why it does not fit the view any more}
+    ThresholdPage:
+      type: object
+      required: [items, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Threshold'}}
+        next: {$ref: '#/components/schemas/Next'}
+        more: {type: boolean}
+    ThresholdUsage:
+      type: object
+      required: [name, key, value, at, total, crossed]
+      properties:
+        name: {type: string}
+        key: {type: string}
+        value: {type: string}
+        at: {type: string}
+        total: {type: string}
+        crossed: {type: boolean, description: Whether the total is now at the threshold or above it}
+        partial: {type: boolean, description: Present if the total lacks expired entries}
+    ThresholdUsageList:
+      type: object
+      required: [items]
+      properties:
+        period: {type: string, description: Absent if the view has no period}
+        items: {type: array, items: {$ref: '#/components/schemas/ThresholdUsage'}}
     PeriodPage:
       type: object
       required: [items, more]

@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.impact"),
+          List.of("node.impact", "node.threshold"),
           List.of(
               "node.admin",
               "node.export",
@@ -100,7 +100,7 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin", "api.export", "api.load"),
-          List.of("api.link", "api.sink", "api.site", "api.statement"),
+          List.of("api.link", "api.sink", "api.site", "api.statement", "api.threshold"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),

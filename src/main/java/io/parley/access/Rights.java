@@ -105,8 +105,8 @@ public record Rights(
     require(matches(readStreams, stream), "stream", stream, "readStreams");
     if (!mayReadStream(stream)) {
       throw new ForbiddenException(
-          "stream: got \"%s\", whose statements need the right to read all streams of their view"
-              .formatted(stream));
+          "stream: got \"%s\", whose %s need the right to read all streams of their view"
+              .formatted(stream, StatementStreams.contentOf(stream)));
     }
   }
 
@@ -119,8 +119,11 @@ public record Rights(
   public static void requireUnreserved(String stream) {
     if (StatementStreams.includes(stream)) {
       throw new ForbiddenException(
-          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for statements"
-              .formatted(stream, StatementStreams.PREFIX));
+          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for %s"
+              .formatted(
+                  stream,
+                  stream.substring(0, stream.indexOf('.') + 1),
+                  StatementStreams.contentOf(stream)));
     }
   }
 

@@ -20,6 +20,7 @@ import io.parley.cli.view.CloseCommand;
 import io.parley.cli.view.PeriodsCommand;
 import io.parley.cli.view.SearchCommand;
 import io.parley.cli.view.StatementCommand;
+import io.parley.cli.view.ThresholdsCommand;
 import io.parley.cli.view.TotalsCommand;
 import io.parley.cli.view.ViewsCommand;
 import java.util.Collections;
@@ -48,6 +49,7 @@ final class Commands {
           PeriodsCommand.class,
           CloseCommand.class,
           StatementCommand.class,
+          ThresholdsCommand.class,
           GroupsCommand.class,
           SinksCommand.class,
           SitesCommand.class,

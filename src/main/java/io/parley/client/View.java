@@ -111,6 +111,11 @@ public final class View extends ViewQuery {
     return entries(path + "/rejected");
   }
 
+  /** Its thresholds, which warn when a key's total for a period reaches a level. */
+  public Thresholds thresholds() {
+    return new Thresholds(nodes, path, name);
+  }
+
   /** The periods that have entries or statements, the latest first. */
   public Stream<ViewPeriod> periods() {
     return new ViewPages(nodes, path + "/periods").items(period -> new ViewPeriod(nodes, period));

@@ -27,6 +27,7 @@ import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.Thresholds;
 import io.parley.node.view.Views;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
@@ -84,6 +85,7 @@ public class Node implements NodeStatus {
   @Produces final Service<CounterService> counters = () -> running().data.counters();
   @Produces final Service<Views> views = () -> running().views;
   @Produces final Service<Statements> statements = () -> running().statements;
+  @Produces final Service<Thresholds> thresholds = () -> running().thresholds.thresholds();
   @Produces final Service<RestoreWatch> restores = () -> running().restores;
   @Produces final Service<Sinks> sinks = () -> running().sinks.sinks();
   @Produces final Service<Sites> sites = () -> running().links.transfers.sites();

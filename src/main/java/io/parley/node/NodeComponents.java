@@ -57,7 +57,7 @@ final class NodeComponents {
             .tick(node.backups::tick)
             .warnings(node.backups::warnings)
             .stop(node.backups::stop),
-        // These five stop after the archive, which ends the reads that they may wait for.
+        // These six stop after the archive, which ends the reads that they may wait for.
         new Component("views")
             .metrics(all -> NodeGauges.registerViews(all, node.views))
             .tick(node.viewTask::tick)
@@ -68,6 +68,11 @@ final class NodeComponents {
             .tick(node.statementTask::tick)
             .warnings(node.statements::warnings)
             .stop(node.statementTask::stop),
+        new Component("thresholds")
+            .metrics(all -> NodeGauges.registerThresholds(all, node.thresholds.notifier()))
+            .tick(node.thresholds::tick)
+            .warnings(() -> node.thresholds.notifier().status().warnings())
+            .stop(node.thresholds::stop),
         new Component("sinks")
             .metrics(all -> NodeGauges.registerSinks(all, node.sinks.sinks()))
             .tick(node.sinks::tick)

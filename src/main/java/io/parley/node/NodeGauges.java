@@ -14,6 +14,7 @@ import io.parley.node.sink.Sinks;
 import io.parley.node.state.AppendCounts;
 import io.parley.node.statement.PeriodStatus;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.Notifier;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Writer;
@@ -231,6 +232,29 @@ final class NodeGauges {
                     .flatMap(view -> statements.reviewed(view.name()).stream())
                     .filter(PeriodStatus::overdue)
                     .count());
+  }
+
+  static void registerThresholds(Metrics metrics, Notifier notifier) {
+    metrics.gauge(
+        "parley.thresholds",
+        "Thresholds of all views",
+        notifier::status,
+        Notifier.Status::thresholds);
+    metrics.gauge(
+        "parley.thresholds.unchecked",
+        "Thresholds that do not fit their views, or whose checks keep failing",
+        notifier::status,
+        Notifier.Status::unchecked);
+    metrics.count(
+        "parley.threshold.checks",
+        "Comparisons of a period's totals with its thresholds",
+        () -> notifier,
+        Notifier::checks);
+    metrics.count(
+        "parley.threshold.notices",
+        "Notices that this node has appended",
+        () -> notifier,
+        Notifier::written);
   }
 
   /** Names no sink, so that the alert works whatever the scraper's rights are. */

@@ -34,6 +34,8 @@ import io.parley.node.sink.SinkTask;
 import io.parley.node.sink.Sinks;
 import io.parley.node.statement.StatementTask;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.ThresholdTask;
+import io.parley.node.threshold.Thresholds;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
@@ -113,6 +115,7 @@ final class RunningNode implements AutoCloseable {
   final ViewTask viewTask;
   final Statements statements;
   final StatementTask statementTask;
+  final ThresholdTask thresholds;
   final SinkTask sinks;
   final RestoreWatch restores;
   final TransferTask links;
@@ -268,6 +271,11 @@ final class RunningNode implements AutoCloseable {
                 views, writer, store, data.wholeLog(), tiles, core.minNodes(), clock::time));
     cleaning.holdFor(statements);
     this.statementTask = new StatementTask(statements, executor);
+    this.thresholds =
+        new ThresholdTask(
+            new Thresholds.Parts(
+                views, statements, writer, store, data.log(), data.wholeLog(), clock::time),
+            executor);
     this.sinks =
         new SinkTask(
             settings,
@@ -315,7 +323,9 @@ final class RunningNode implements AutoCloseable {
                 store,
                 data.wholeLog(),
                 views::hasApplied,
-                data.retention()::eraseLateCopies,
+                (one, stable) ->
+                    data.retention().eraseLateCopies(one, stable)
+                        && thresholds.thresholds().erase(one, stable),
                 checkpoints.storage(),
                 database.wipe(),
                 new StoredMarks(store.reads(), database.notes()),

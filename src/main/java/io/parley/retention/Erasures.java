@@ -46,7 +46,7 @@ public final class Erasures {
   public static Result entry(WriteBatch batch, Entry entry, String reason, @Nullable String by) {
     requireErasable(batch, entry.stream());
     // Without such an entry, the period would be billed again. An archived header has no writer.
-    if (StatementStreams.includes(entry.stream())
+    if (StatementStreams.holdsStatements(entry.stream())
         && entry.header().partition() == EntryHeader.NO_PARTITION
         && (!entry.hasBody() || StatementStreams.WRITER.equals(entry.attributes().writer()))) {
       throw new ErasureForbiddenException(

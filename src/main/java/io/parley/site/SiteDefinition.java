@@ -140,7 +140,7 @@ public record SiteDefinition(
     SortedSet<String> patterns = new TreeSet<>();
     for (String text : texts) {
       if (StatementStreams.includes(text)) {
-        throw DefinitionJson.wrong(field, text, "no stream of statements");
+        throw DefinitionJson.wrong(field, text, "no stream of " + StatementStreams.contentOf(text));
       }
       try {
         patterns.add(new StreamPattern(text.replace(PLACEHOLDER, site)).text());

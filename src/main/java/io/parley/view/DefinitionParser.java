@@ -168,7 +168,11 @@ final class DefinitionParser {
             .orElseThrow(() -> wrong("period", value, "day, week, month or quarter"));
     for (StreamPattern pattern : streams) {
       if (StatementStreams.includes(pattern.text())) {
-        throw wrong("streams", pattern.text(), "no stream of statements in a view with a period");
+        throw wrong(
+            "streams",
+            pattern.text(),
+            "no stream of %s in a view with a period"
+                .formatted(StatementStreams.contentOf(pattern.text())));
       }
     }
     return period;

@@ -47,6 +47,7 @@ public final class EntryReader {
 
   private final boolean needsJson;
   private final boolean readsStatements;
+  private final boolean readsNotices;
 
   public EntryReader(ViewDefinition view) {
     this.view = view;
@@ -61,7 +62,10 @@ public final class EntryReader {
       versions.add(new EntryReader(Versions.get(view, i).with(view.closed().withoutVersions())));
     }
     this.readsStatements =
-        view.streams().stream().anyMatch(pattern -> StatementStreams.includes(pattern.text()));
+        view.streams().stream()
+            .anyMatch(pattern -> StatementStreams.holdsStatements(pattern.text()));
+    this.readsNotices =
+        view.streams().stream().anyMatch(pattern -> StatementStreams.holdsNotices(pattern.text()));
   }
 
   /**
@@ -109,7 +113,8 @@ public final class EntryReader {
 
   private Optional<Reading> readEvent(Entry entry) {
     boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
-    if (readsStatements
+    boolean named = StatementStreams.holdsNotices(entry.stream()) ? readsNotices : readsStatements;
+    if (named
         ? StatementStreams.isForged(entry.stream(), entry.attributes().writer())
         : ofStatement) {
       return Optional.empty();

@@ -174,7 +174,7 @@ public final class EraseCommand extends NodeCommand {
     }
     List<String> skipped = new ArrayList<>(result.texts("skippedPatterns"));
     skipped.addAll(result.texts("skippedStreams"));
-    List<String> statements = skipped.stream().filter(StatementStreams::includes).toList();
+    List<String> statements = skipped.stream().filter(StatementStreams::holdsStatements).toList();
     skipped.removeAll(statements);
     // An older node does not say whether the statements have the key.
     if (!statements.isEmpty() && !result.has("remaining")) {

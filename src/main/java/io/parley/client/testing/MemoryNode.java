@@ -15,6 +15,8 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.Notifier;
+import io.parley.node.threshold.Thresholds;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.View;
 import io.parley.node.view.Views;
@@ -58,6 +60,8 @@ final class MemoryNode implements NodeStatus {
   private final DataServices data;
   private final Views views;
   private final Statements statements;
+  private final Thresholds thresholds;
+  private final Notifier notifier;
   private boolean needsCleaner;
 
   MemoryNode(String id, LocalNetwork network) {
@@ -96,6 +100,11 @@ final class MemoryNode implements NodeStatus {
                 () -> 1,
                 network::time));
     local.holdFor(statements);
+    this.thresholds =
+        new Thresholds(
+            new Thresholds.Parts(
+                views, statements, writer, store, data.log(), data.wholeLog(), network::time));
+    this.notifier = new Notifier(thresholds);
   }
 
   private static boolean causesCleaning(NamedCell cell) {
@@ -155,21 +164,27 @@ final class MemoryNode implements NodeStatus {
   void eraseLateCopies() {
     VersionVector stable = new Reports(writer.status(), () -> 1).stable();
     data.retention().erasures().forEach(one -> data.retention().eraseLateCopies(one, stable));
+    data.retention().erasures().forEach(one -> thresholds.erase(one, stable));
   }
 
   Statements statements() {
     return statements;
   }
 
+  Thresholds thresholds() {
+    return thresholds;
+  }
+
   boolean hasPeriods() {
     return views.known().stream().anyMatch(View::hasPeriods);
   }
 
-  /** As {@link #advanceViews}, for the views and their statements. */
+  /** As {@link #advanceViews}, for the views with their statements and thresholds. */
   void advanceStatements() {
     do {
       advanceViews();
     } while (statements.advance());
+    notifier.advance();
   }
 
   DataServices data() {

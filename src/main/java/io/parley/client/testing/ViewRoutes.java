@@ -3,6 +3,7 @@ package io.parley.client.testing;
 import io.parley.api.definition.Definitions;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.response.DataWrite;
+import io.parley.api.threshold.ThresholdCalls;
 import io.parley.api.view.DryRun;
 import io.parley.api.view.ViewQuery;
 import io.parley.api.view.ViewType;
@@ -23,6 +24,10 @@ final class ViewRoutes {
     routes.put("GET views/*/totals", (node, call) -> Reply.json(query(node, call).totals()));
     routes.put("GET views/*/entries", (node, call) -> Reply.json(query(node, call).entries()));
     routes.put("GET views/*/rejected", (node, call) -> Reply.json(query(node, call).rejected()));
+    routes.put("GET views/*/thresholds", ViewRoutes::listThresholds);
+    routes.put("PUT views/*/thresholds/*", ViewRoutes::putThreshold);
+    routes.put("DELETE views/*/thresholds/*", ViewRoutes::deleteThreshold);
+    routes.put("GET views/*/usage", ViewRoutes::usage);
   }
 
   private static Reply one(MemoryNode node, Call call) {
@@ -49,6 +54,33 @@ final class ViewRoutes {
   private static Reply delete(MemoryNode node, Call call) {
     commit(node, call, definitions(node).delete(call.segment(1)));
     return Reply.json(new byte[0]).withStatus(204);
+  }
+
+  private static Reply listThresholds(MemoryNode node, Call call) {
+    return Reply.json(
+        thresholds(node, call)
+            .list(call.parameter("key"), call.parameter("limit"), call.parameter("after")));
+  }
+
+  private static Reply putThreshold(MemoryNode node, Call call) {
+    ThresholdCalls calls = thresholds(node, call);
+    JsonObjectBuilder result = commit(node, call, calls.put(call.segment(3), call.body()));
+    return Reply.json(calls.one(call.segment(3))).withStatus(Definitions.putStatus(result));
+  }
+
+  private static Reply deleteThreshold(MemoryNode node, Call call) {
+    commit(node, call, thresholds(node, call).delete(call.segment(3)));
+    return Reply.json(new byte[0]).withStatus(204);
+  }
+
+  private static Reply usage(MemoryNode node, Call call) {
+    return Reply.json(
+        thresholds(node, call).usage(call.parameter("key"), call.parameter("period"), null));
+  }
+
+  private static ThresholdCalls thresholds(MemoryNode node, Call call) {
+    return new ThresholdCalls(
+        node.thresholds(), node.views(), node.statements(), EntryFilter.ALL, call.segment(1));
   }
 
   private static JsonObjectBuilder commit(MemoryNode node, Call call, DataWrite<?> write) {

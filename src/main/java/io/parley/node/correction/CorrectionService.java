@@ -126,7 +126,7 @@ public final class CorrectionService implements EventCorrections.Finder {
   /** The timestamp of the last statement that may have billed a stream's entries; or -1. */
   private long lastStatement(String stream, List<? extends NamedCell> definitions) {
     return whole.local().streams().entrySet().stream()
-        .filter(one -> StatementStreams.includes(one.getKey()))
+        .filter(one -> StatementStreams.holdsStatements(one.getKey()))
         .filter(one -> definitions.stream().noneMatch(cell -> skips(cell, one.getKey(), stream)))
         .mapToLong(one -> one.getValue().entries() == 0 ? Long.MAX_VALUE : one.getValue().last())
         .max()

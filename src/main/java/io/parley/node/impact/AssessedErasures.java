@@ -88,7 +88,8 @@ public record AssessedErasures(
     Map<View, UnbilledRows> billing = findInViews(request, mentions, search);
     List<Entry> withKey =
         billing.isEmpty()
-                && log.local().streams().keySet().stream().noneMatch(StatementStreams::includes)
+                && log.local().streams().keySet().stream()
+                    .noneMatch(StatementStreams::holdsStatements)
             ? List.of()
             : retention.stored(request.key(), MAX_LISTED);
     findInStatements(billing.keySet(), withKey, mentions, search);
@@ -172,7 +173,7 @@ public record AssessedErasures(
       Set<View> billing, List<Entry> withKey, Mentions mentions, Search search) {
     // The log also has the statements of deleted views.
     withKey.stream()
-        .filter(one -> StatementStreams.includes(one.stream()))
+        .filter(one -> StatementStreams.holdsStatements(one.stream()))
         .forEach(mentions::foundLine);
     Set<String> unsearched = new HashSet<>(log.counts().streams());
     for (View view : billing) {
@@ -180,7 +181,7 @@ public record AssessedErasures(
       unsearched.remove(StatementStreams.of(view.name()));
     }
     unsearched.stream()
-        .filter(stream -> StatementStreams.includes(stream) && !mentions.reaches(stream))
+        .filter(stream -> StatementStreams.holdsStatements(stream) && !mentions.reaches(stream))
         .forEach(
             stream -> search.incomplete.add(stream.substring(StatementStreams.PREFIX.length())));
   }

@@ -71,7 +71,7 @@ final class Mentions {
   /** Whether the erasure of the key itself covers the entries of a stream. */
   boolean reaches(String stream) {
     return request.stream() == null
-        ? isErasable(stream) && !StatementStreams.includes(stream)
+        ? isErasable(stream) && !StatementStreams.holdsStatements(stream)
         : stream.equals(request.stream());
   }
 

@@ -251,6 +251,11 @@ public final class EventLog {
         .toList();
   }
 
+  /** Appends an entry of the node itself, unless its identity is known. No limit applies. */
+  public Deduplicator.Status stageOwn(WriteBatch batch, NewEntry entry) {
+    return deduplicator.append(batch, entry).status();
+  }
+
   /** The entry may still repeat an earlier one of the same request. */
   private Appended stageOne(WriteBatch batch, NewEntry entry) {
     return result(batch, entry, stageUnlessKnown(batch, entry));

@@ -12,15 +12,17 @@ import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.view.ViewDefinition;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which streams of statements one request of a restricted caller may read. A statement's
  * figures cannot be filtered by stream, so the caller needs every stream that it can bill. The
- * statements of a deleted view are left out. Thread-safe.
+ * statements of a deleted view are left out. The same holds for the notices of thresholds.
+ * Thread-safe.
  */
 public final class StatementAccess {
-  private record Decision(List<View> candidates, List<String> streams) {}
+  private record Decision(List<View> candidates, List<String> notices, List<String> streams) {}
 
   private final Views views;
   private final Catalog catalog;
@@ -39,11 +41,13 @@ public final class StatementAccess {
 
   /** Whether the rights cover every stream that a definition can match. */
   public static boolean covers(EntryFilter rights, ViewDefinition definition) {
+    return covers(rights, definition.streams());
+  }
+
+  private static boolean covers(EntryFilter rights, List<StreamPattern> streams) {
     return rights.streams().stream()
         .map(any -> any.stream().map(StreamPattern::text).toList())
-        .allMatch(
-            any ->
-                definition.streams().stream().allMatch(one -> Patterns.anyCovers(any, one.text())));
+        .allMatch(any -> streams.stream().allMatch(one -> Patterns.anyCovers(any, one.text())));
   }
 
   /** Its login ends when the decision is outdated, so that an open event stream reconnects. */
@@ -60,22 +64,35 @@ public final class StatementAccess {
     Decision made = decision;
     if (made == null) {
       List<View> candidates = candidates();
+      List<String> notices = notices();
+      Stream<String> statements =
+          candidates.stream()
+              .map(View::name)
+              .filter(this::coversEarlierDefinitions)
+              .map(StatementStreams::of);
       made =
-          new Decision(
-              candidates,
-              candidates.stream()
-                  .map(View::name)
-                  .filter(this::coversEarlierDefinitions)
-                  .map(StatementStreams::of)
-                  .toList());
+          new Decision(candidates, notices, Stream.concat(statements, notices.stream()).toList());
       decision = made;
     }
     return made.streams();
   }
 
-  private List<View> candidates() {
+  private Stream<View> covered() {
     return views.all().stream()
-        .filter(view -> view.hasPeriods() && covers(patterns, view.definition()))
+        .filter(view -> view.hasPeriods() && covers(patterns, view.definition()));
+  }
+
+  private List<String> notices() {
+    return covered()
+        .map(View::name)
+        .filter(view -> patterns.matchesStream(StatementStreams.ofNotices(view)))
+        .filter(view -> covers(patterns, NoticeSources.of(views, view)))
+        .map(StatementStreams::ofNotices)
+        .toList();
+  }
+
+  private List<View> candidates() {
+    return covered()
         .filter(view -> patterns.matchesStream(StatementStreams.of(view.name())))
         .toList();
   }
@@ -93,7 +110,8 @@ public final class StatementAccess {
   private boolean isCurrent() {
     Decision made = decision;
     try {
-      return made == null || made.candidates().equals(candidates());
+      return made == null
+          || (made.candidates().equals(candidates()) && made.notices().equals(notices()));
     } catch (StoreException e) {
       return false;
     }

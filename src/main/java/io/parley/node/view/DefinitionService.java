@@ -25,7 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class DefinitionService {
   /** The kinds that this release serves. */
   static final List<String> KINDS =
-      List.of("view", "closing", "sink", "sink-note", "site", "site-template");
+      List.of(
+          "view",
+          "closing",
+          "threshold",
+          "notice-source",
+          "sink",
+          "sink-note",
+          "site",
+          "site-template");
 
   private static final DefinitionKind<CellKind<?>, NamedCell, Stamp> CELLS =
       CellKinds.definitions();

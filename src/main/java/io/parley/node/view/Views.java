@@ -11,6 +11,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.segment.Segments;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +60,7 @@ public final class Views {
   private final Indexer.Source source;
   private final FreshEntries fresh;
   private volatile Runnable onBacklog = () -> {};
+  private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
 
   /** The list from which {@link #views} were made. */
   private volatile @Nullable List<Definition> known;
@@ -172,7 +175,19 @@ public final class Views {
   }
 
   public Write<Definition> deleting(String name) {
-    return noting(name, null, definitions.deleting(KIND, name));
+    Write<Definition> write = noting(name, null, definitions.deleting(KIND, name));
+    return new Write<>(
+        batch -> {
+          Definition deleted = write.operation().stage(batch);
+          onDeleting.accept(batch, name);
+          return deleted;
+        },
+        write.bytes());
+  }
+
+  /** The listener runs on the writer, and deletes what belongs to the named view. */
+  public void onDeleting(BiConsumer<WriteBatch, String> listener) {
+    onDeleting = listener;
   }
 
   /**

@@ -3,10 +3,16 @@ package io.parley.replica.internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where the statements of views are in the log. */
+/**
+ * Where the statements of views, and the notices of their thresholds, are in the log. Only nodes
+ * write to these streams, and their entries are no events.
+ */
 public final class StatementStreams {
   /** The view's name follows it. */
   public static final String PREFIX = "_statements.";
+
+  /** As {@link #PREFIX}, for notices. It is as long, so the same names of views fit. */
+  public static final String NOTICES = "_thresholds.";
 
   /** Marks a node's own entries in these streams. No user or token can have this name. */
   public static final String WRITER = "parley:statements";
@@ -17,9 +23,27 @@ public final class StatementStreams {
     return PREFIX + view;
   }
 
+  public static String ofNotices(String view) {
+    return NOTICES + view;
+  }
+
   /** Whether a name or pattern lies within these streams. */
   public static boolean includes(String name) {
+    return holdsStatements(name) || holdsNotices(name);
+  }
+
+  /** An erasure spares statements, but not notices. */
+  public static boolean holdsStatements(String name) {
     return name.startsWith(PREFIX);
+  }
+
+  public static boolean holdsNotices(String name) {
+    return name.startsWith(NOTICES);
+  }
+
+  /** What one of these streams holds, for messages. */
+  public static String contentOf(String name) {
+    return holdsNotices(name) ? "notices" : "statements";
   }
 
   /** Whether a pattern can match one of these streams, even if only by a wildcard. */

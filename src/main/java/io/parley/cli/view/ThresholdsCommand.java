@@ -1,0 +1,141 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Table;
+import io.parley.replica.internal.StatementStreams;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists, sets and deletes a view's thresholds, and shows a key's usage. */
+@Command(
+    name = "thresholds",
+    description = "Warns when a key's total for a period reaches a level.",
+    subcommands = {
+      ThresholdsCommand.ListAll.class,
+      ThresholdsCommand.Put.class,
+      ThresholdsCommand.Delete.class,
+      ThresholdsCommand.Usage.class
+    })
+public final class ThresholdsCommand {
+  abstract static class OfView extends OneView {
+    @Override
+    final String feature() {
+      return "thresholds";
+    }
+  }
+
+  abstract static class OneThreshold extends OfView {
+    @Parameters(index = "1", paramLabel = "NAME", description = "The threshold's name.")
+    String threshold = "";
+
+    final String ownPath() {
+      return path() + "/thresholds/" + Api.segment("NAME", threshold);
+    }
+  }
+
+  @Command(name = "list", description = "Lists a view's thresholds.")
+  static final class ListAll extends OfView {
+    @Option(names = "--key", paramLabel = "KEY", description = "Only those that apply to this key.")
+    @Nullable String key;
+
+    @Override
+    void execute() {
+      Fields all = api().list(path() + "/thresholds", key == null ? "" : "&key=" + Api.encode(key));
+      Table table = new Table("NAME", "KEY", "VALUE", ">AT");
+      for (Fields one : all.objects("items")) {
+        table.row(
+            one.text("name"),
+            one.has("key") ? one.text("key") : "(each)",
+            one.text("value"),
+            one.text("at"));
+        if (one.has("problem")) {
+          terminal()
+              .error(
+                  "warning: %s is not checked: %s"
+                      .formatted(one.text("name"), one.text("problem")));
+        }
+      }
+      print(all, () -> table.print(terminal()));
+    }
+  }
+
+  @Command(name = "set", description = "Creates or replaces a threshold. It refuses no append.")
+  static final class Put extends OneThreshold {
+    @Option(
+        names = "--value",
+        required = true,
+        paramLabel = "VALUE",
+        description = "A count, sum, unique or max of the view.")
+    String value = "";
+
+    @Option(names = "--at", required = true, paramLabel = "NUMBER", description = "The level.")
+    String at = "";
+
+    @Option(
+        names = "--key",
+        paramLabel = "KEY",
+        description = "Only for this key (default: for each key).")
+    @Nullable String key;
+
+    @Override
+    void execute() {
+      Fields body = Fields.of("value", value, "at", at);
+      if (key != null) {
+        body.json().addProperty("key", key);
+      }
+      print(
+          api().change("PUT", ownPath(), body),
+          "Set the threshold %s. Its notices go to the stream %s"
+              .formatted(threshold, StatementStreams.ofNotices(name)));
+    }
+  }
+
+  @Command(
+      name = "delete",
+      aliases = "remove",
+      description = "Deletes a threshold. Its notices stay.")
+  static final class Delete extends OneThreshold {
+    @Override
+    void execute() {
+      api().delete(ownPath());
+      print(Fields.of("name", threshold), "Deleted the threshold " + threshold);
+    }
+  }
+
+  @Command(name = "usage", description = "Shows a key's totals beside its thresholds.")
+  static final class Usage extends OfView {
+    @Option(names = "--key", required = true, paramLabel = "KEY", description = "The key.")
+    String key = "";
+
+    @Option(
+        names = "--period",
+        paramLabel = "PERIOD",
+        description = "Such as 2027-01 (default: the present one).")
+    @Nullable String period;
+
+    @Override
+    void execute() {
+      Query query = new Query();
+      query.add("key", key);
+      query.add("period", period);
+      Fields usage = api().retrying(() -> api().get(path() + "/usage?" + query));
+      Table table = new Table("PERIOD", "NAME", "VALUE", ">TOTAL", ">AT", "CROSSED");
+      for (Fields one : usage.objects("items")) {
+        table.row(
+            usage.text("period"),
+            one.text("name"),
+            one.text("value"),
+            one.text("total"),
+            one.text("at"),
+            one.flag("crossed") ? "yes" : "no");
+      }
+      print(usage, () -> table.print(terminal()));
+      if (usage.objects("items").stream().anyMatch(one -> one.flag("partial"))) {
+        terminal().error("warning: these totals lack entries that have expired");
+      }
+    }
+  }
+}

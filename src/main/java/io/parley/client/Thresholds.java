@@ -1,0 +1,168 @@
+package io.parley.client;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The thresholds of a view that has a period. When a key's total for a period reaches one, the
+ * {@link #stream} gets one notice. No append is refused. Setting and deleting them need the role
+ * {@code parley-admin}. Immutable.
+ */
+public final class Thresholds {
+  private final Nodes nodes;
+  private final String viewPath;
+  private final String view;
+
+  Thresholds(Nodes nodes, String viewPath, String view) {
+    this.nodes = nodes;
+    this.viewPath = viewPath;
+    this.view = view;
+  }
+
+  /** The name of the stream that has the notices. */
+  public String stream() {
+    return "_thresholds." + view;
+  }
+
+  /**
+   * Creates or replaces a threshold for each key. An equal one changes nothing.
+   *
+   * @param value the name of a count, sum, unique or max among the view's values
+   * @throws RefusedException naming the argument that is wrong
+   */
+  public void set(String name, String value, BigDecimal at) {
+    change("PUT", name, Json.object(members(value, at)));
+  }
+
+  /** As {@link #set}, for one key. */
+  public void setForKey(String name, String value, BigDecimal at, String key) {
+    Map<String, String> members = members(value, at);
+    members.put("key", Json.quoted(Arguments.attribute("key", key)));
+    change("PUT", name, Json.object(members));
+  }
+
+  private static Map<String, String> members(String value, BigDecimal at) {
+    Map<String, String> members = new LinkedHashMap<>();
+    members.put("value", Json.quoted(Objects.requireNonNull(value, "value")));
+    members.put("at", Json.quoted(Objects.requireNonNull(at, "at").toString()));
+    return members;
+  }
+
+  /**
+   * Deletes a threshold. Its notices stay.
+   *
+   * @throws RefusedException if there is no such threshold
+   */
+  public void delete(String name) {
+    change("DELETE", name, "");
+  }
+
+  private void change(String method, String name, String json) {
+    String path = viewPath + "/thresholds/" + Arguments.name("threshold", name);
+    Outcome.of(Feature.THRESHOLDS.explained(nodes.call(MemberCalls.request(method, path, json))));
+  }
+
+  /** All of them, by name. */
+  public Stream<Threshold> list() {
+    return new ViewPages(nodes, viewPath + "/thresholds", page -> {}, Feature.THRESHOLDS)
+        .items(Threshold::new);
+  }
+
+  /** A key's totals for the present period, one for each threshold that applies to it. */
+  public List<Usage> usage(String key) {
+    return read(viewPath + "/usage", key);
+  }
+
+  /**
+   * The same for any period.
+   *
+   * @param period as in {@link ViewPeriod#name}
+   */
+  public List<Usage> usage(String key, String period) {
+    return read(viewPath + "/usage?period=" + Arguments.period(period), key);
+  }
+
+  private List<Usage> read(String path, String key) {
+    String query = Nodes.withParameter(path, "key", Arguments.attribute("key", key));
+    return Outcome.of(RepeatableCall.read(nodes, Feature.THRESHOLDS, query))
+        .objects("items", Usage::new);
+  }
+
+  /** One threshold. Immutable. */
+  public static final class Threshold {
+    private final JsonObject json;
+
+    private Threshold(JsonObject json) {
+      this.json = json;
+    }
+
+    /** Its name within the view. */
+    public String name() {
+      return json.text("name");
+    }
+
+    /** The name of the view's value. */
+    public String value() {
+      return json.text("value");
+    }
+
+    /** The level, without trailing zeros after the decimal point. */
+    public BigDecimal at() {
+      return new BigDecimal(json.text("at"));
+    }
+
+    /** Empty if it applies to each key. */
+    public Optional<String> key() {
+      return json.findText("key");
+    }
+
+    /** Why it does not fit the view any more, and so is not checked. */
+    public Optional<String> problem() {
+      return json.findText("problem");
+    }
+
+    @Override
+    public String toString() {
+      return "Threshold[name=%s, value=%s, at=%s]".formatted(name(), value(), at());
+    }
+  }
+
+  /** A key's total beside a threshold. Immutable. */
+  public static final class Usage {
+    private final JsonObject json;
+
+    private Usage(JsonObject json) {
+      this.json = json;
+    }
+
+    /** The threshold, with the key that was asked for. */
+    public Threshold threshold() {
+      return new Threshold(json);
+    }
+
+    /** It is 0 if the key has no entries. */
+    public BigDecimal total() {
+      return new BigDecimal(json.text("total"));
+    }
+
+    /** Whether the total is now at the threshold or above it. */
+    public boolean crossed() {
+      return json.isTrue("crossed");
+    }
+
+    /** Whether the total lacks expired entries. */
+    public boolean partial() {
+      return json.isTrue("partial");
+    }
+
+    @Override
+    public String toString() {
+      return "Usage[%s, total=%s]".formatted(threshold(), total());
+    }
+  }
+}
