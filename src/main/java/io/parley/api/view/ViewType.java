@@ -22,7 +22,8 @@ import io.parley.view.Texts;
 import io.parley.view.Versions;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.Counts;
-import io.parley.view.index.SliceRows;
+import io.parley.view.index.ViewReader;
+import io.parley.view.query.Selection;
 import io.parley.view.query.Slice;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -291,12 +292,13 @@ public final class ViewType implements DefinitionType {
     }
 
     private Counts countsOfSlice() {
-      Slice slice = slice(view, Map.of());
-      return caughtUp(
-              () ->
-                  view.read(
-                      true, rows -> new SliceRows(rows, rights::matchesStream, slice).counts()))
-          .value();
+      Selection own = Selection.of(rights::matchesStream, slice(view, Map.of()));
+      return caughtUp(() -> view.read(true, rows -> counts(rows, own))).value();
+    }
+
+    private static Counts counts(ViewReader rows, Selection own) {
+      long entries = rows.countByPeriod(own).values().stream().mapToLong(Long::longValue).sum();
+      return rows.omitted(own).plus(new Counts(entries, 0, 0, 0));
     }
 
     private void addEarlier(JsonObjectBuilder json) {

@@ -12,6 +12,7 @@ import io.parley.statement.Account;
 import io.parley.statement.Chain;
 import io.parley.statement.History;
 import io.parley.statement.RowsChangedException;
+import io.parley.statement.SiteSummaries;
 import io.parley.statement.Statement;
 import io.parley.statement.Unbilled;
 import io.parley.view.ClosedBounds;

@@ -18,10 +18,10 @@ import io.parley.view.Measure;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.PeriodRows;
-import io.parley.view.index.SliceRows;
 import io.parley.view.index.ViewReader;
 import io.parley.view.index.ViewRow;
 import io.parley.view.query.ResultPage;
+import io.parley.view.query.Selection;
 import io.parley.view.query.Slice;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,10 +73,13 @@ final class SlicedBooks implements VisibleBooks {
   private Map<Long, Fates> rowsByPeriod() {
     return books.read(
         reader -> {
-          SliceRows rows = new SliceRows(reader, stream -> true, slice);
+          Selection own = Selection.of(stream -> true, slice);
           Map<Long, Fates> all = new HashMap<>();
-          rows.counted().forEach((start, count) -> all.put(start, Fates.of(Fate.UNBILLED, count)));
-          rows.forEachListed(
+          reader
+              .countByPeriod(own)
+              .forEach((start, count) -> all.put(start, Fates.of(Fate.UNBILLED, count)));
+          reader.forEachListed(
+              own,
               row ->
                   all.merge(
                       definition().periodAt(row.reading().time()).start(),

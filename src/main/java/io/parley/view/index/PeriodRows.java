@@ -244,7 +244,7 @@ public final class PeriodRows {
     read(
         snapshot ->
             snapshot.forEachRow(
-                SliceRows.match(slice), period.start(), period.end(), decoding(action)));
+                ViewReader.match(slice), period.start(), period.end(), decoding(action)));
   }
 
   /** The last corrections that have voided rows of a period. */

@@ -125,6 +125,15 @@ final class Totals {
         });
   }
 
+  /** For a query without groups. */
+  Map<Long, Long> countByWindow() {
+    Place first = new Place(selection.from(), null);
+    Groups groups = reader.index.read(snapshot -> groups(snapshot, first, Integer.MAX_VALUE));
+    Map<Long, Long> counts = new HashMap<>();
+    groups.sums.forEach((name, sums) -> counts.put(name.start(), sums.count()));
+    return counts;
+  }
+
   /** Adds all groups up, some at a time, so that its memory does not grow with their number. */
   private ResultPage<Total> ranked(Ranking ranking) {
     return reader.index.read(

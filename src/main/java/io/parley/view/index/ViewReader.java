@@ -17,6 +17,7 @@ import io.parley.view.query.Match;
 import io.parley.view.query.PageToken;
 import io.parley.view.query.ResultPage;
 import io.parley.view.query.Selection;
+import io.parley.view.query.Slice;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import io.parley.view.rows.Key;
@@ -119,7 +120,11 @@ public final class ViewReader {
                 || (selection.from() <= row.reading().time()
                     && row.reading().time() < selection.to());
     if (!selection.slice().isAll()) {
-      return new SliceRows(this, selection.streams(), selection.slice()).listed(inTime);
+      Counts[] counts = {Counts.NONE};
+      forEachListed(
+          selection,
+          row -> counts[0] = counts[0].plus(Counts.of(row.status(), inTime.test(row) ? 1 : 0)));
+      return counts[0];
     }
     Counts all = build.counts(selection.streams());
     Counts everywhere = build.counts(stream -> true);
@@ -133,6 +138,37 @@ public final class ViewReader {
         .filter(inTime)
         .map(row -> Counts.of(row.status(), 1))
         .reduce(Counts.NONE, Counts::plus);
+  }
+
+  /** Passes over the rejected entries and the conflicts. Only the slice and streams select them. */
+  public void forEachListed(Selection selection, Consumer<ViewRow> action) {
+    index.read(
+        snapshot -> {
+          snapshot.forEachRow(
+              match(selection.slice(), Keys.LISTED),
+              EventTime.MIN,
+              EventTime.MAX,
+              chunk ->
+                  Documents.rows(chunk).stream()
+                      .filter(row -> selection.streams().test(row.stream()))
+                      .filter(row -> isIn(selection.slice(), row))
+                      .forEach(action));
+          return true;
+        });
+  }
+
+  /** A rejected row has no key, unless the view takes the entry's own. */
+  private boolean isIn(Slice slice, ViewRow row) {
+    return slice.has(view.key() == null ? row.entryKey() : row.reading().key(), row.site());
+  }
+
+  /**
+   * The number of counted entries by the start of their period. A view without periods has one
+   * number.
+   */
+  public Map<Long, Long> countByPeriod(Selection selection) {
+    TotalsQuery query = new TotalsQuery(selection, view.period(), List.of(), List.of(), List.of());
+    return new Totals(this, query, ClosedPeriods.NONE).countByWindow();
   }
 
   /** Whether the strict rules might read an entry of this period differently. */
@@ -157,7 +193,7 @@ public final class ViewReader {
   }
 
   private boolean has(Key term, Selection selection, boolean counted) {
-    return !page(selection, SliceRows.match(selection.slice(), term), counted, row -> true, null, 1)
+    return !page(selection, match(selection.slice(), term), counted, row -> true, null, 1)
         .items()
         .isEmpty();
   }
@@ -223,7 +259,16 @@ public final class ViewReader {
     }
     new TreeMap<>(selection.fields()).forEach((at, value) -> terms.add(Keys.field(at, value)));
     return new Match(
-        terms, SliceRows.match(selection.slice()).choices(), selection.words(), selection.filter());
+        terms, match(selection.slice()).choices(), selection.words(), selection.filter());
+  }
+
+  /** An entry's own key has the same term as the view's key, so test the rows that this finds. */
+  static Match match(Slice slice, Key... terms) {
+    List<Key> keys =
+        slice.keys().stream().sorted().map(key -> Keys.keyed(ErasureCell.hashOf(key))).toList();
+    List<Key> sites = slice.sites().stream().sorted().map(Keys::site).toList();
+    return new Match(
+        List.of(terms), Stream.of(keys, sites).filter(any -> !any.isEmpty()).toList(), null, null);
   }
 
   /** The token that continues a search after this row. */
@@ -249,7 +294,7 @@ public final class ViewReader {
           for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
             List<ViewRow> rows = Documents.rows(Newest.find(snapshot, query, at, chunk));
             for (ViewRow row : rows) {
-              if (SliceRows.has(view, selection.slice(), row) && wanted.test(row)) {
+              if (isIn(selection.slice(), row) && wanted.test(row)) {
                 if (found.size() == limit) {
                   return new ResultPage<>(found, after(found.get(limit - 1)));
                 }

@@ -1,6 +1,5 @@
 package io.parley.it.security;
 
-import java.io.IOException;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
 import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +50,7 @@ class LinkScopeIT extends ApiTest {
           VIEW,
           VIEW + "/totals",
           VIEW + "/entries",
+          VIEW + "/usage",
           VIEW + "/periods",
           PERIOD,
           PERIOD + "/unbilled",
@@ -58,12 +59,15 @@ class LinkScopeIT extends ApiTest {
           STATEMENT + "/receipt");
 
   /** A link may read these too. */
-  private static final Set<String> NEUTRAL = Set.of("", "/", VIEW + "/policy", VIEW + "/usage");
+  private static final Set<String> NEUTRAL = Set.of("", "/", VIEW + "/policy");
 
   /** Samples of the closed routes in which an administrator finds the other customer. */
   private static final Set<String> REVEALING =
       Set.of(
-          VIEW + "/rejected", "/log/entries/{origin}/{sequence}", "/streams/{stream}/corrections");
+          VIEW + "/rejected",
+          VIEW + "/thresholds",
+          "/log/entries/{origin}/{sequence}",
+          "/streams/{stream}/corrections");
 
   private static final List<String> QUERIES =
       List.of(
@@ -136,15 +140,18 @@ class LinkScopeIT extends ApiTest {
     // With a key after the other customer's, a cursor holds that customer.
     append("zulu", "1");
     move(append(OTHER, "2"), "acme");
-    eventually(
-        "the period is closed",
-        () -> api.call("POST", view + "/periods/2020-01/statements", null).status(),
-        status -> status == 200 || status == 201);
+    eventually("the view is filled", () -> api.get(view + "/periods").is(200));
+    // A node that has never had a peer waits for the members in its configuration.
+    api.call("PUT", "/peers/n9", null).is(200);
+    api.call("DELETE", "/peers/n9", null).is(200);
+    api.call("POST", view + "/periods/2020-01/statements?force=true", null).is(201);
     move(billed, OTHER);
     append("zulu", "1");
     send("PUT", view + "?from=2020-02", definition.formatted(id, "'where':{'/k':['acme','@']},"))
         .is(200);
     eventually("the view is filled", () -> api.get(view + "/periods").is(200));
+    send("PUT", view + "/thresholds/" + OTHER, "{'value':'n','at':'1000000','key':'@'}").is(201);
+    send("PUT", view + "/thresholds/all", "{'value':'n','at':'2000000'}").is(201);
     link =
         "Bearer "
             + send(
@@ -158,7 +165,8 @@ class LinkScopeIT extends ApiTest {
 
   @AfterEach
   void deleteTheView() {
-    api.call("DELETE", view, null);
+    List.of("/thresholds/" + OTHER, "/thresholds/all", "")
+        .forEach(part -> api.call("DELETE", view + part, null));
   }
 
   @Test

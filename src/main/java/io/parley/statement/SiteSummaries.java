@@ -1,9 +1,7 @@
-package io.parley.node.statement;
+package io.parley.statement;
 
 import io.parley.concurrent.LruMap;
 import io.parley.replica.internal.StatementStreams;
-import io.parley.statement.Statement;
-import io.parley.statement.Summary;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.query.Slice;
 import java.util.Collections;
@@ -16,7 +14,7 @@ import java.util.function.Supplier;
  * Remembers what some sites have of a statement, because it takes all its lines to find out.
  * Thread-safe.
  */
-final class SiteSummaries {
+public final class SiteSummaries {
   private static final int CAPACITY = 8192;
 
   private record Name(Summary.Place statement, Slice slice, int erasures) {}
@@ -25,7 +23,7 @@ final class SiteSummaries {
       Collections.synchronizedMap(new LruMap<>(CAPACITY));
 
   /** It computes the summary again after each removal that may have taken a line. */
-  Optional<Summary> get(
+  public Optional<Summary> get(
       Statement statement, Slice slice, RemovalSet removals, Supplier<Optional<Summary>> compute) {
     Summary.Place place = statement.summary().place();
     if (removals
