@@ -3,6 +3,7 @@ package io.parley.access;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,22 @@ public record Rights(
     return !(readsEverything() && appendStreams.contains(ANY) && writeNames.contains(""));
   }
 
+  /** Whether each pattern and prefix of the other rights lies within one of these. */
+  public boolean covers(Rights other) {
+    return !isRestricted()
+        || (coversAll(readStreams, other.readStreams)
+            && coversAll(appendStreams, other.appendStreams)
+            && other.readNames.stream().allMatch(this::mayReadName)
+            && other.writeNames.stream().allMatch(this::mayWriteName));
+  }
+
+  private static boolean coversAll(List<StreamPattern> wide, List<StreamPattern> narrow) {
+    return wide.equals(narrow)
+        || narrow.stream()
+            .allMatch(
+                one -> wide.stream().anyMatch(any -> Patterns.covers(any.text(), one.text())));
+  }
+
   public boolean readsEverything() {
     return readsAllStreams() && readNames.contains("");
   }
@@ -105,8 +122,8 @@ public record Rights(
     require(matches(readStreams, stream), "stream", stream, "readStreams");
     if (!mayReadStream(stream)) {
       throw new ForbiddenException(
-          "stream: got \"%s\", whose statements need the right to read all streams of their view"
-              .formatted(stream));
+          "stream: got \"%s\", whose %s need the right to read all streams of their view"
+              .formatted(stream, StatementStreams.contentOf(stream)));
     }
   }
 
@@ -119,8 +136,11 @@ public record Rights(
   public static void requireUnreserved(String stream) {
     if (StatementStreams.includes(stream)) {
       throw new ForbiddenException(
-          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for statements"
-              .formatted(stream, StatementStreams.PREFIX));
+          "stream: got \"%s\", want one that does not begin with \"%s\", which is reserved for %s"
+              .formatted(
+                  stream,
+                  stream.substring(0, stream.indexOf('.') + 1),
+                  StatementStreams.contentOf(stream)));
     }
   }
 
@@ -160,7 +180,7 @@ public record Rights(
   }
 
   /** Refuses to restrict an administrator, who could create an unrestricted user. */
-  Rights checkedFor(Set<Role> roles) {
+  public Rights checkedFor(Set<Role> roles) {
     if (isRestricted() && roles.contains(Role.ADMIN)) {
       throw new InvalidInputException(
           "rights: %s cannot be restricted, want another role or no rights (null in JSON)"

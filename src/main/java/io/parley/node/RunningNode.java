@@ -28,12 +28,15 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.sink.RestoreWatch;
 import io.parley.node.sink.SinkTask;
 import io.parley.node.sink.Sinks;
 import io.parley.node.statement.StatementTask;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.ThresholdTask;
+import io.parley.node.threshold.Thresholds;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
@@ -68,6 +71,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -86,6 +90,7 @@ final class RunningNode implements AutoCloseable {
   final LogReader logReader;
   final NamedCellReader cellReader;
   final Metrics metrics;
+  final Optional<SignOn> signOn;
   final HazelcastTransport transport;
   final Writer writer;
   final ReplicationWaits replication;
@@ -96,6 +101,7 @@ final class RunningNode implements AutoCloseable {
   final NodeCheckpoints checkpoints;
   final PartitionStates partitionStates;
   final Access access;
+  final TokenTask tokens;
   final AuditTrail audit;
   private final CommitObserver commits;
   final Housekeeping housekeeping;
@@ -113,6 +119,7 @@ final class RunningNode implements AutoCloseable {
   final ViewTask viewTask;
   final Statements statements;
   final StatementTask statementTask;
+  final ThresholdTask thresholds;
   final SinkTask sinks;
   final RestoreWatch restores;
   final TransferTask links;
@@ -160,6 +167,7 @@ final class RunningNode implements AutoCloseable {
     this.logReader = new LogReader(store);
 
     this.metrics = new Metrics();
+    this.signOn = SignOn.of(settings, executor.getThreadFactory(), metrics.registry());
     this.commits = new CommitObserver(this, clusterUsers, executor);
 
     SecureRandom entropy = new SecureRandom();
@@ -261,6 +269,7 @@ final class RunningNode implements AutoCloseable {
             data.wholeLog(),
             store.segments(),
             new Rewrites(store.reads()));
+    this.tokens = new TokenTask(this, core.keys, clusterUsers, executor);
     this.viewTask = new ViewTask(views, executor);
     this.statements =
         new Statements(
@@ -268,6 +277,11 @@ final class RunningNode implements AutoCloseable {
                 views, writer, store, data.wholeLog(), tiles, core.minNodes(), clock::time));
     cleaning.holdFor(statements);
     this.statementTask = new StatementTask(statements, executor);
+    this.thresholds =
+        new ThresholdTask(
+            new Thresholds.Parts(
+                views, statements, writer, store, data.log(), data.wholeLog(), clock::time),
+            executor);
     this.sinks =
         new SinkTask(
             settings,
@@ -315,7 +329,9 @@ final class RunningNode implements AutoCloseable {
                 store,
                 data.wholeLog(),
                 views::hasApplied,
-                data.retention()::eraseLateCopies,
+                (one, stable) ->
+                    data.retention().eraseLateCopies(one, stable)
+                        && thresholds.thresholds().erase(one, stable),
                 checkpoints.storage(),
                 database.wipe(),
                 new StoredMarks(store.reads(), database.notes()),

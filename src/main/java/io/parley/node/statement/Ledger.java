@@ -12,6 +12,7 @@ import io.parley.statement.Account;
 import io.parley.statement.Chain;
 import io.parley.statement.History;
 import io.parley.statement.RowsChangedException;
+import io.parley.statement.SiteSummaries;
 import io.parley.statement.Statement;
 import io.parley.statement.Unbilled;
 import io.parley.view.ClosedBounds;
@@ -88,6 +89,7 @@ final class Ledger {
 
   final View view;
   final Views views;
+  final SiteSummaries siteSummaries = new SiteSummaries();
   private final StatementReader reader;
   private final Supplier<SiteReports> sites;
   private final Reconciler reconciler;
