@@ -27,19 +27,19 @@ const passwordField = label =>
 const passwordBadge = ({needsPassword}) =>
   needsPassword && [' ', badge('warning', 'Needs a password', 'An import brings no passwords. Set one, or connect a node that has it.')];
 
-/** @param {string[]} granted */
-const roleFields = granted =>
+/** @type {(granted: string[], offered?: (role: string) => boolean) => HTMLElement} */
+export const roleFields = (granted, offered = () => true) =>
   el(
     'fieldset',
     {},
     el('legend', {}, 'Roles'),
-    Object.entries(ROLES).map(([role, allows]) =>
+    Object.entries(ROLES).filter(([role]) => offered(role)).map(([role, allows]) =>
       el('label', {}, el('input', {type: 'checkbox', name: 'roles', value: role, checked: granted.includes(role)}), role, el('small', {}, allows)),
     ),
   );
 
 /** @param {FormData} form */
-function rolesOf(form) {
+export function rolesOf(form) {
   if (!form.has('roles')) {
     throw new Error('Select at least one role.');
   }
@@ -98,7 +98,7 @@ export function users(view, accounts, change) {
 
   /** @param {Account} account */
   function remove({name, scope}) {
-    const content = el('p', {}, `${name} will lose access to ${scope === 'cluster' ? 'all nodes' : view.user.node}, and open streams will end.`);
+    const content = el('p', {}, `${name} will lose access to ${scope === 'cluster' ? 'all nodes' : view.user.node}, and their tokens, links and open streams will end.`);
     view.dialog({title: 'Delete user', verb: 'Delete', danger: true, content}, async () => {
       await change(() => send('DELETE', path('users', name)));
       return `Deleted user ${name}.`;

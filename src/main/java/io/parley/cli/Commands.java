@@ -14,6 +14,7 @@ import io.parley.cli.register.RegistersCommand;
 import io.parley.cli.sink.SinksCommand;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.site.SitesCommand;
+import io.parley.cli.token.TokensCommand;
 import io.parley.cli.transfer.ExportCommand;
 import io.parley.cli.transfer.ImportCommand;
 import io.parley.cli.view.CloseCommand;
@@ -58,6 +59,7 @@ final class Commands {
           BackupCommand.class,
           DrainCommand.class,
           UsersCommand.class,
+          TokensCommand.class,
           PolicyCommand.class,
           ReceiptCommand.class,
           VerifyCommand.class,

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 /** Routes and query parameters that older nodes do not have. */
 enum Feature {
   VIEWS("has no views; upgrade it to a release of protocol 16 or newer"),
+  TOKENS("issues no tokens or links; upgrade it"),
   CLOUD_EVENTS("takes no CloudEvents; upgrade it"),
   CORRECTIONS("has no corrections; upgrade it");
 

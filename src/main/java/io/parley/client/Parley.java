@@ -82,6 +82,28 @@ public final class Parley implements AutoCloseable {
     return new View(nodes, name);
   }
 
+  /**
+   * Revokes a link or an API token, and all that it has issued. It is safe to repeat.
+   *
+   * @param id as in {@link CustomerLink#id}
+   * @throws RefusedException unless the caller has issued it, or is an administrator
+   */
+  public void revokeToken(String id) {
+    Outcome.of(revokeTokenAsync(id));
+  }
+
+  /** As {@link #revokeToken}, without waiting. */
+  public CompletableFuture<Void> revokeTokenAsync(String id) {
+    // It is neither sent nor quoted, because it may be the secret.
+    if (!id.matches("[a-z0-9]+")) {
+      throw new IllegalArgumentException("id: want a token's id, and not the token or its URL");
+    }
+    return Feature.TOKENS
+        .explained(nodes.call(MemberCalls.request("DELETE", "tokens/" + id, "")))
+        .thenApply(Calls::json)
+        .thenAccept(body -> {});
+  }
+
   /** All views, ordered by name. */
   public List<ViewStatus> listViews() {
     return Outcome.of(listViewsAsync());

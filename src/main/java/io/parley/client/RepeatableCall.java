@@ -83,6 +83,18 @@ final class RepeatableCall {
     return new RepeatableCall(nodes, Feature.VIEWS, false, VIEW_WAIT, sender).start();
   }
 
+  /** Issues a link at a node that has the application's views. A repeat stores nothing more. */
+  static CompletableFuture<JsonObject> issueLink(Nodes nodes, SingleCall.Request request) {
+    return new RepeatableCall(
+            nodes,
+            Feature.TOKENS,
+            false,
+            Duration.ZERO,
+            (lane, time) -> nodes.calls().read(lane.node(), request, time))
+        .start()
+        .thenApply(Calls::object);
+  }
+
   /** Closes a period at a node that has the application's entries. A repeat bills none twice. */
   static CompletableFuture<JsonObject> closePeriod(Nodes nodes, SingleCall.Request request) {
     return new RepeatableCall(

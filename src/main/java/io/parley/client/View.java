@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -181,6 +182,32 @@ public final class View extends ViewQuery {
 
   private String pathOf(String period) {
     return path + "/periods/" + Arguments.period(period);
+  }
+
+  /**
+   * Issues a link to one customer's totals, entries and statements in this view. It is not stored,
+   * so an application can issue one for each visit.
+   *
+   * @param lifetime from a second to 90 days
+   * @throws RefusedException if the caller can read no such view
+   */
+  public CustomerLink linkForKey(String key, Duration lifetime) {
+    return Outcome.of(linkForKeyAsync(key, lifetime));
+  }
+
+  /** As {@link #linkForKey}, without waiting. */
+  public CompletableFuture<CustomerLink> linkForKeyAsync(String key, Duration lifetime) {
+    return CustomerLink.issue(nodes, name, "keys", Objects.requireNonNull(key, "key"), lifetime);
+  }
+
+  /** As {@link #linkForKey}, for the entries that one site has sent. */
+  public CustomerLink linkForSite(String site, Duration lifetime) {
+    return Outcome.of(linkForSiteAsync(site, lifetime));
+  }
+
+  /** As {@link #linkForSite}, without waiting. */
+  public CompletableFuture<CustomerLink> linkForSiteAsync(String site, Duration lifetime) {
+    return CustomerLink.issue(nodes, name, "sites", Arguments.name("site", site), lifetime);
   }
 
   /**

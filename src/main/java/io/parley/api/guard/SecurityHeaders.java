@@ -15,7 +15,10 @@ final class SecurityHeaders {
    * @param embedders the origins that may frame the customer's page
    */
   static void set(
-      HttpServletResponse response, HttpServletRequest request, List<String> playground, List<String> embedders) {
+      HttpServletResponse response,
+      HttpServletRequest request,
+      List<String> playground,
+      List<String> embedders) {
     boolean page = PageFiles.isOne(request);
     // A stored payload may be HTML. It must not run scripts, load anything or be framed.
     response.setHeader(

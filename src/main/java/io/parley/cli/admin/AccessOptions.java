@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** A user's roles and rights. */
-final class AccessOptions {
+/** The roles and rights of a user or token. */
+public final class AccessOptions {
   static final String ROLE_PREFIX = "parley-";
 
   @Option(
@@ -22,32 +22,32 @@ final class AccessOptions {
       names = "--read-streams",
       split = ",",
       paramLabel = "PATTERN",
-      description = "Streams that the user may read; '**' is all.")
+      description = "Streams that the caller may read; '**' is all.")
   List<String> readStreams = new ArrayList<>();
 
   @Option(
       names = "--append-streams",
       split = ",",
       paramLabel = "PATTERN",
-      description = "Streams that the user may append to.")
+      description = "Streams that the caller may append to.")
   List<String> appendStreams = new ArrayList<>();
 
   @Option(
       names = "--read-names",
       split = ",",
       paramLabel = "PREFIX",
-      description = "Counters, maxima and registers that the user may read; '*' is all.")
+      description = "Counters, maxima and registers that the caller may read; '*' is all.")
   List<String> readNames = new ArrayList<>();
 
   @Option(
       names = "--write-names",
       split = ",",
       paramLabel = "PREFIX",
-      description = "Those that the user may write.")
+      description = "Those that the caller may write.")
   List<String> writeNames = new ArrayList<>();
 
   /** The fields of a user that the options name. */
-  Fields change() {
+  public Fields change() {
     Fields change =
         roles.isEmpty()
             ? Fields.of()

@@ -5,7 +5,6 @@ import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Prints all users. */
 abstract class UserList extends NodeCommand {
@@ -22,22 +21,9 @@ abstract class UserList extends NodeCommand {
       table.row(
           user.text("name") + (user.flag("needsPassword") ? " (no password)" : ""),
           user.text("scope"),
-          String.join(",", user.texts("roles")).replace(AccessOptions.ROLE_PREFIX, ""),
-          user.has("rights") ? rights(user.object("rights")) : "unrestricted");
+          AccessText.roles(user),
+          AccessText.rights(user));
     }
     return table;
-  }
-
-  private static String rights(Fields rights) {
-    return rights.json().keySet().stream()
-        .filter(list -> !rights.texts(list).isEmpty())
-        .map(
-            list ->
-                list
-                    + "="
-                    + rights.texts(list).stream()
-                        .map(item -> item.isEmpty() ? "*" : item)
-                        .collect(Collectors.joining(",")))
-        .collect(Collectors.joining(" "));
   }
 }

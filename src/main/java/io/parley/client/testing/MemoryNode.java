@@ -123,6 +123,10 @@ final class MemoryNode implements NodeStatus {
     return local;
   }
 
+  Writes writer() {
+    return writer;
+  }
+
   MemoryStore store() {
     return store;
   }

@@ -56,6 +56,8 @@ final class Routes {
     routes.put("PUT checkpoints/*/nodes/*", checkpoints::submit);
     routes.put("GET checkpoints/*/nodes/*/state", checkpoints::state);
     routes.put("POST groups/*/members/*/poll", PollRoutes::poll);
+    routes.put("POST tokens", TokenRoutes::issue);
+    routes.put("DELETE tokens/*", TokenRoutes::revoke);
     GroupRoutes.addTo(routes);
     ViewRoutes.addTo(routes);
     new StatementRoutes(statements, heads).addTo(routes);

@@ -1,6 +1,8 @@
 package io.parley.node.token;
 
 import io.parley.access.Users;
+import io.parley.replica.CellKinds;
+import io.parley.replica.NamedCell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +37,7 @@ final class Validity {
       Claims recorded = records.tokens().get(step.id());
       if (recorded != null) {
         widest = recorded;
-      } else if (step.id().kind().isRecorded() && isLost(step, now)) {
+      } else if (step.id().kind().isRecorded() && isLost(step, now) && !hasJustArrived(step)) {
         return "its record is missing at this node, for example after a restore";
       }
     }
@@ -51,6 +53,16 @@ final class Validity {
         || now.isAfter(step.issued().plus(UNLISTED))
         || parts.writer().state().origins().values().stream()
             .anyMatch(one -> one.origin().node().equals(step.node()) && one.timestamp() > written);
+  }
+
+  /** The node's state shows a commit a moment before the cached records do. */
+  private boolean hasJustArrived(Claims.Step step) {
+    var definitions = CellKinds.definitions();
+    return parts
+        .cells()
+        .only(definitions.kind(), definitions.cellName(Records.TOKEN, step.id().text()))
+        .filter(NamedCell::live)
+        .isPresent();
   }
 
   /** Whether its user is gone or may do less. Only its own node can tell that of a node's user. */

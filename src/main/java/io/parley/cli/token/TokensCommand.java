@@ -1,0 +1,128 @@
+package io.parley.cli.token;
+
+import io.parley.cli.admin.AccessOptions;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** API tokens and customers' links. */
+@Command(
+    name = "tokens",
+    description = "Lists, issues and revokes API tokens and customers' links.",
+    subcommands = {
+      TokensCommand.ListAll.class,
+      TokensCommand.Create.class,
+      TokensCommand.Link.class,
+      TokensCommand.Revoke.class
+    })
+public final class TokensCommand extends TokenList {
+  @Command(name = "list", description = "Lists API tokens (the default).")
+  static final class ListAll extends TokenList {}
+
+  @Command(
+      name = "create",
+      description = {
+        "Issues an API token, and prints it once.",
+        "It has your rights unless you name some. An omitted list then allows nothing.%n"
+      })
+  static final class Create extends IssueCommand {
+    @Parameters(paramLabel = "NAME", description = "What the token is for, such as gateway.")
+    String name = "";
+
+    @Mixin AccessOptions access = new AccessOptions();
+
+    @Option(
+        names = "--expires-in",
+        paramLabel = "DURATION",
+        description = "Its lifetime (default: 90d).")
+    String expiresIn = "90d";
+
+    @Override
+    protected Exit run() {
+      Fields body = access.change();
+      if (!body.has("roles")) {
+        throw CommandException.usage(
+            "give --role: monitor, auditor, reader, writer, corrector or admin");
+      }
+      body.json().addProperty("name", name);
+      body.json().addProperty("expiresIn", expiresIn);
+      // A retry could leave a second token.
+      return issue(
+          () ->
+              api()
+                  .send(api().request("POST", "/tokens", "application/json", body.toString()))
+                  .body(),
+          "token");
+    }
+  }
+
+  @Command(
+      name = "link",
+      description = "Prints a link that opens the figures of one customer or site.")
+  static final class Link extends IssueCommand {
+    @Option(
+        names = "--view",
+        required = true,
+        split = ",",
+        paramLabel = "VIEW",
+        description = "A view that it opens.")
+    List<String> views = new ArrayList<>();
+
+    @Option(
+        names = "--key",
+        paramLabel = "KEY",
+        description = "The customer's key. Repeat it for several.")
+    List<String> keys = new ArrayList<>();
+
+    @Option(
+        names = "--site",
+        paramLabel = "SITE",
+        description = "A site. With --key, an entry must match both.")
+    List<String> sites = new ArrayList<>();
+
+    @Option(
+        names = "--expires-in",
+        paramLabel = "DURATION",
+        description = "Its lifetime, up to 90d (default: 1h).")
+    String expiresIn = "1h";
+
+    @Override
+    protected Exit run() {
+      if (keys.isEmpty() && sites.isEmpty()) {
+        throw CommandException.usage("give --key or --site");
+      }
+      Fields body = Fields.of("views", views, "keys", keys, "sites", sites, "expiresIn", expiresIn);
+      Stream.of("keys", "sites")
+          .filter(list -> body.texts(list).isEmpty())
+          .forEach(body.json()::remove);
+      return issue(() -> api().change("POST", "/tokens", body), "url");
+    }
+  }
+
+  @Command(name = "revoke", description = "Revokes a token or link, and all that it has issued.")
+  static final class Revoke extends NodeCommand {
+    @Parameters(
+        paramLabel = "ID",
+        description = "Its id, from the list or from when it was issued.")
+    String id = "";
+
+    @Override
+    protected Exit run() {
+      // The audit log has the path, so no secret may get into it.
+      if (!id.matches("[a-z0-9]+")) {
+        throw CommandException.usage("give the id, and not the token, link or name");
+      }
+      api().delete("/tokens/" + id);
+      print(Fields.of("id", id), "Revoked " + id);
+      return Exit.OK;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.parley.client;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** Opens the figures of one customer or site to whoever has it. See {@link View#linkForKey}. */
+public final class CustomerLink {
+  private final JsonObject json;
+
+  private CustomerLink(JsonObject json) {
+    this.json = json;
+  }
+
+  static CompletableFuture<CustomerLink> issue(
+      Nodes nodes, String view, String list, String item, Duration lifetime) {
+    String body =
+        "{\"views\":[%s],\"%s\":[%s],\"expiresIn\":\"%s\"}"
+            .formatted(
+                Json.quoted(view),
+                list,
+                Json.quoted(item),
+                Objects.requireNonNull(lifetime, "lifetime"));
+    return RepeatableCall.issueLink(nodes, MemberCalls.request("POST", "tokens", body))
+        .thenApply(CustomerLink::new);
+  }
+
+  /** For {@link Parley#revokeToken}. It is no secret. */
+  public String id() {
+    return json.text("id");
+  }
+
+  /** The customer's page, at the address under which this client has reached the node. */
+  public URI url() {
+    return URI.create(json.text("url"));
+  }
+
+  /** The bearer token in the URL, for {@link Connection#token} or for another address. */
+  public String token() {
+    return json.text("token");
+  }
+
+  /** Earlier than was asked for if this client's own token expires before that. */
+  public Instant expires() {
+    return Instant.parse(json.text("expires"));
+  }
+
+  /** Leaves out the secret. */
+  @Override
+  public String toString() {
+    return "link " + id() + " until " + expires();
+  }
+}
