@@ -16,6 +16,7 @@ import {split} from './views/split.js';
 import {storage} from './views/storage.js';
 import {streams} from './views/streams.js';
 import {signedLogs} from './views/tlog.js';
+import {tokens} from './views/tokens.js';
 import {views} from './views/views/list.js';
 import {addressOf} from './views/views/query.js';
 
@@ -70,6 +71,7 @@ const TABS = {
     {id: 'tlog', title: 'Signed logs', open: signedLogs, listed: readsAllStreams, outline: 'M3 17h14M4 14l1-4 7-7 3 3-7 7z', allowed: user => user.may('parley-auditor')},
     {id: 'events', title: 'Events', open: events, listed: readsAll, outline: 'M2 10h4l2-6 4 12 2-6h4'},
   ],
+  Access: [{id: 'tokens', title: 'Tokens', open: tokens, outline: 'M9 10a3.5 3.5 0 1 0-7 0 3.5 3.5 0 0 0 7 0h9v3M14.5 10v2.5'}],
   Administration: [
     {id: 'administration', title: 'Settings', open: administration, outline: 'M3 6h14M3 14h14M7 3v6M13 11v6', allowed: isAdmin},
     {id: 'audit', title: 'Admin actions', open: adminActions, outline: 'M10 2l7 3c0 7-2 10-7 13-5-3-7-6-7-13zM7 10l2 2 4-4', allowed: isAdmin},

@@ -3,6 +3,7 @@ import {createLinkButton} from '../../customer/create-link.js';
 import {el} from '../../dom.js';
 import {count, number} from '../../text.js';
 import {button, heading, keyed, loading, notice} from '../../ui.js';
+import {thresholds} from '../thresholds.js';
 import {periods, unbilled} from './periods.js';
 import {addressOf, changed, isBilling, resolved, sectionOf} from './query.js';
 import {questionLine} from './question/line.js';
@@ -33,7 +34,7 @@ import {earlierNote} from './versions.js';
 const POLL_MILLIS = 2000;
 
 /** @type {Record<string, (context: Context) => Section>} */
-const SECTIONS = {totals, entries: rows, rejected: rows, periods, unbilled};
+const SECTIONS = {totals, entries: rows, rejected: rows, periods, unbilled, thresholds};
 
 /**
  * One view, with its totals, its entries, its periods or the entries that it leaves out.
@@ -139,8 +140,8 @@ function summary({definition, entries, duplicates, voided = 0}, node) {
 
 /** @type {(query: URLSearchParams, status: Status) => HTMLElement} */
 function sectionLinks(query, {definition, rejected, conflicts}) {
-  const titles = {totals: 'Totals', entries: 'Entries', rejected: `Rejected (${number(rejected + conflicts)})`, ...(definition.period && {periods: 'Periods'})};
-  const current = isBilling(query) ? 'periods' : sectionOf(query);
+  const titles = {totals: 'Totals', entries: 'Entries', rejected: `Rejected (${number(rejected + conflicts)})`, ...(definition.period && {periods: 'Periods', thresholds: 'Thresholds'})};
+  const current = sectionOf(query) in titles ? sectionOf(query) : 'periods';
   return el(
     'div',
     {class: 'sections', role: 'navigation', 'aria-label': 'Parts of the view', 'data-key': '/sections'},

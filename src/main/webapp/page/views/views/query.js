@@ -22,13 +22,13 @@ export function changed(query, changes) {
   return copy;
 }
 
-const BILLING = ['periods', 'unbilled', 'statement'];
+const BILLING = ['periods', 'unbilled', 'statement', 'thresholds'];
 
 /** @param {URLSearchParams} query */
 export const sectionOf = query => ['entries', 'rejected', ...BILLING].find(one => one === query.get('show')) ?? 'totals';
 
 /**
- * Whether the section is about periods and statements, to which no search applies.
+ * Whether the section is about periods, statements or thresholds, to which no search applies.
  * @param {URLSearchParams} query
  */
 export const isBilling = query => BILLING.includes(sectionOf(query));
