@@ -1127,6 +1127,7 @@ paths:
       description: Lists the nodes' keys, the keys of logs that those do not cover, and all witnesses. A node's key, such as `parley/n1+…`, stands for all logs of that node.
       parameters:
       - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
+      - {name: sites, in: query, description: Adds a line `site NAME KEY` for each key of a site. Needs the right to read all streams and names, schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -5677,6 +5678,71 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on:
+    get:
+      operationId: signOnStatus
+      tags: [operations]
+      summary: Whether this node offers single sign-on
+      security: []
+      responses:
+        '200':
+          description: Whether a provider is configured
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignOnStatus'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on/start:
+    post:
+      operationId: startSignOn
+      tags: [operations]
+      summary: Start a sign-on with OpenID Connect
+      description: The node keeps nothing, so any node can finish it. 503 means that the provider is down or misconfigured.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignOnStart'}}}
+      responses:
+        '200':
+          description: Where to send the browser, and what it must keep
+          content: {application/json: {schema: {$ref: '#/components/schemas/StartedSignOn'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on/finish:
+    post:
+      operationId: finishSignOn
+      tags: [operations]
+      summary: Exchange the provider's code for a token
+      description: 403 means that the code or the ID token is invalid, or that the user is in no mapped group.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignOnFinish'}}}
+      responses:
+        '200':
+          description: A bearer token with the roles and rights of the user's groups
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignOnSession'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/drain:
     get:
       operationId: drainProgress
@@ -6126,6 +6192,150 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/ViewEntryPage'}}
             text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/thresholds:
+    get:
+      operationId: listThresholds
+      tags: [views]
+      summary: A view's thresholds, by name
+      description: Needs the right to read every stream that the view can match.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: key, in: query, description: Only those that apply to this key, schema: {type: string}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ThresholdPage'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/thresholds/{threshold}:
+    put:
+      operationId: putThreshold
+      tags: [views]
+      summary: Set a threshold
+      description: Needs `parley-admin`, and is audited. When a key's total for a period reaches it, the stream `_thresholds.VIEW` gets one notice. No append is refused. While a registered peer is too old, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ThresholdDefinition'}}}
+      responses:
+        '200':
+          description: Replaced or unchanged
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Threshold'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Threshold'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Threshold'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteThreshold
+      tags: [views]
+      summary: Delete a threshold
+      description: Needs `parley-admin`, and is audited. Its notices stay.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/usage:
+    get:
+      operationId: getUsage
+      tags: [views]
+      summary: A key's totals beside its thresholds
+      description: Needs the right to read every stream that the view can match. A link with sites gets no items.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: key, in: query, description: 'Required, except with a link', schema: {type: string}}
+      - {name: period, in: query, description: The present one by default, schema: {type: string, example: 2027-04}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: By key, value and level
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ThresholdUsageList'}}
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
@@ -7195,6 +7405,34 @@ paths:
       responses:
         '200':
           description: A C2SP tlog-policy with all keys of the site and no witnesses
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/policy:
+    get:
+      operationId: getViewPolicy
+      tags: [views]
+      summary: A trust policy for a view's statements, with the keys of its sites
+      description: Needs the right to read every stream that the view can match. A link gets only the sites that it names, or else those in its keys' lines.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The cluster's policy, and a line `site NAME KEY` for each key of a site that sends to the view or has done so
           content: {text/plain: {schema: {type: string}}}
           headers:
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
@@ -9465,6 +9703,39 @@ components:
         keep: {type: integer, format: int32}
         overdue: {type: boolean, description: Whether two intervals have passed without a backup}
         items: {type: array, items: {$ref: '#/components/schemas/Backup'}, description: 'The running or failed attempt, then the files, newest first'}
+    SignOnStatus:
+      type: object
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+    SignOnStart:
+      type: object
+      required: [redirectUri]
+      properties:
+        redirectUri: {type: string, description: An address that is registered at the provider}
+        reauthenticate: {type: boolean, description: Whether the provider must ask for credentials despite a session}
+    StartedSignOn:
+      type: object
+      required: [url, state, verifier]
+      properties:
+        url: {type: string}
+        state: {type: string, description: Accept only a redirect that has this state}
+        verifier: {type: string, description: The secret that finishes the sign-on}
+    SignOnFinish:
+      type: object
+      required: [redirectUri, code, verifier]
+      properties:
+        redirectUri: {type: string, description: The same as at the start}
+        code: {type: string}
+        verifier: {type: string}
+    SignOnSession:
+      type: object
+      required: [id, name, token, expires]
+      properties:
+        id: {type: string}
+        name: {type: string, description: The caller's name}
+        token: {type: string}
+        expires: {type: string, format: date-time}
     Drain:
       type: object
       properties:
@@ -10005,6 +10276,47 @@ components:
         overdue: {type: boolean}
         missing: {type: array, items: {type: string}, description: 'The unreachable nodes that it waits for, and the sites, such as `site:berlin`'}
         statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+    ThresholdDefinition:
+      type: object
+      required: [value, at]
+      properties:
+        value: {type: string, description: 'The name of a count, sum, unique or max among the values of the view'}
+        at: {type: string, description: A decimal above 0, example: '1000'}
+        key: {type: string, description: 'Without it, the threshold applies to each key'}
+    Threshold:
+      type: object
+      required: [name, value, at, defined]
+      properties:
+        name: {type: string}
+        value: {type: string}
+        at: {type: string}
+        key: {type: string}
+        defined: {$ref: '#/components/schemas/Time'}
+        problem: {type: string, description: Why it does not fit the view any more}
+    ThresholdPage:
+      type: object
+      required: [items, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Threshold'}}
+        next: {$ref: '#/components/schemas/Next'}
+        more: {type: boolean}
+    ThresholdUsage:
+      type: object
+      required: [name, key, value, at, total, crossed]
+      properties:
+        name: {type: string}
+        key: {type: string}
+        value: {type: string}
+        at: {type: string}
+        total: {type: string}
+        crossed: {type: boolean, description: Whether the total is now at the threshold or above it}
+        partial: {type: boolean, description: Present if the total lacks expired entries}
+    ThresholdUsageList:
+      type: object
+      required: [items]
+      properties:
+        period: {type: string, description: Absent if the view has no period}
+        items: {type: array, items: {$ref: '#/components/schemas/ThresholdUsage'}}
     PeriodPage:
       type: object
       required: [items, more]

@@ -28,6 +28,8 @@ public final class DefinitionService {
       List.of(
           "view",
           "closing",
+          "threshold",
+          "notice-source",
           "sink",
           "sink-note",
           "token",
