@@ -140,13 +140,16 @@ public final class SampleStatements {
   }
 
   Entry append(String stream, String json, EntryAttributes attributes) {
+    return append(new NewEntry(stream, Records.MEDIA_TYPE, json.getBytes(UTF_8), attributes));
+  }
+
+  public Entry append(NewEntry next) {
     int sequence = entries.size();
     Entry entry =
-        new NewEntry(stream, Records.MEDIA_TYPE, json.getBytes(UTF_8), attributes)
-            .at(
-                new Stamp(log.origin, sequence + 1, 1_700_000_000_000_000L + sequence),
-                sequence,
-                new byte[Entry.SALT_BYTES]);
+        next.at(
+            new Stamp(log.origin, sequence + 1, 1_700_000_000_000_000L + sequence),
+            sequence,
+            new byte[Entry.SALT_BYTES]);
     entries.add(entry);
     log.add(entry.canonical());
     return entry;

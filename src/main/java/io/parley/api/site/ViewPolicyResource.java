@@ -7,6 +7,7 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.tlog.PolicyText;
 import io.parley.api.tlog.SignedLogs;
 import io.parley.api.view.ViewReads;
+import io.parley.api.view.ViewType;
 import io.parley.node.Service;
 import io.parley.node.head.HeadService;
 import io.parley.node.site.Sites;
@@ -41,11 +42,14 @@ public class ViewPolicyResource {
       @QueryParam("quorum") @Nullable String quorum,
       @Context HttpServletRequest request) {
     Caller caller = RequestContext.of(request).caller();
-    ViewSites senders = new ViewSites(views.get().get(view), statements.get(), sites.get());
-    String ofSites =
-        PolicyText.ofSites(
-            reads.limited(request, () -> senders.keys(caller.rights(), caller.scope())));
-    String policy = PolicyText.of(heads.get(), quorum) + ofSites;
+    ViewType type =
+        new ViewType(views.get(), statements.get(), ViewReads.rights(request))
+            .within(caller.scope());
+    ViewSites senders = new ViewSites(type.get(view), statements.get(), sites.get());
+    var keys =
+        reads.limited(
+            request, () -> type.caughtUp(() -> senders.keys(caller.rights(), caller.scope())));
+    String policy = PolicyText.of(heads.get(), quorum) + PolicyText.ofSites(keys);
     return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
   }
 }

@@ -1,13 +1,16 @@
 package io.parley.it.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.parley.cli.Run;
 import io.parley.it.Tier;
 import io.parley.it.support.Admin;
+import io.parley.it.support.Tokens;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +73,25 @@ class SiteCommandsIT extends ApiTest {
     }
     sites("show").expect(6, name);
     parley("sites", "templates", "show", name).expect(6, name);
+  }
+
+  @Test
+  void aPolicyWithSitesNeedsTheRightToTheirStreams() {
+    String view = "/views/" + name;
+    byte[] definition = "{\"streams\":[\"till.a\",\"till.b\"]}".getBytes(UTF_8);
+    api.call("PUT", view, definition, "Content-Type", "application/json").is(201);
+    try {
+      Map.of("till.*", 200, "till.a", 403, "", 404)
+          .forEach(
+              (streams, status) -> {
+                String caller = Tokens.restricted("readStreams=" + streams);
+                api.call("GET", view + "/policy", null, Admin.HEADER, caller).is(status);
+                api.call("GET", "/tlog/policy?sites=true", null, Admin.HEADER, caller).is(403);
+              });
+      parley("policy", "--sites", "--quorum", "none").expect(0, "quorum none");
+    } finally {
+      api.call("DELETE", view, null).is(204);
+    }
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.parley.it.Tier;
 import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
+import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.Relay;
 import io.parley.run.Secrets;
@@ -89,6 +90,7 @@ class SitesIT {
     eventually("only berlin is missing", this::missing, List.of("site:berlin")::equals);
     theRestoredShopIsResynced();
     theDayCloses();
+    theStatementVerifiesDownToTheShops();
     aReceiptVerifiesWithOnlyTheShopsKey();
     anErasureReachesAShopThatReturnsLater();
     aRevokedShopIsRefused();
@@ -246,6 +248,22 @@ class SitesIT {
       }
     }
     assertEquals(Map.of("berlin", berlin.till().sums(), "paris", paris.till().sums()), bySite);
+  }
+
+  private void theStatementVerifiesDownToTheShops() throws IOException {
+    Object[] login = {"--user", Admin.NAME, "--password-file", Admin.file()};
+    String keys = get(hq, "/views/sales/policy").body();
+    assertEquals(
+        keys, Run.of("policy", "--sites", "--url", headquarters.url(), login).expect(0).out());
+    assertFalse(get(hq, "/tlog/policy").body().contains("berlin"));
+    Object[] strictly = {"--policy", save(keys), "--require-sites"};
+    Path file = save(get(hq, statements + "/1/receipt?key=after-the-backup&entries=true").body());
+    Run.of("verify", file, strictly).expect(0, "5 entries signed by site berlin");
+    eventually(
+            "the whole statement is signed",
+            () -> Run.of("recompute", headquarters.url(), "sales", day, strictly, login),
+            run -> run.code() == 0)
+        .expect(0, "signed by site berlin", "signed by site paris");
   }
 
   private void aReceiptVerifiesWithOnlyTheShopsKey() throws IOException {

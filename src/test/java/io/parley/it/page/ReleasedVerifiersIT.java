@@ -70,6 +70,15 @@ class ReleasedVerifiersIT {
     }
   }
 
+  @Test
+  void theCommandRefusesAPolicyWithSites() throws IOException, InterruptedException {
+    Path policy =
+        Files.writeString(
+            folder.resolve("policy"), SampleLog.POLICY + "site berlin " + SampleLog.NODE_KEY);
+    parley("verify", fileOf(SampleClosing.NOTHING_NEW), "--policy", policy)
+        .expect(2, "keyword: got \"site\"");
+  }
+
   /** A replacement with its credit, and one that needs none, each with and without receipts. */
   private List<Path> correctedFiles() throws IOException {
     SampleCredit node = new SampleCredit(true);

@@ -65,6 +65,8 @@ class StatementFileTest {
   @AfterEach
   void stop() {
     node.close();
+    // The login form asks this, before any file is chosen.
+    node.requests.remove("GET /api/v1/sign-on");
     assertEquals(List.of(), node.requests);
   }
 

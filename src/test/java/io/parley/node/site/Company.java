@@ -95,8 +95,12 @@ final class Company {
 
   /** Closes a period of the view {@code v}, while the links go on. */
   Statements.Closed close(String period, boolean force) {
+    return close("v", period, force);
+  }
+
+  Statements.Closed close(String view, String period, boolean force) {
     CompletableFuture<Statements.Closed> result =
-        entrance.statements.close(entrance.node.views.get("v"), period, force, "ann");
+        entrance.statements.close(entrance.node.views.get(view), period, force, "ann");
     while (!result.isDone()) {
       run(1);
       do {

@@ -1,0 +1,141 @@
+package io.parley.cli.signer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.parley.cli.Run;
+import io.parley.cli.SampleLog;
+import io.parley.cli.SampleStatements;
+import io.parley.node.site.SampleShops;
+import io.parley.replica.Entry;
+import io.parley.replica.internal.IdWindow;
+import io.parley.view.Correction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The commands check the sites' signatures in the {@link SiteCases}. */
+@NullMarked
+class SiteSignaturesTest {
+  private static final String REQUIRE = "--require-sites";
+  private static List<SiteCase> cases = List.of();
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void writeTheCases(@TempDir Path shared) throws IOException {
+    cases = SiteCases.in(shared);
+  }
+
+  static List<SiteCase> cases() {
+    return cases;
+  }
+
+  private static SiteCase named(String name) {
+    return cases.stream().filter(one -> one.toString().equals(name)).findFirst().orElseThrow();
+  }
+
+  private static Run recompute(SiteCase one, Path policy, Object... more) {
+    return Run.of("recompute", one.archive(), one.view(), one.period(), "--policy", policy, more);
+  }
+
+  private static int code(SiteCase one, boolean required) {
+    return one.outcome().passes(required) ? 0 : 1;
+  }
+
+  private Path write(String text) throws IOException {
+    return Files.writeString(Files.createTempFile(folder, "", ""), text);
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void verifyJudgesTheFile(SiteCase one) {
+    Run.of("verify", one.file(), "--policy", one.policy())
+        .expect(code(one, false), one.texts().toArray(String[]::new));
+    Run.of("verify", one.file(), "--policy", one.policy(), REQUIRE).expect(code(one, true));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void recomputeJudgesTheArchive(SiteCase one) {
+    Run run =
+        recompute(one, one.policy())
+            .expect(code(one, false), one.recomputed().toArray(String[]::new));
+    assertEquals(
+        one.outcome() == SiteCase.Outcome.PARTLY_CHECKED,
+        run.out().contains("PARTLY CHECKED"),
+        run.out());
+    recompute(one, one.policy(), REQUIRE).expect(code(one, true));
+  }
+
+  @Test
+  void aPolicyWithoutSitesSaysWhatItCannotCheck() throws IOException {
+    SiteCase one = named("altered amount");
+    Path policy = write(SampleLog.POLICY);
+    String text = "1 entry not checked, because the policy has no key of site berlin";
+    Run.of("verify", one.file(), "--policy", policy).expect(0, text);
+    recompute(one, policy).expect(0, "ok statement", text);
+    Run.of("verify", one.file(), "--policy", policy, REQUIRE).expect(2, "policy --sites");
+    recompute(one, policy, REQUIRE).expect(2, "policy --sites");
+  }
+
+  @Test
+  void whatHasNoEntriesProvesNoSignature() throws IOException {
+    SiteCase one = named("a shop corrects");
+    JsonObject file = JsonParser.parseString(Files.readString(one.file())).getAsJsonObject();
+    file.remove("creditReceipts");
+    Run.of("verify", write(file.toString()), "--policy", one.policy(), REQUIRE)
+        .expect(1, "2 credits absent");
+    String receipt = file.remove("entryReceipts").getAsString();
+    Run.of("verify", write(file.toString()), "--policy", one.policy(), REQUIRE)
+        .expect(1, "1 entry absent");
+    Run.of("verify", write(receipt), "--policy", one.policy(), REQUIRE)
+        .expect(2, "needs a statement file");
+  }
+
+  @Test
+  void aKeyCountsOnlyInItsOwnRole() throws IOException {
+    SiteCase one = named("a shop corrects");
+    String swapped =
+        Files.readString(one.policy()).replace("log ", "site paris ").replace("site berlin", "log");
+    Run.of("verify", one.file(), "--policy", write(swapped))
+        .expect(1, "receipts.opening: unknown key");
+    Run.of("verify", one.file(), "--policy", write(swapped + "log " + SampleLog.NODE_KEY), REQUIRE)
+        .expect(1, "no key of site berlin");
+    Run.of("verify", one.file(), "--policy", write("site " + SampleLog.NODE_KEY))
+        .expect(2, "line 1", "site NAME KEY");
+  }
+
+  @Test
+  void recomputeChecksWhoHasVoidedASale() throws IOException {
+    SiteCase replaced = named("headquarters replaces a sale");
+    recompute(replaced, replaced.policy()).expect(0, "have voided or replaced 1 entry of sites");
+
+    SampleShops shops = new SampleShops("berlin");
+    Entry refund = shops.sell("berlin", SampleShops.entry("acme", "1", -5));
+    Entry ofOther =
+        shops.correctAtTheShop(shops.sell("berlin", SampleShops.entry("acme", "2", 5)), null);
+    shops.append(
+        CopyDraft.changed(
+            ofOther, it -> it.mediaType = Correction.of(refund, IdWindow.EMPTY).mediaType()));
+    shops.close(SampleShops.PERIOD);
+    Path archive = folder.resolve("archive");
+    new SampleStatements(archive, shops.log(), json -> json).publish();
+    Run.of(
+            "recompute",
+            archive,
+            "usage",
+            SampleShops.PERIOD,
+            "--policy",
+            write(SampleLog.POLICY + shops.keys()))
+        .expect(1, "another media type than site berlin has signed");
+  }
+}
