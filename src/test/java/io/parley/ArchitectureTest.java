@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.impact"),
+          List.of("node.impact", "node.threshold"),
           List.of(
               "node.admin",
               "node.export",
@@ -87,6 +87,7 @@ class ArchitectureTest {
               "node.fork",
               "node.group",
               "node.head",
+              "node.oidc",
               "node.retention",
               "node.view"),
           List.of("node.erasure"),
@@ -101,8 +102,8 @@ class ArchitectureTest {
       List.of(
           List.of("api.token"),
           List.of("api.admin", "api.export", "api.load"),
-          List.of("api.link", "api.sink", "api.site", "api.statement"),
-          List.of("api.group", "api.tlog"),
+          List.of("api.link", "api.sink", "api.site", "api.statement", "api.threshold"),
+          List.of("api.group", "api.oidc", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.csv", "api.data", "api.definition"),

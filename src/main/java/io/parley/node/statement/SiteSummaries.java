@@ -1,12 +1,14 @@
 package io.parley.node.statement;
 
+import io.parley.concurrent.LruMap;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.query.Slice;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,7 +21,8 @@ final class SiteSummaries {
 
   private record Name(Summary.Place statement, Slice slice, int erasures) {}
 
-  private final Map<Name, Optional<Summary>> known = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Name, Optional<Summary>> known =
+      Collections.synchronizedMap(new LruMap<>(CAPACITY));
 
   /** It computes the summary again after each removal that may have taken a line. */
   Optional<Summary> get(
@@ -31,18 +34,9 @@ final class SiteSummaries {
       return compute.get();
     }
     Name name = new Name(place, slice, removals.erasures().all().size());
-    synchronized (known) {
-      if (known.containsKey(name)) {
-        return known.get(name);
-      }
-    }
-    Optional<Summary> summary = compute.get();
-    synchronized (known) {
-      known.put(name, summary);
-      if (known.size() > CAPACITY) {
-        known.remove(known.keySet().iterator().next());
-      }
-    }
+    // computeIfAbsent would hold the lock while the lines are read.
+    Optional<Summary> summary = Objects.requireNonNullElseGet(known.get(name), compute);
+    known.put(name, summary);
     return summary;
   }
 }
