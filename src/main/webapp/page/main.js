@@ -51,8 +51,8 @@ async function start() {
     const hasReadLimits = caller.rights && !(caller.rights.readStreams.includes('**') && caller.rights.readNames.includes('*'));
     /** @type {string[]} */
     const patterns = caller.rights?.appendStreams ?? ['**'];
-    // Only the nodes write the streams of statements.
-    const mayAppend = (/** @type {string} */ stream) => !stream.startsWith('_statements.') && patterns.some(pattern => matches(pattern, stream));
+    // Only the nodes write the streams of statements and thresholds.
+    const mayAppend = (/** @type {string} */ stream) => !/^_(statements|thresholds)\./.test(stream) && patterns.some(pattern => matches(pattern, stream));
     const {name, roles, rights} = caller;
     user = {name, roles, rights, node, playground, hasReadLimits, mayAppend, may: role => ranked.slice(ranked.indexOf(role)).some(one => roles.includes(one))};
     document.title = `Parley · ${node}`;

@@ -21,6 +21,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
@@ -127,7 +128,7 @@ final class Provider {
   private JWKSet keys() throws IOException, ParseException {
     URI url = secure("jwks_uri", metadata.getJWKSetURI());
     try {
-      return JWKSet.parse(body(new HTTPRequest(HTTPRequest.Method.GET, url)));
+      return JWKSet.parse(JSONObjectUtils.parse(body(new HTTPRequest(HTTPRequest.Method.GET, url))));
     } catch (java.text.ParseException e) {
       throw new ParseException(url + " has no key set: " + e.getMessage(), e);
     }

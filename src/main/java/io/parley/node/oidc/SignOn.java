@@ -86,7 +86,7 @@ public final class SignOn {
             .get(CLIENT_SECRET_FILE)
             .map(path -> new PrivateFile(CLIENT_SECRET_FILE.name(), path, MAX_SECRET_BYTES));
     secretFile.ifPresent(SignOn::readSecret);
-    this.scope = Scope.parse("openid " + settings.get(SCOPES));
+    this.scope = Scope.parse("openid " + settings.get(SCOPES).replace(',', ' '));
     this.users = new UserClaims(settings);
     this.threads = threads;
     this.accepted = counter(metrics, "accepted");

@@ -7,6 +7,7 @@ import static io.parley.node.config.SignOnSettings.NAME_CLAIM;
 import io.parley.access.RolesClaim;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.config.Settings;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -62,7 +63,7 @@ final class UserClaims {
     String cause =
         groups.isEmpty()
             ? "The provider lists none in the claim \"%s\".".formatted(String.join(".", groupsPath))
-            : "%s has no rule for %s.".formatted(GROUPS.name(), groups);
+            : "%s has no rule for %s.".formatted(GROUPS.name(), Arrays.toString(groups.toArray()));
     return new SignOnRefusedException(
         name, "%s is in no group that may use Parley. %s".formatted(name, cause));
   }
