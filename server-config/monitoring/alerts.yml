@@ -222,6 +222,13 @@ groups:
         annotations:
           summary: "A statement is overdue at {{ $labels.instance }}. GET /status says which."
 
+      - alert: ParleyThresholdUnchecked
+        expr: parley_thresholds_unchecked > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A threshold is not checked at {{ $labels.instance }}. GET /status says why."
+
       - alert: ParleySinkFailing
         expr: parley_sinks_failing > 0
         for: 5m

@@ -235,6 +235,19 @@ tests:
             exp_annotations: {summary: "A statement is overdue at n1. GET /status says which."}
       - {eval_time: 21m, alertname: ParleyPeriodOverdue, exp_alerts: []}
 
+  - name: a threshold is not checked, for long or briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_thresholds_unchecked{instance="n1"}', values: 1x20 0}
+      - {series: 'parley_thresholds_unchecked{instance="n2"}', values: 0x9 1x10 0}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ParleyThresholdUnchecked
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "A threshold is not checked at n1. GET /status says why."}
+      - {eval_time: 21m, alertname: ParleyThresholdUnchecked, exp_alerts: []}
+
   - name: a sink fails, for long or briefly
     interval: 1m
     input_series:

@@ -8619,7 +8619,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string

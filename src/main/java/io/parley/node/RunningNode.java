@@ -323,9 +323,8 @@ final class RunningNode implements AutoCloseable {
                 store,
                 data.wholeLog(),
                 views::hasApplied,
-                (one, stable) ->
-                    data.retention().eraseLateCopies(one, stable)
-                        && thresholds.thresholds().erase(one, stable),
+                data.retention()::eraseLateCopies,
+                thresholds.thresholds()::erase,
                 checkpoints.storage(),
                 database.wipe(),
                 new StoredMarks(store.reads(), database.notes()),

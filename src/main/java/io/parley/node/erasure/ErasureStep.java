@@ -44,7 +44,17 @@ public abstract class ErasureStep {
 
   /** A step that waits until a condition holds for each erasure. */
   public static ErasureStep until(String kind, String detail, Predicate<ErasureCell> isDone) {
-    return new ErasureStep(kind, detail, false) {
+    return until(kind, detail, false, isDone);
+  }
+
+  /** As {@link #until}, for the erasures that the earlier steps are done with. */
+  static ErasureStep then(String kind, String detail, Predicate<ErasureCell> work) {
+    return until(kind, detail, true, work);
+  }
+
+  private static ErasureStep until(
+      String kind, String detail, boolean followsEarlierSteps, Predicate<ErasureCell> isDone) {
+    return new ErasureStep(kind, detail, followsEarlierSteps) {
       @Override
       int advance(ErasureLedger ledger, int done, int ready) {
         int next = done;

@@ -41,6 +41,7 @@ public final class NodeErasures {
    * @param views whether no view has a row that an erasure covers
    * @param repeats erases an entry's late copies and corrections, given the stable writes, and says
    *     whether it is done
+   * @param thresholds does the same for a key's thresholds and late notices
    * @param postgres whether the database's files need {@code wipe.sql}
    * @param minNodes the number of nodes to assume while no peer is known
    */
@@ -50,6 +51,7 @@ public final class NodeErasures {
       WholeLog log,
       Predicate<ErasureCell> views,
       BiPredicate<ErasureCell, VersionVector> repeats,
+      BiPredicate<ErasureCell, VersionVector> thresholds,
       StateStorage states,
       Wipe wipe,
       Marks marks,
@@ -110,6 +112,10 @@ public final class NodeErasures {
                 "repeats",
                 "The node waits for equal copies and corrections of an erased entry that other nodes may have.",
                 one -> parts.repeats().test(one, stable)),
+            ErasureStep.then(
+                "thresholds",
+                "The node is removing an erased key's thresholds and notices.",
+                one -> parts.thresholds().test(one, stable)),
             errors,
             ErasureStep.until("views", "The node is removing the rows of views.", parts.views()),
             ErasureStep.pass(

@@ -1,6 +1,5 @@
 package io.parley.node.threshold;
 
-import io.parley.archive.ArchiveException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ParleyException;
@@ -44,7 +43,7 @@ final class KeyRemoval {
         parts.commit(batch -> remove(batch, covered, late), 1);
       }
       return allArrived;
-    } catch (ParleyException | ArchiveException e) {
+    } catch (ParleyException e) {
       LOG.log(System.Logger.Level.DEBUG, "An erased key's notices will be checked again", e);
       return false;
     }

@@ -41,7 +41,7 @@ public final class Notifier {
   public Notifier(Thresholds thresholds) {
     this.thresholds = thresholds;
     this.parts = thresholds.parts;
-    this.gate = new PeerGate(parts.writer());
+    this.gate = new PeerGate(parts.writer()::state, parts.writer()::status);
     this.writer = new NoticeWriter(parts, gate);
   }
 

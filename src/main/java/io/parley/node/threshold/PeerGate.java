@@ -1,11 +1,13 @@
 package io.parley.node.threshold;
 
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Peer;
 import io.parley.node.writer.Reports;
-import io.parley.node.writer.Writes;
+import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +16,16 @@ import org.jspecify.annotations.Nullable;
  * old events before the marks of their notices. For one thread at a time.
  */
 final class PeerGate {
-  private final Writes writer;
+  private final Supplier<ReplicaState> state;
+  private final Supplier<GossipStatus> status;
   private Set<String> peers = Set.of();
 
   /** It stays until it is reached, because busy peers are always a little ahead. */
   private @Nullable VersionVector goal;
 
-  PeerGate(Writes writer) {
-    this.writer = writer;
+  PeerGate(Supplier<ReplicaState> state, Supplier<GossipStatus> status) {
+    this.state = state;
+    this.status = status;
   }
 
   boolean opens() {
@@ -31,10 +35,10 @@ final class PeerGate {
     // A peer that has lost its database no longer has all that it had reported.
     VersionVector wanted =
         goal != null && names(live).equals(peers) ? goal.minimum(reported) : reported;
-    boolean reached = writer.state().version().covers(wanted);
+    boolean reached = state.get().version().covers(wanted);
     peers = names(live);
     goal = reached ? null : wanted;
-    return reached && new Reports(writer.status(), () -> 1).isWritable();
+    return reached && new Reports(status.get(), () -> 1).isWritable();
   }
 
   /** Whether no peer has appeared since it opened. */
@@ -43,7 +47,7 @@ final class PeerGate {
   }
 
   private List<Peer> live() {
-    return writer.status().peers().stream()
+    return status.get().peers().stream()
         .filter(peer -> peer.state() == Peer.State.LIVE && peer.known().size() > 0)
         .toList();
   }

@@ -13,10 +13,12 @@ import io.parley.client.Appended;
 import io.parley.client.Codec;
 import io.parley.client.PeriodWaitingException;
 import io.parley.client.Receipt;
+import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.RetentionLimits;
 import io.parley.client.StatementLine;
 import io.parley.client.StreamRetention;
+import io.parley.client.Thresholds;
 import io.parley.client.TrustPolicy;
 import io.parley.client.View;
 import io.parley.client.ViewPeriod;
@@ -93,6 +95,29 @@ public interface StatementsContract extends ClientContract {
                     .map(ViewStatement::isFinal)
                     .toList()));
     return view(node).period(period).statements().get(0);
+  }
+
+  @Test
+  default void thresholdsAreSetAndComparedWithTotals() {
+    Thresholds thresholds = define(",'period':'month'").thresholds();
+    thresholds.set("plan", "cost", new BigDecimal("100.0"));
+    thresholds.setForKey("trial", "cost", BigDecimal.ONE, "a b");
+    client("n1").stream(name("usage.eu"))
+        .append(
+            "{\"at\":\"2200-01-05\",\"cost\":2.5}",
+            Codec.json(),
+            AppendOptions.DEFAULT.withKey("a b"));
+
+    assertEquals(
+        List.of("1 2.5 true", "100 2.5 false"),
+        thresholds.usage("a b", "2200-01").stream()
+            .map(one -> one.threshold().at() + " " + one.total() + " " + one.crossed())
+            .toList());
+    assertEquals(BigDecimal.ZERO, thresholds.usage("other").get(0).total());
+    thresholds.delete("plan");
+    assertEquals(List.of("a b"), thresholds.list().map(one -> one.key().orElseThrow()).toList());
+    assertThrows(RefusedException.class, () -> thresholds.set("x", "model", BigDecimal.ONE));
+    view("n1").delete();
   }
 
   @Test

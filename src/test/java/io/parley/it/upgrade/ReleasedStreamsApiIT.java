@@ -156,6 +156,10 @@ class ReleasedStreamsApiIT extends ApiTest {
       shapes.json("PUT", "/views/@.s", "{'streams':['@.s'],'time':'/at','period':'month'}");
       eventually("the view is filled", () -> shapes.peek(period).is(200));
       shapes.get(period + "/unbilled");
+      shapes.json("PUT", "/views/@.s/thresholds/t", "{'value':'count','at':'5'}").is(201);
+      shapes.get("/views/@.s/thresholds");
+      shapes.get("/views/@.s/usage?key=k");
+      shapes.call("DELETE", "/views/@.s/thresholds/t", null, null);
       shapes.call("POST", "/views/@.s/periods/2200-01/statements", null, null);
       shapes.call("POST", period + "/statements", null, null).is(201);
       shapes.call("POST", period + "/statements", null, null).is(200);

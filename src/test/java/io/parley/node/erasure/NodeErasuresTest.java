@@ -81,6 +81,7 @@ class NodeErasuresTest {
                   data.wholeLog(),
                   erasure -> true,
                   data.retention()::eraseLateCopies,
+                  (erasure, stable) -> true,
                   storage,
                   wipe,
                   new StoredMarks(store.reads(), transactions),

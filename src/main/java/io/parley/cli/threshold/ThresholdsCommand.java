@@ -1,7 +1,11 @@
-package io.parley.cli.view;
+package io.parley.cli.threshold;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.replica.internal.StatementStreams;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +24,28 @@ import picocli.CommandLine.Parameters;
       ThresholdsCommand.Usage.class
     })
 public final class ThresholdsCommand {
-  abstract static class OfView extends OneView {
+  abstract static class OfView extends NodeCommand {
+    @Parameters(index = "0", paramLabel = "VIEW", description = "The view's name.")
+    String name = "";
+
+    abstract void execute();
+
+    final String path() {
+      return "/views/" + Api.segment("VIEW", name);
+    }
+
     @Override
-    final String feature() {
-      return "thresholds";
+    protected final Exit run() {
+      try {
+        execute();
+        return Exit.OK;
+      } catch (ApiException e) {
+        if (e.is("no-such-path")) {
+          throw new CommandException(
+              Exit.REFUSED, "this node's release has no thresholds; upgrade it", e);
+        }
+        throw e;
+      }
     }
   }
 
@@ -118,9 +140,8 @@ public final class ThresholdsCommand {
 
     @Override
     void execute() {
-      Query query = new Query();
-      query.add("key", key);
-      query.add("period", period);
+      String query =
+          "key=" + Api.encode(key) + (period == null ? "" : "&period=" + Api.encode(period));
       Fields usage = api().retrying(() -> api().get(path() + "/usage?" + query));
       Table table = new Table("PERIOD", "NAME", "VALUE", ">TOTAL", ">AT", "CROSSED");
       for (Fields one : usage.objects("items")) {

@@ -1,0 +1,38 @@
+package io.parley.node.site;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.node.site.LinkedCluster.Member;
+import io.parley.node.threshold.ThresholdNode;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SiteNoticesTest {
+  @Test
+  void aSitesEventsCrossAThresholdAtHeadquartersAndNoNoticeCrossesTheLink() {
+    Company company = new Company(1);
+    Member hq = company.entrance;
+    Member shop =
+        company.open(
+            "berlin",
+            hq.define("berlin", "{'up':{'streams':'*.usage'},'down':{'streams':'**'}}"),
+            Duration.ZERO);
+    ThresholdNode thresholds = new ThresholdNode(hq.node, company.hq.network);
+    hq.node.define("usage", "{'streams':'*.usage','period':'month'}");
+    thresholds.put("plan", "{'value':'count','at':1}");
+    shop.node.append("sales.usage", "acme", null, "1");
+    shop.node.append("_thresholds.usage", "acme", null, "2");
+
+    company.run(10);
+    thresholds.advance();
+    hq.node.append("prices", null, null, "3");
+    company.run(30);
+
+    List<String> notices = hq.payloads("_thresholds.*");
+    assertEquals(1, notices.size());
+    assertTrue(notices.get(0).contains("plan"), notices.get(0));
+    assertEquals(List.of("1", "2", "3"), shop.payloads("**"));
+  }
+}
