@@ -1127,6 +1127,7 @@ paths:
       description: Lists the nodes' keys, the keys of logs that those do not cover, and all witnesses. A node's key, such as `parley/n1+…`, stands for all logs of that node.
       parameters:
       - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
+      - {name: sites, in: query, description: Adds a line `site NAME KEY` for each key of a site. Needs the right to read all streams and names, schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -4952,6 +4953,90 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/tokens:
+    get:
+      operationId: listTokens
+      tags: [users]
+      summary: The API tokens, by name
+      description: Administrators see all, and other callers their own. Revoked tokens are left out.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The tokens, without their secrets
+          content: {application/json: {schema: {$ref: '#/components/schemas/TokenList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: issueToken
+      tags: [users]
+      summary: Issue an API token, or a link for a customer
+      description: It allows no more than the caller may. Every request issues a new token, even with an idempotency key.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TokenRequest'}}}
+      responses:
+        '201':
+          description: The token, which is shown only once
+          content: {application/json: {schema: {$ref: '#/components/schemas/IssuedToken'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/tokens/{id}:
+    delete:
+      operationId: revokeToken
+      tags: [users]
+      summary: Revoke an API token, link or session, and all that it has issued
+      description: Its issuer, an administrator, and an API token or session itself may do so. It is audited.
+      parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Revoked, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/users:
     get:
       operationId: listUsers
@@ -5589,6 +5674,71 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on:
+    get:
+      operationId: signOnStatus
+      tags: [operations]
+      summary: Whether this node offers single sign-on
+      security: []
+      responses:
+        '200':
+          description: Whether a provider is configured
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignOnStatus'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on/start:
+    post:
+      operationId: startSignOn
+      tags: [operations]
+      summary: Start a sign-on with OpenID Connect
+      description: The node keeps nothing, so any node can finish it. 503 means that the provider is down or misconfigured.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignOnStart'}}}
+      responses:
+        '200':
+          description: Where to send the browser, and what it must keep
+          content: {application/json: {schema: {$ref: '#/components/schemas/StartedSignOn'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sign-on/finish:
+    post:
+      operationId: finishSignOn
+      tags: [operations]
+      summary: Exchange the provider's code for a token
+      description: 403 means that the code or the ID token is invalid, or that the user is in no mapped group.
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignOnFinish'}}}
+      responses:
+        '200':
+          description: A bearer token with the roles and rights of the user's groups
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignOnSession'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
@@ -7269,6 +7419,34 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/policy:
+    get:
+      operationId: getViewPolicy
+      tags: [views]
+      summary: A trust policy for a view's statements, with the keys of its sites
+      description: Needs the right to read every stream that the view can match. A link gets only the sites that it names, or else those in its keys' lines.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes. Outside witnesses count towards it', schema: {type: string}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The cluster's policy, and a line `site NAME KEY` for each key of a site that sends to the view or has done so
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/site-templates:
     get:
       operationId: listSiteTemplates
@@ -8006,6 +8184,46 @@ components:
       type: string
       description: Whether a user exists on one node or on all
       enum: [node, cluster]
+    TokenRequest:
+      type: object
+      description: An API token needs `name` and `roles`, and has the caller's rights by default. A link needs `views`, and `keys` or `sites`
+      additionalProperties: false
+      properties:
+        name: {$ref: '#/components/schemas/UserName'}
+        roles: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Role'}}
+        rights: {$ref: '#/components/schemas/Rights'}
+        views: {type: array, minItems: 1, items: {type: string}}
+        keys: {type: array, minItems: 1, items: {type: string}, description: The customers' keys in those views}
+        sites: {type: array, minItems: 1, items: {type: string}, description: 'With `keys`, an entry must match both'}
+        expiresIn: {type: string, example: 1h, description: 'By default 90d for an API token and 1h for a link, and at most 3650d and 90d'}
+    IssuedToken:
+      type: object
+      required: [id, token, expires]
+      properties:
+        id: {type: string, description: Names the token in a revocation. It is no secret}
+        token: {type: string, description: The bearer token}
+        url: {type: string, description: The customer's page. Only a link has it}
+        expires: {$ref: '#/components/schemas/Time'}
+    TokenList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [id, kind, roles, issuer, node, issued, expires]
+            properties:
+              id: {type: string}
+              kind: {type: string, enum: [api, links], description: '`links` stands for the links that a user has issued at one node, and has no name'}
+              name: {type: string}
+              roles: {type: array, items: {$ref: '#/components/schemas/Role'}}
+              rights: {$ref: '#/components/schemas/Rights'}
+              issuer: {type: string, description: The caller who asked for it}
+              node: {type: string, description: The node that issued it}
+              issued: {$ref: '#/components/schemas/Time'}
+              expires: {$ref: '#/components/schemas/Time'}
+              problem: {type: string, description: Why it does not work at this node}
     User:
       type: object
       required: [name, roles]
@@ -8283,6 +8501,18 @@ components:
                 $ref: '#/components/schemas/Role'
             rights:
               $ref: '#/components/schemas/Rights'
+            scope:
+              type: object
+              description: What the caller's link opens. An empty list of keys or sites stands for all
+              required: [views, keys, sites, expires]
+              properties:
+                views: {type: array, items: {type: string}}
+                keys: {type: array, items: {type: string}}
+                sites: {type: array, items: {type: string}}
+                expires: {type: string, format: date-time}
+        issuer:
+          type: string
+          description: The setting `parley.issuer-name`, if it is set
         playground:
           type: array
           description: All nodes of a cluster for learning, else none
@@ -9473,6 +9703,39 @@ components:
         keep: {type: integer, format: int32}
         overdue: {type: boolean, description: Whether two intervals have passed without a backup}
         items: {type: array, items: {$ref: '#/components/schemas/Backup'}, description: 'The running or failed attempt, then the files, newest first'}
+    SignOnStatus:
+      type: object
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+    SignOnStart:
+      type: object
+      required: [redirectUri]
+      properties:
+        redirectUri: {type: string, description: An address that is registered at the provider}
+        reauthenticate: {type: boolean, description: Whether the provider must ask for credentials despite a session}
+    StartedSignOn:
+      type: object
+      required: [url, state, verifier]
+      properties:
+        url: {type: string}
+        state: {type: string, description: Accept only a redirect that has this state}
+        verifier: {type: string, description: The secret that finishes the sign-on}
+    SignOnFinish:
+      type: object
+      required: [redirectUri, code, verifier]
+      properties:
+        redirectUri: {type: string, description: The same as at the start}
+        code: {type: string}
+        verifier: {type: string}
+    SignOnSession:
+      type: object
+      required: [id, name, token, expires]
+      properties:
+        id: {type: string}
+        name: {type: string, description: The caller's name}
+        token: {type: string}
+        expires: {type: string, format: date-time}
     Drain:
       type: object
       properties:
@@ -9869,7 +10132,7 @@ components:
         decimals: {type: integer, minimum: 0, maximum: 38, description: The decimal places to display. Responses stay exact}
     View:
       type: object
-      description: The counts cover only the streams that the caller may read
+      description: The counts cover only the streams that the caller may read. For a link they cover its keys and sites, `duplicates` is always 0, and the definition has no streams, paths, conditions or formulas
       required: [name, definition, defined, state, lag, progress, entries, duplicates, conflicts, rejected]
       properties:
         name: {type: string}
@@ -9996,6 +10259,7 @@ components:
           sites: {type: array, items: {$ref: '#/components/schemas/SiteAccount'}, description: Only where one period or one statement is fetched}
     Period:
       type: object
+      description: For a link, the counts and statements are those of its keys and sites. It gets no `account` or `due`, `missing` is empty, and `overdue` is false
       required: [period, start, end, state, billed, unbilled, rejected, overdue, missing, statements]
       properties:
         period: {type: string}
@@ -10062,6 +10326,7 @@ components:
         more: {type: boolean}
     Statement:
       type: object
+      description: For a link, the figures are those of its keys and sites. It gets no `account` or `by`, `missing` and `logs` are empty, and `rejected`, `repeats` and `erased` are always 0
       required: [view, period, number, status, id, start, end, closed, node, forced, missing, partial, entries, keys, rejected, repeats, values, origin, sequence]
       properties:
         view: {type: string}
@@ -10948,7 +11213,7 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
-      description: A token of the issuer that this node is configured to trust
+      description: A token from `POST /tokens`, or a JWT of the issuer that this node is configured to trust
     site:
       type: apiKey
       in: header

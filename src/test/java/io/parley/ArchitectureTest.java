@@ -80,13 +80,14 @@ class ArchitectureTest {
               "node.sink",
               "node.site",
               "node.statement"),
-          List.of("node.transfer"),
+          List.of("node.token", "node.transfer"),
           List.of("node.correction"),
           List.of(
               "node.archive",
               "node.fork",
               "node.group",
               "node.head",
+              "node.oidc",
               "node.retention",
               "node.view"),
           List.of("node.erasure"),
@@ -99,9 +100,10 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
+          List.of("api.token"),
           List.of("api.admin", "api.export", "api.load"),
           List.of("api.link", "api.sink", "api.site", "api.statement", "api.threshold"),
-          List.of("api.group", "api.tlog"),
+          List.of("api.group", "api.oidc", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.csv", "api.data", "api.definition"),

@@ -28,6 +28,7 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.sink.RestoreWatch;
 import io.parley.node.sink.SinkTask;
@@ -70,6 +71,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -88,6 +90,7 @@ final class RunningNode implements AutoCloseable {
   final LogReader logReader;
   final NamedCellReader cellReader;
   final Metrics metrics;
+  final Optional<SignOn> signOn;
   final HazelcastTransport transport;
   final Writer writer;
   final ReplicationWaits replication;
@@ -98,6 +101,7 @@ final class RunningNode implements AutoCloseable {
   final NodeCheckpoints checkpoints;
   final PartitionStates partitionStates;
   final Access access;
+  final TokenTask tokens;
   final AuditTrail audit;
   private final CommitObserver commits;
   final Housekeeping housekeeping;
@@ -163,6 +167,7 @@ final class RunningNode implements AutoCloseable {
     this.logReader = new LogReader(store);
 
     this.metrics = new Metrics();
+    this.signOn = SignOn.of(settings, executor.getThreadFactory(), metrics.registry());
     this.commits = new CommitObserver(this, clusterUsers, executor);
 
     SecureRandom entropy = new SecureRandom();
@@ -264,6 +269,7 @@ final class RunningNode implements AutoCloseable {
             data.wholeLog(),
             store.segments(),
             new Rewrites(store.reads()));
+    this.tokens = new TokenTask(this, core.keys, clusterUsers, executor);
     this.viewTask = new ViewTask(views, executor);
     this.statements =
         new Statements(

@@ -32,6 +32,8 @@ public final class DefinitionService {
           "notice-source",
           "sink",
           "sink-note",
+          "token",
+          "token-revocation",
           "site",
           "site-template");
 
