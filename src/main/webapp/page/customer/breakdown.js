@@ -36,7 +36,7 @@ export function breakdown({tab, definition, scope, selection, draw}) {
       button('CSV', tab.action(() => downloadCsv(totals.query)), {'aria-label': 'Breakdown as CSV'}),
     ];
     const rows = fitted(table(totals.items, {label: 'Totals by group', stacked: true, columns: [groupColumn(by), ...valueColumns(definition)]}));
-    return panel({title: 'Breakdown', tools}, totals.content('The breakdown', rows, empty('No entries')));
+    return panel({title: 'Breakdown', description: totals.isPartial ? 'Some entries are missing from these figures' : undefined, tools}, totals.content('The breakdown', rows, empty('No entries')));
   }
 
   return {render};

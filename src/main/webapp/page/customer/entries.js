@@ -20,7 +20,7 @@ import {dimensionsOf, labelOf, moment, periodTitle} from './names.js';
 
 const PAGE_SIZE = 10;
 const MAX_CHARACTERS = 16_384;
-const PLACES = Object.entries({text: 'In the text', columns: 'In the columns'});
+const PLACES = Object.entries({columns: 'In the columns', text: 'In the details'});
 
 /** @param {Found} entry */
 const idOf = ({origin, sequence}) => `${origin}/${sequence}`;
@@ -56,7 +56,7 @@ export function entries({tab, definition, scope, period, selection, draw}) {
       'form',
       {class: 'finder', role: 'search', 'data-key': '/search', onsubmit: tab.action(search)},
       (hasText || dimensions.length > 0) && input('words', {type: 'search', required: false, placeholder: 'Search your entries', 'aria-label': 'Search for'}),
-      hasText && dimensions.length > 0 && select(PLACES, 'text', {name: 'place', 'aria-label': 'Where to search'}),
+      hasText && dimensions.length > 0 && select(PLACES, 'columns', {name: 'place', 'aria-label': 'Where to search'}),
       input('day', {type: 'date', required: false, min: period.start.slice(0, 10), max: addDays(period.end.slice(0, 10), -1), 'aria-label': 'Only on this day'}),
       submit('Search'),
     );

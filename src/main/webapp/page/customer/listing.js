@@ -15,6 +15,9 @@ export class Listing {
   #part;
   #isEarly = false;
 
+  /** Whether the page lacks entries. */
+  isPartial = false;
+
   /**
    * @param {View} tab
    * @param {URLSearchParams} query as in the address of a view
@@ -26,11 +29,12 @@ export class Listing {
     const readPage = async where => {
       const {page, remarks} = await (query.get('show') === 'periods' ? read(where, false, tab.signal) : readSoFar(where, true, tab.signal));
       this.#isEarly = remarks.isEarly;
+      this.isPartial = remarks.isEarly || remarks.isExpired;
       return page;
     };
     const refresh = () => this.#part.reload();
     /** @type {(asked: URLSearchParams) => List<T>} */
-    this.#listOf = asked => new List(tab, routeOf(asked), draw, {pageSize, parameters: parametersOf(asked), read: readPage, refresh, gap: 'Try another page.'});
+    this.#listOf = asked => new List(tab, routeOf(asked), () => {}, {pageSize, parameters: parametersOf(asked), read: readPage, refresh, gap: 'Try another page.'});
     this.query = query;
     this.#list = this.#listOf(query);
     /** @type {Part} */

@@ -96,14 +96,15 @@ async function enter(tab) {
   const {definition} = await get(path('views', view), {signal: tab.signal});
   const zone = definition.zone ?? 'UTC';
   show(foot, el('span', {}, `Times are in ${zone}. Figures may be rounded; CSV files have them exactly.`), el('span', {class: 'screen-only'}, `This link works until ${moment(expires, zone)}.`));
-  (address().has('statement') ? statementPage : overview)({tab, issuer, scope, view, definition});
+  await (address().has('statement') ? statementPage : overview)({tab, issuer, scope, view, definition});
 }
 
 document.body.replaceChildren(masthead, main, foot);
 document.body.classList.toggle('embedded', top !== self);
 whenLoggedOut((/** @type {string | undefined} */ reason) => {
   forget();
-  showInstead(/\bexpired\b/.test(reason ?? '') ? 'This link has expired' : 'This link is no longer valid', RENEW);
+  const state = reason?.includes('expired') ? 'has expired' : reason?.includes('incomplete') ? 'is incomplete' : 'is no longer valid';
+  showInstead(`This link ${state}`, RENEW);
 });
 // Unlike hashchange, this also tells apart two entries that differ only in their tokens.
 addEventListener('popstate', open);

@@ -28,6 +28,9 @@ export function dayOf(time, zone = 'UTC') {
 /** @type {(time: string, zone?: string) => string} */
 export const moment = (time, zone = 'UTC') => `${dayOf(time, zone)}, ${wallTime(time, zone).slice(11, 16)}`;
 
+/** @param {string} window a day or an hour, within a period that is named elsewhere */
+export const shortName = window => window.slice(11) || dayOf(window).replace(/ \d+$/, '');
+
 /** @param {Definition} definition one without periods is shown by month */
 export const lengthOf = definition => definition.period ?? 'month';
 

@@ -27,7 +27,7 @@ export class Part {
   constructor(tab, task, draw) {
     this.#task = task;
     this.#draw = draw;
-    this.reload();
+    this.firstLoad = this.reload();
     tab.every(TICK_MILLIS, async () => performance.now() >= this.#due && this.reload());
   }
 

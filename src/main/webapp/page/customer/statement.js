@@ -22,11 +22,12 @@ import {Part} from './part.js';
 /** @import {Mark, Statement} from '../views/views/marks.js' */
 /** @import {Whole} from '../views/views/statement.js' */
 /** @import {Portal} from './main.js' */
+/** @import {ShownLine} from './verify.js' */
 
 /** @type {Mark} */
 const PROVISIONAL = {label: 'Provisional', tone: 'warning', text: 'This statement is not confirmed yet, and may still be replaced.'};
 /** @type {Mark} */
-const PARTIAL = {label: 'Partial', tone: 'warning', text: 'Some entries may no longer have been stored when this statement was issued. They are not in its figures.'};
+const PARTIAL = {label: 'Partial', tone: 'warning', text: 'These figures may lack entries that are no longer stored.'};
 
 /** @param {Statement} statement */
 export const marksOf = ({status, partial}) => [...(status === 'final' ? [] : [PROVISIONAL]), ...(partial ? [PARTIAL] : [])];
@@ -42,13 +43,13 @@ export const csvButton = (tab, statement, by) => button('CSV', tab.action(() => 
 
 /**
  * The verifier is large, so it is loaded only on demand.
- * @type {(portal: Portal, statement: Statement, line: {key: string, entries: number}, attributes?: object) => HTMLElement}
+ * @type {(portal: Portal, statement: Statement, line: ShownLine, attributes?: object) => HTMLElement}
  */
 export const verifyButton = (portal, statement, line, attributes) =>
   button('Verify', portal.tab.action(async () => (await import('./verify.js')).verify(portal, statement, line, statementTitle(statement, portal.definition))), attributes);
 
 /** @param {Portal} portal */
-export function statementPage(portal) {
+export async function statementPage(portal) {
   const {tab, issuer, view, scope} = portal;
   const by = address().get('by') ?? '';
   const query = queryOf({view, period: address().get('period') ?? '', number: address().get('statement') ?? ''}, by);
@@ -106,11 +107,12 @@ export function statementPage(portal) {
     const choices = dimensionsOf(definition, scope).filter(name => name !== 'key').map(name => [name, `By ${labelOf(name).toLowerCase()}`]);
     const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => go({by: event.target.value || undefined});
     return panel(
-      {title: 'Lines', tools: choices.length > 0 && select([['', 'By account'], ...choices], by, {'aria-label': 'Break down', onchange})},
+      {title: 'Lines', tools: choices.length > 0 && select([['', 'By account'], ...choices], by, {id: 'by', 'aria-label': 'Break down', onchange})},
       fitted(table(items, {label: 'Lines of the statement', stacked: true, columns})),
       lineNotes(statement, split),
     );
   }
 
   draw();
+  await part.firstLoad;
 }

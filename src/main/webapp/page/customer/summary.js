@@ -8,7 +8,7 @@ import {figure, numericValues, rounded, tile, withUnit} from '../views/views/fig
 import {plot} from '../views/views/plot.js';
 import {changed, totalsAddress} from '../views/views/query.js';
 import {readSoFar} from '../views/views/requests.js';
-import {labelOf, lengthOf, moment, periodTitle} from './names.js';
+import {labelOf, lengthOf, moment, periodTitle, shortName} from './names.js';
 import {Part} from './part.js';
 
 /** @import {Measure} from '../views/views/draft.js' */
@@ -36,7 +36,7 @@ export function summary({tab, view, definition, scope, period, isPresent, select
   function chartOf(name) {
     const ending = new AbortController();
     const signal = AbortSignal.any([tab.signal, ending.signal]);
-    return {name, ending, ...plot({query: asked, asked, definition, isReady: () => true, signal}, name, labelOf(name))};
+    return {name, ending, ...plot({query: asked, asked, definition, isReady: () => true, signal}, name, {title: labelOf(name), tick: shortName})};
   }
 
   async function loadTotals() {

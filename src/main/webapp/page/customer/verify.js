@@ -2,7 +2,9 @@
 
 import {call, path} from '../client.js';
 import {el, show} from '../dom.js';
+import {order} from '../formula/exact.js';
 import {save} from '../payload.js';
+import {asDecimal} from '../statement/decimal.js';
 import {verifyStatement} from '../statement/report.js';
 import {paced, verdict} from '../tlog/verdict.js';
 import {trustButton, trusted} from '../trust.js';
@@ -10,11 +12,22 @@ import {button, checkbox, hint, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 import {readFile, saveFile} from '../views/views/requests.js';
 
+/** @import {Checked} from '../statement/file.js' */
 /** @import {Statement} from '../views/views/marks.js' */
 /** @import {Portal} from './main.js' */
+/** @typedef {{key: string, entries: number, values: Record<string, string | null>}} ShownLine */
 
 /** Each entry adds about 2 kB to the file, so the user decides about more. */
 const MANY_ENTRIES = 20_000;
+
+/** A view shortens longer keys. */
+const LONG_KEY = 512;
+
+/** @type {(one: string, other: string) => boolean} numbers compare by value */
+function isSame(one, other) {
+  const [first, second] = [asDecimal(one), asDecimal(other)];
+  return first && second ? order(first, second) === 0 : one === other;
+}
 
 function savedKeys() {
   try {
@@ -25,8 +38,9 @@ function savedKeys() {
   }
 }
 
-/** @type {(portal: Portal, statement: Statement, line: {key: string, entries: number}, name: string) => void} */
-export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entries}, name) {
+/** @type {(portal: Portal, statement: Statement, line: ShownLine, name: string) => void} */
+export function verify({tab, view, issuer = 'the issuer'}, statement, line, name) {
+  const {key, entries} = line;
   const result = el('div', {class: 'stack'});
   const chosen = {withEntries: entries <= MANY_ENTRIES, requireSites: false};
   let ending = new AbortController();
@@ -44,6 +58,15 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entr
     return file.content;
   }
 
+  /** @param {Checked} signed a valid file says nothing about the figures on the page unless they are its own */
+  function inspect(signed) {
+    const isSameKey = signed.line.key === key || key.length > LONG_KEY;
+    const isSameLine = isSameKey && signed.id === statement.id && signed.opening.period === statement.period && signed.line.entries === entries;
+    if (!isSameLine || Object.entries(line.values).some(([value, shown]) => shown !== null && !isSame(shown, signed.line.values[value] ?? ''))) {
+      throw new Error('The signed statement differs from the one that this page shows. Reload the page, and tell the issuer if it still does.');
+    }
+  }
+
   async function run() {
     ending.abort();
     ending = new AbortController();
@@ -53,7 +76,7 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entr
     try {
       const saved = savedKeys();
       const [content, keys] = await Promise.all([fetched(signal), saved ?? issuersKeys()]);
-      draw(await verifyStatement(await content.text(), keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal)}));
+      draw(await verifyStatement(await content.text(), keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal), inspect}));
     } catch (failure) {
       draw(verdict('warning', 'Not checked', messageOf(failure)));
     }

@@ -37,7 +37,7 @@ export const lineColumns = (definition, by, lines, keyCell = key => key) => [
 
 /** @param {HTMLElement} rows a table */
 export function fitted(rows) {
-  rows.classList.toggle('dense', rows.querySelectorAll('th').length > ROOMY_COLUMNS);
+  rows.classList.toggle('dense', rows.querySelectorAll('th:not(.screen-only)').length > ROOMY_COLUMNS);
   return rows;
 }
 

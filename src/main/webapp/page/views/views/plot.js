@@ -13,7 +13,7 @@ import {windowScale} from './times.js';
 /** @import {Series} from '../../chart.js' */
 /** @import {Context} from './detail.js' */
 /** @import {Total} from './query.js' */
-/** @typedef {{items: Total[], more: boolean}} Page */
+/** @typedef {{items: Total[], more: boolean, partial?: boolean}} Page */
 /** @typedef {{description: string, positions: number[], series: Series[], label: (position: number) => string}} Bars */
 
 /** The theme has this many colours. */
@@ -28,9 +28,9 @@ let charts = 0;
 /**
  * @param {Pick<Context, 'query' | 'asked' | 'definition' | 'isReady' | 'signal'>} context
  * @param {string} name the value to show
- * @param {string} [title] what the chart calls that value
+ * @param {{title?: string, tick?: (window: string) => string}} [names] what the chart calls that value, and each window
  */
-export function plot({query, asked, definition, isReady, signal}, name, title = name) {
+export function plot({query, asked, definition, isReady, signal}, name, {title = name, tick = label => label} = {}) {
   const how = definition.values?.[name] ?? {};
   const by = listOf(asked, 'by');
   const window = windowOf(asked);
@@ -98,7 +98,7 @@ export function plot({query, asked, definition, isReady, signal}, name, title = 
     const {position, label} = windowScale(window, starts[0], definition.zone ?? 'UTC');
     const cut = first > -Infinity && `Only the latest ${count(starts.length, window)} with entries`;
     return {
-      description: [groups && scope(groups), cut].filter(Boolean).join(' · '),
+      description: [groups && scope(groups), cut, pages.some(page => page.partial) && 'Some entries are missing from this chart'].filter(Boolean).join(' · '),
       positions: starts.map(position),
       series: pages.map((page, i) => seriesOf(wanted[i].label, page, starts)),
       label,
@@ -136,7 +136,7 @@ export function plot({query, asked, definition, isReady, signal}, name, title = 
         title: `${headOf(title, how)} per ${window}`,
         description,
         format: COMPACT.format,
-        bars: (/** @type {number} */ at) => bars?.label(at) ?? '',
+        bars: (/** @type {number} */ at) => (bars ? tick(bars.label(at)) : ''),
         stacked: Boolean(how.count) || how.sum !== undefined,
       };
       shown = {description, ending, chart: new Chart(about, AbortSignal.any([signal, ending.signal]))};

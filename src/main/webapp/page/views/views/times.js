@@ -25,6 +25,17 @@ export function parseTime(text) {
   return day && !Number.isNaN(instant) ? {local, instant: offset ? instant : undefined} : undefined;
 }
 
+/** @type {Map<string, Intl.DateTimeFormat>} by zone, because a format is slow to make */
+const clocks = new Map();
+
+/** @param {string} zone */
+function clockOf(zone) {
+  // Swedish dates are written as in ISO 8601.
+  const clock = clocks.get(zone) ?? new Intl.DateTimeFormat('sv-SE', {dateStyle: 'short', timeStyle: 'medium', timeZone: zone});
+  clocks.set(zone, clock);
+  return clock;
+}
+
 /**
  * What the zone's clocks show, as the value of a time field.
  * @type {(text: string, zone: string) => string}
@@ -32,8 +43,7 @@ export function parseTime(text) {
 export function wallTime(text, zone) {
   const {local = '', instant} = parseTime(text) ?? {};
   try {
-    // Swedish dates are written as in ISO 8601.
-    return instant === undefined ? local.slice(0, 19) : new Date(instant).toLocaleString('sv-SE', {timeZone: zone}).replace(' ', 'T');
+    return instant === undefined ? local.slice(0, 19) : clockOf(zone).format(instant).replace(' ', 'T');
   } catch {
     // The browser does not know the zone. Times from the node are in it already.
     return local.slice(0, 19);

@@ -212,6 +212,27 @@ class PageCustomerIT extends ApiTest {
     page.seeMatch("nav", "Data\\s+Streams\\s+Views\\s+Access\\s+Tokens\\s*");
   }
 
+  @Test
+  @Tag(Tier.FULL)
+  void aValidFileDoesNotVouchForOtherFiguresOnThePage() {
+    sellOnline("acme", sale(5, "Tea", "30"));
+    close(List.of());
+    String inflating =
+        """
+        const real = window.fetch;
+        window.fetch = async (url, options) => {
+          const response = await real(url, options);
+          return String(url).includes('/periods?')
+            ? new Response((await response.text()).replace('"30"', '"31"')) : response;
+        };
+        """;
+    page.browser().executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", inflating));
+    page.browser().get(link("'keys':['acme']").getString("url"));
+    page.see(STATEMENT, "31.00");
+    page.press(STATEMENT, "Verify");
+    page.seeMatch(".receipt", ".*Verification failed.*differs from the one that this page shows.*");
+  }
+
   /** Whether the browser shows the URL in a frame of the application. It stays in that frame. */
   private boolean frames(StubNode application, String url) {
     application.responses.put(
