@@ -5,14 +5,18 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.parley.access.Authenticator;
 import io.parley.access.Login;
 import io.parley.access.PasswordHash;
+import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.access.Users;
+import io.parley.bench.login.LocalTokens;
+import io.parley.node.token.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -35,7 +39,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** Compares a repeated valid login with one SHA-256 over the same number of bytes. */
+/** Compares a repeated valid login with one SHA-256 over as many bytes, and with a token. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -60,6 +64,7 @@ public class LoginBenchmark {
   private final ScheduledExecutorService others = Executors.newScheduledThreadPool(GUESSING);
   private final AtomicInteger guessed = new AtomicInteger();
   private List<String> authorization;
+  private List<String> bearer;
   private Authenticator authenticator;
 
   /** Logs in once; then others begin to guess. */
@@ -81,7 +86,16 @@ public class LoginBenchmark {
     authenticator =
         new Authenticator(users, Optional.empty(), InstantSource.system(), System::nanoTime);
     authorization = basic(user.name(), PASSWORD);
-    again();
+    Tokens tokens = LocalTokens.of(users);
+    authenticator.checkIssuedWith(tokens::check);
+    var caller = ((Login.Accepted) again()).caller();
+    bearer =
+        List.of(
+            "Bearer "
+                + tokens
+                    .create(caller, "gateway", user.roles(), Rights.ALL, Duration.ofDays(1))
+                    .token());
+    token();
     for (int i = 0; i < GUESSING && guesses > 0; i++) {
       long period = 1000L * (GUESSING - WAITING) / guesses;
       var unused = others.scheduleAtFixedRate(this::guess, 0, period, MILLISECONDS);
@@ -117,7 +131,17 @@ public class LoginBenchmark {
   /** Logs in a known user again. */
   @Benchmark
   public Login again() {
-    Login login = authenticator.login(authorization, "127.0.0.1");
+    return accepted(authorization);
+  }
+
+  /** Logs in with a known API token again. */
+  @Benchmark
+  public Login token() {
+    return accepted(bearer);
+  }
+
+  private Login accepted(List<String> header) {
+    Login login = authenticator.login(header, "127.0.0.1");
     if (!(login instanceof Login.Accepted)) {
       throw new AssertionError("login: got " + login + ", want it accepted");
     }
@@ -128,7 +152,8 @@ public class LoginBenchmark {
     var baseline = Rounds.Case.of(LoginBenchmark.class, "sha256");
     var again = Rounds.Case.of(LoginBenchmark.class, "again");
     var beside = new Rounds.Case(LoginBenchmark.class, "again", GUESSES, MANY);
-    Rounds rounds = Rounds.run(ROUNDS, List.of(baseline, again, beside));
+    var token = Rounds.Case.of(LoginBenchmark.class, "token");
+    Rounds rounds = Rounds.run(ROUNDS, List.of(baseline, again, beside, token));
     return List.of(
         Row.atMost(
             "Name and password that were right before, beside 1,000 wrong ones a second / alone",
@@ -136,6 +161,12 @@ public class LoginBenchmark {
             Row.number(rounds.median(again)) + " µs",
             rounds.ratio(beside, again),
             2),
+        Row.atMost(
+            "A cached API token / a cached password",
+            Row.number(rounds.median(token)) + " µs",
+            Row.number(rounds.median(again)) + " µs",
+            rounds.ratio(token, again),
+            1),
         Row.toCompare(
             "Name and password that were right before / one SHA-256 over them",
             Row.number(rounds.median(again)) + " µs",

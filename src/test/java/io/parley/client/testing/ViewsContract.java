@@ -16,6 +16,7 @@ import io.parley.client.AppendOptions;
 import io.parley.client.Appended;
 import io.parley.client.AtomicBatch;
 import io.parley.client.Codec;
+import io.parley.client.CustomerLink;
 import io.parley.client.Erasure;
 import io.parley.client.EventLog;
 import io.parley.client.OutgoingEvent;
@@ -95,6 +96,21 @@ public interface ViewsContract extends ClientContract {
     assertEquals(Optional.empty(), view("n3").status());
     assertFalse(client("n1").listViews().stream().anyMatch(one -> one.name().equals(name("view"))));
     refused("unknown-name", view("n1")::delete);
+  }
+
+  @Test
+  default void aLinkIsIssuedAndRevoked() {
+    Duration hour = Duration.ofHours(1);
+    refused("unknown-name", () -> view("n1").linkForKey("acme", hour));
+    View view = define("'key':'/who'");
+    CustomerLink link = view.linkForKey("\"Acme\", Inc.", hour);
+    assertEquals("/parley/page/customer.html", link.url().getPath());
+    assertEquals("token=" + link.token(), link.url().getFragment());
+    assertFalse(link.toString().contains(link.token()));
+    assertTrue(view.linkForSite("york", Duration.ofDays(30)).expires().isAfter(link.expires()));
+    refused("invalid-request", () -> view.linkForKey("", hour));
+    client("n2").revokeToken(link.id());
+    refused("invalid-request", () -> client("n2").revokeToken(link.id() + "0"));
   }
 
   @Test

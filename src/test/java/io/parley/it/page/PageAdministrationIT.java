@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -94,6 +96,39 @@ class PageAdministrationIT extends ApiTest {
     } finally {
       api.call("DELETE", "/users/" + auditor, null).is(204);
     }
+  }
+
+  @Test
+  void aTokenIsShownOnceAndRevoked() throws IOException {
+    page.logIn(server, Admin.NAME, Admin.password());
+    page.open("tokens", "All tokens");
+    page.press("Create token");
+    page.fill("dialog", "Name", "page-token");
+    page.click("[name=restricted]");
+    page.find("[name=readStreams]").sendKeys("orders.*");
+    page.press("dialog", "Create");
+    page.see(keyed("/token"), "parley_");
+    String token = "Bearer " + page.text(keyed("/token"));
+    page.press("dialog", "Done");
+    String id =
+        api.get("/tokens", Admin.HEADER, token)
+            .is(200)
+            .json()
+            .getJsonArray("items")
+            .getJsonObject(0)
+            .getString("id");
+    page.seeMatch(keyed(id), ".*page-token.*Active.*readStreams: orders.*");
+    assertEquals(List.of(), page.accessibilityViolations());
+
+    page.press("Revoke a link");
+    page.fill("dialog", "Link ID", "parley_a.b");
+    page.press("dialog", "Revoke");
+    page.see("dialog", "not the link itself");
+    page.press("dialog", "Cancel");
+    page.press(keyed(id), "Revoke");
+    page.press("dialog", "Revoke");
+    page.seeMatch(keyed("All tokens"), "(?!.*page-token).*");
+    api.get("/tokens", Admin.HEADER, token).is(401);
   }
 
   private void administerAs(String name, String password) {

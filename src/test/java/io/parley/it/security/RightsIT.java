@@ -227,6 +227,37 @@ class RightsIT extends ApiTest {
   }
 
   @Test
+  void aTokenHasNoMoreRightsThanItsIssuer() {
+    String user = createUser("{'appendStreams':['%s']}".formatted(own));
+    String request = "{'name':'till','roles':['parley-writer']%s}";
+    try {
+      call(user, "POST", "/tokens", request.formatted(",'rights':{'appendStreams':['**']}"))
+          .is(403);
+      Answer response = call(user, "POST", "/tokens", request.formatted("")).is(201);
+      assertTrue(response.header("Cache-Control").contains("no-store"));
+      String tokenId = response.json().getString("id");
+      String token = "Bearer " + response.json().getString("token");
+      append(token, own).is(201);
+      append(token, hidden).is(403);
+      assertEquals(
+          List.of("api:till:" + id), column(read(null, "/log/feed?stream=" + own), "writer"));
+      assertEquals(List.of(tokenId), column(read(user, "/tokens"), "id"));
+      assertTrue(api.get("/audit").text().contains("/tokens/" + tokenId));
+      assertTrue(
+          api.get("/metrics").text().matches("(?s).*\nparley_tokens_issued_total\\S* [1-9].*"));
+      call(Tokens.restricted("readStreams="), "DELETE", "/tokens/" + tokenId, null).is(404);
+
+      // Rights that can match statements take another path through the guard.
+      putUser("{'rights':{'readStreams':['*.a']}}").is(200);
+      call(user, "POST", "/tokens", request.formatted("")).is(201);
+      putUser("{'rights':null}").is(200);
+      append(token, own).is(401);
+    } finally {
+      call(null, "DELETE", "/users/" + id, null);
+    }
+  }
+
+  @Test
   void aSinkNeedsAllItsStreams() {
     String sink = "/sinks/" + id;
     String definition = "{'streams':['%s.*'],'paused':true,'webhook':{'url':'%s','secret':'%s'}}";

@@ -30,6 +30,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
   void everyResponseHasWhatTheReleaseHad() throws Exception {
     ResponseShapes shapes = new ResponseShapes(server, RUN + ".released-administration");
     rights(shapes);
+    tokens(shapes);
     sites(shapes);
     exports(shapes);
     backups(shapes);
@@ -52,6 +53,13 @@ class ReleasedAdministrationApiIT extends ApiTest {
     shapes.get("/status#anonymous", Admin.HEADER, "");
     shapes.get("/status#elsewhere", "Parley-Target", "other");
     shapes.get("/status#here", "Parley-Target", "n1");
+  }
+
+  private static void tokens(ResponseShapes shapes) {
+    String token = "{'name':'released','roles':['parley-reader'],'rights':{'readStreams':['a']}}";
+    shapes.let("token", shapes.json("POST", "/tokens", token).is(201).json().getString("id"));
+    shapes.getOwn("/tokens", "released");
+    shapes.call("DELETE", "/tokens/{token}", null, null).is(204);
   }
 
   private static void sites(ResponseShapes shapes) {

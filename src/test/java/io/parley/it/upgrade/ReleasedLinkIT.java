@@ -7,7 +7,9 @@ import static io.parley.it.upgrade.Calls.post;
 import io.parley.it.Tier;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
+import io.parley.it.support.Admin;
 import io.parley.it.support.JsonText;
+import io.parley.it.support.NodeClient;
 import io.parley.released.Released;
 import io.parley.released.SavedSites;
 import java.io.IOException;
@@ -47,6 +49,7 @@ class ReleasedLinkIT {
       shapes.get("/views/sales/entries?site=@").is(200);
       shapes.get("/views/sales/totals?by=site").is(200);
       shapes.get(SampleSales.PERIOD + "/statements/1?by=site").is(200);
+      assertOnlyTodaysNodeTakesTokens(servers);
       restoreTheShop(servers, sales);
       shapes.get("/sites/@#forked").is(200);
       shapes.call("POST", "/sites/@/resync", null, null).is(200);
@@ -74,6 +77,36 @@ class ReleasedLinkIT {
       finish(sales);
       shapes.assertCoverSince(Released.FORMAT_4, "responses-of-a-shop.txt");
     }
+  }
+
+  /** The released node knows no scope, so it must refuse a token and not ignore its limits. */
+  private static void assertOnlyTodaysNodeTakesTokens(LinkedServers servers) {
+    for (String request :
+        List.of(
+            "{'views':['sales'],'sites':['berlin']}", "{'name':'bi','roles':['parley-reader']}")) {
+      String token =
+          servers
+              .hq
+              .client()
+              .call("POST", "/tokens", NodeClient.JSON, request.replace('\'', '"'))
+              .expect(201)
+              .json()
+              .getString("token");
+      listViews(servers.hq, token).expect(200);
+      listViews(servers.shop, token).expect(401);
+    }
+  }
+
+  private static NodeClient.Answer listViews(Server server, String token) {
+    return server
+        .client()
+        .call(
+            "GET",
+            server.url() + "/parley/api/v1/views",
+            null,
+            null,
+            Admin.HEADER,
+            "Bearer " + token);
   }
 
   private LinkedServers servers() throws IOException {
