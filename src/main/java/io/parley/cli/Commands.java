@@ -14,6 +14,7 @@ import io.parley.cli.register.RegistersCommand;
 import io.parley.cli.sink.SinksCommand;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.site.SitesCommand;
+import io.parley.cli.threshold.ThresholdsCommand;
 import io.parley.cli.token.TokensCommand;
 import io.parley.cli.transfer.ExportCommand;
 import io.parley.cli.transfer.ImportCommand;
@@ -49,6 +50,7 @@ final class Commands {
           PeriodsCommand.class,
           CloseCommand.class,
           StatementCommand.class,
+          ThresholdsCommand.class,
           GroupsCommand.class,
           SinksCommand.class,
           SitesCommand.class,

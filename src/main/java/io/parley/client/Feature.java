@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 enum Feature {
   VIEWS("has no views; upgrade it to a release of protocol 16 or newer"),
   TOKENS("issues no tokens or links; upgrade it"),
+  THRESHOLDS("has no thresholds; upgrade it"),
   CLOUD_EVENTS("takes no CloudEvents; upgrade it"),
   CORRECTIONS("has no corrections; upgrade it");
 
