@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.impact", "node.threshold"),
+          List.of("node.impact", "node.threshold", "node.token"),
           List.of(
               "node.admin",
               "node.export",
@@ -80,7 +80,7 @@ class ArchitectureTest {
               "node.sink",
               "node.site",
               "node.statement"),
-          List.of("node.token", "node.transfer"),
+          List.of("node.transfer"),
           List.of("node.correction"),
           List.of(
               "node.archive",

@@ -99,7 +99,7 @@ public class Node implements NodeStatus {
   @Produces final Service<PartitionStates> partitionStates = () -> running().partitionStates;
   @Produces final Service<Administration> administration = () -> running().administration;
   @Produces final Service<Access> access = () -> running().access;
-  @Produces final Service<Tokens> tokens = () -> running().tokens.tokens;
+  @Produces final Service<Tokens> tokens = () -> running().tokens.tokens();
   @Produces final Service<AuditTrail> audit = () -> running().audit;
   @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
   @Produces final Service<Optional<SignOn>> signOn = () -> running().signOn;

@@ -1,7 +1,12 @@
 package io.parley.node;
 
+import io.parley.access.Users;
+import io.parley.head.NodeKeys;
 import io.parley.node.export.NodeExports;
+import io.parley.node.token.TokenTask;
+import io.parley.node.token.Tokens;
 import io.parley.segment.Segments;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -11,6 +16,22 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class NodeComponents {
   private NodeComponents() {}
+
+  /** Call it once the node has its views and heads. */
+  static TokenTask tokens(RunningNode node, NodeKeys keys, Users clusterUsers, Executor executor) {
+    Tokens.Parts parts =
+        new Tokens.Parts(
+            node.views.definitions(),
+            node.data.cells(),
+            node.writer,
+            keys,
+            node.heads::state,
+            node.access.users(),
+            clusterUsers,
+            node.access.hasUsersFile(),
+            node.clock::instant);
+    return new TokenTask(parts, node.access, node.clock, executor);
+  }
 
   static Components of(RunningNode node) {
     return new Components(
@@ -53,7 +74,7 @@ final class NodeComponents {
             .warnings(() -> node.heads.warnings(node.clock.time()))
             .stop(node.heads::stop),
         new Component("tokens")
-            .metrics(node.tokens::register)
+            .metrics(all -> NodeGauges.registerTokens(all, node.tokens.tokens()))
             .tick(node.tokens::tick)
             .stop(node.tokens::stop),
         new Component("the backup")

@@ -15,10 +15,13 @@ import io.parley.node.state.AppendCounts;
 import io.parley.node.statement.PeriodStatus;
 import io.parley.node.statement.Statements;
 import io.parley.node.threshold.Notifier;
+import io.parley.node.token.TokenId;
+import io.parley.node.token.Tokens;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -65,6 +68,36 @@ final class NodeGauges {
         "The part of the database that holds the indexes of views, ids and keys",
         disk::latest,
         sizes -> sizes.map(one -> (double) one.indexes()).orElse(Double.NaN));
+  }
+
+  static void registerTokens(Metrics metrics, Tokens tokens) {
+    metrics.count(
+        "parley.tokens.issued",
+        "API tokens that this node has issued",
+        () -> tokens,
+        all -> all.issued(TokenId.Kind.API));
+    metrics.count(
+        "parley.tokens.links.issued",
+        "Customers' links that this node has issued",
+        () -> tokens,
+        all -> all.issued(TokenId.Kind.LINK));
+    metrics.count(
+        "parley.tokens.refused",
+        "Requests with an invalid API token, link or session",
+        () -> tokens,
+        Tokens::refused);
+    metrics.gauge(
+        "parley.tokens.active",
+        "API tokens that are neither expired nor revoked",
+        () -> tokens,
+        all -> all.expiringWithin(Tokens.LONGEST));
+    metrics.gauge(
+        "parley.tokens.expiring",
+        "API tokens that expire within seven days",
+        () -> tokens,
+        all -> all.expiringWithin(Duration.ofDays(7)));
+    metrics.gauge(
+        "parley.tokens.revocations", "Stored revocations", () -> tokens, Tokens::revocations);
   }
 
   static void registerBackups(Metrics metrics, Backups backups) {

@@ -37,6 +37,7 @@ import io.parley.node.statement.StatementTask;
 import io.parley.node.statement.Statements;
 import io.parley.node.threshold.ThresholdTask;
 import io.parley.node.threshold.Thresholds;
+import io.parley.node.token.TokenTask;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
@@ -269,7 +270,7 @@ final class RunningNode implements AutoCloseable {
             data.wholeLog(),
             store.segments(),
             new Rewrites(store.reads()));
-    this.tokens = new TokenTask(this, core.keys, clusterUsers, executor);
+    this.tokens = NodeComponents.tokens(this, core.keys, clusterUsers, executor);
     this.viewTask = new ViewTask(views, executor);
     this.statements =
         new Statements(

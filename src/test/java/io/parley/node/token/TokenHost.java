@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
 /** A node's tokens and users, on a core that the test drives. */
 public final class TokenHost implements Writes, Users {
   public static final Duration YEAR = Duration.ofDays(365);
-  private static final PasswordHash PASSWORD = PasswordHash.of("a good password", new SecureRandom());
+  private static final PasswordHash PASSWORD =
+      PasswordHash.of("a good password", new SecureRandom());
 
   public final Tokens tokens;
   final Map<String, User> ownUsers = new HashMap<>();
