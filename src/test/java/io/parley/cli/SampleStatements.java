@@ -252,7 +252,7 @@ public final class SampleStatements {
   }
 
   /** Signs the log, and replaces the objects that these bodies belong in. */
-  void store(Stream<Entry> bodies) {
+  public void store(Stream<Entry> bodies) {
     log.publish();
     bodies
         .collect(Collectors.groupingBy(Layout::body))

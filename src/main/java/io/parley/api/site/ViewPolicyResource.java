@@ -13,6 +13,7 @@ import io.parley.node.head.HeadService;
 import io.parley.node.site.Sites;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
+import io.parley.view.query.Slice;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,6 +24,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The policy that verifies a view's statements down to the signatures of its sites. */
@@ -46,9 +48,9 @@ public class ViewPolicyResource {
         new ViewType(views.get(), statements.get(), ViewReads.rights(request))
             .within(caller.scope());
     ViewSites senders = new ViewSites(type.get(view), statements.get(), sites.get());
+    Slice slice = type.slice(senders.view(), Map.of());
     var keys =
-        reads.limited(
-            request, () -> type.caughtUp(() -> senders.keys(caller.rights(), caller.scope())));
+        reads.limited(request, () -> type.caughtUp(() -> senders.keys(caller.rights(), slice)));
     String policy = PolicyText.of(heads.get(), quorum) + PolicyText.ofSites(keys);
     return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
   }

@@ -1,7 +1,6 @@
 package io.parley.api.site;
 
 import io.parley.access.Rights;
-import io.parley.access.Scope;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.node.site.Sites;
@@ -10,34 +9,35 @@ import io.parley.node.statement.StatementAccess;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.View;
 import io.parley.replica.EntryFilter;
+import io.parley.view.query.Slice;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the sites of a view that a caller may know of. */
 public record ViewSites(View view, Statements statements, Sites sites) {
   /** Their keys, by their names. It may wait for the view's statements. */
-  public SortedMap<String, List<String>> keys(Rights rights, @Nullable Scope scope) {
+  public SortedMap<String, List<String>> keys(Rights rights, Slice slice) {
     if (!StatementAccess.covers(rights.narrow(EntryFilter.ALL), view.definition())) {
       throw new RequestException(
           ProblemKind.FORBIDDEN,
           "The policy of view \"%s\" needs the right to read all its streams."
               .formatted(view.name()));
     }
-    if (scope != null && scope.sites().isEmpty()) {
-      return sites.keysOf(inLines(scope.keys()));
+    if (!slice.keys().isEmpty() && slice.sites().isEmpty()) {
+      return sites.keysOf(inLines(slice.keys()));
     }
     return sites.keysOf(
         sites.sendingTo(view.definition().streams()).stream()
-            .filter(site -> scope == null || scope.sites().contains(site))
+            .filter(site -> slice.sites().isEmpty() || slice.sites().contains(site))
             .toList());
   }
 
   /** A site may be named after another customer, so a link learns only those on its own bills. */
-  private Set<String> inLines(List<String> keys) {
+  private Set<String> inLines(Collection<String> keys) {
     if (!view.hasPeriods()) {
       return Set.of();
     }

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The last statement that a headquarters of commit 9c5ddad3 has signed and archived. */
+/** The statements that a headquarters of commit 9c5ddad3 has signed and archived. */
 @NullMarked
 final class ReleasedCase {
   private final Path log;
@@ -49,15 +49,15 @@ final class ReleasedCase {
   static SiteCase in(Path folder) throws IOException {
     SavedFiles saved =
         SavedSites.unpack(Released.FORMAT_4, Files.createDirectories(folder)).headquarters();
-    String last = "1 entry signed by site berlin";
+    String single = "1 entry signed by site berlin";
     SiteCase one =
         new SiteCase(
             saved.folder(),
             "sales",
             "2020-01-05",
             SiteCase.Outcome.SIGNED,
-            List.of(last),
-            List.of("3 entries signed by site berlin", last));
+            List.of(single),
+            List.of("3 entries signed by site berlin", single));
     String key =
         Files.readString(saved.recording())
             .replaceFirst("(?s).*berlin/keys.*?\"key\":\"([^\"]+).*", "$1");
@@ -67,6 +67,7 @@ final class ReleasedCase {
     return one;
   }
 
+  /** The file of the first line, which bills the first sale. */
   private JsonObject file() throws IOException {
     JsonObject file = new JsonObject();
     JsonObject receipts = new JsonObject();
@@ -76,16 +77,15 @@ final class ReleasedCase {
       JsonObject json =
           JsonParser.parseString(new String(entry.payload(), UTF_8)).getAsJsonObject();
       String type = json.get("type").getAsString();
-      if (List.of("opening", "line", "seal").contains(type)) {
+      if (List.of("opening", "line", "seal").contains(type) && !receipts.has(type)) {
         receipts.addProperty(type, receipt(entry));
         Stream.of("view", "period", "number", "start", "end", "key", "entries", "values")
             .filter(json::has)
             .forEach(name -> file.add(name, json.get(name)));
       }
     }
-    List<Entry> sales = entries("sales.berlin");
     JsonArray billed = new JsonArray();
-    billed.add(receipt(sales.get(sales.size() - 1)));
+    billed.add(receipt(entries("sales.berlin").get(0)));
     file.add("receipts", receipts);
     file.add("entryReceipts", billed);
     return file;

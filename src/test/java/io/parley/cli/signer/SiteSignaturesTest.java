@@ -115,6 +115,20 @@ class SiteSignaturesTest {
   }
 
   @Test
+  void anArchiveThatLagsIsIncomplete() throws IOException {
+    SampleShops shops = new SampleShops("berlin");
+    shops.sell("berlin", SampleShops.entry("acme", "1", 1));
+    Entry late = shops.sell("berlin", SampleShops.entry("acme", "2", 2));
+    shops.close(SampleShops.PERIOD);
+    Path archive = folder.resolve("archive");
+    new SampleStatements(archive, shops.log(), json -> json)
+        .store(shops.log().stream().filter(one -> !one.equals(late)));
+    Path policy = write(SampleLog.POLICY + shops.keys());
+    Run.of("recompute", archive, "usage", SampleShops.PERIOD, "--policy", policy, REQUIRE)
+        .expect(4, "INCOMPLETE", "1 entry signed by site berlin", "1 entry absent");
+  }
+
+  @Test
   void recomputeChecksWhoHasVoidedASale() throws IOException {
     SiteCase replaced = named("headquarters replaces a sale");
     recompute(replaced, replaced.policy()).expect(0, "have voided or replaced 1 entry of sites");

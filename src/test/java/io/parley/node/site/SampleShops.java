@@ -25,6 +25,7 @@ import io.parley.site.proto.Page;
 import io.parley.statement.Statement;
 import io.parley.view.Correction;
 import io.parley.view.EntryReader;
+import io.parley.view.query.Slice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -167,6 +168,6 @@ public final class SampleShops {
 
   /** The lines that a policy has for the shops. */
   public String keys() {
-    return PolicyText.ofSites(viewSites().keys(Rights.ALL, null));
+    return PolicyText.ofSites(viewSites().keys(Rights.ALL, Slice.ALL));
   }
 }

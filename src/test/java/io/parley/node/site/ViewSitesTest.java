@@ -4,9 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.access.Rights;
 import io.parley.access.Scope;
+import io.parley.api.site.ViewSites;
+import io.parley.api.view.ViewType;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.view.query.Slice;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -23,7 +28,10 @@ class ViewSitesTest {
 
   private Set<String> forLink(List<String> keys, String... sites) {
     Scope scope = new Scope(List.of("usage"), keys, List.of(sites), Instant.MAX);
-    return shops.viewSites().keys(Rights.ALL, scope).keySet();
+    ViewSites senders = shops.viewSites();
+    ViewType type =
+        new ViewType(shops.hq.node.views, shops.hq.statements, EntryFilter.ALL).within(scope);
+    return senders.keys(Rights.ALL, type.slice(senders.view(), Map.of())).keySet();
   }
 
   @Test
@@ -39,7 +47,7 @@ class ViewSitesTest {
   void aSiteThatNoLongerSendsKeepsItsKeys() {
     shops.hq.define("berlin", "{'up':{'streams':'stock'}}");
     shops.hq.node.write(shops.hq.sites().deleting("paris"));
-    assertEquals(Set.of("berlin", "paris"), shops.viewSites().keys(Rights.ALL, null).keySet());
+    assertEquals(Set.of("berlin", "paris"), shops.viewSites().keys(Rights.ALL, Slice.ALL).keySet());
     assertEquals(
         List.of("berlin"), shops.hq.sites().sendingTo(List.of(new StreamPattern("stock"))));
   }
