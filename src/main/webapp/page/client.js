@@ -85,12 +85,13 @@ export function path(...parts) {
  */
 export async function call(method, where, {body, headers = {}, signal, timeout = TIMEOUT} = {}) {
   const late = AbortSignal.timeout(timeout);
+  const sent = authorization();
   let answer;
   try {
     answer = await fetch(new URL(where, BASE), {
       method,
       body,
-      headers: {...(isLoggedIn() && {Authorization: authorization()}), ...headers},
+      headers: {...(sent && {Authorization: sent}), ...headers},
       // The browser's own dialogue never appears: the header above says who calls.
       credentials: 'omit',
       cache: 'no-store',
@@ -106,7 +107,8 @@ export async function call(method, where, {body, headers = {}, signal, timeout =
     return answer;
   }
   const problem = await answer.json().catch(() => ({}));
-  if (answer.status === 401) {
+  // A late response to an earlier login must not end the present one.
+  if (answer.status === 401 && sent && sent === authorization()) {
     logOut();
     left(problem.detail);
   }

@@ -1,6 +1,6 @@
 /** Single sign-on. The tab keeps all that the second step needs, so any node can finish it. */
 
-import {call, get, logIn, path} from '../client.js';
+import {Refusal, call, get, logIn, path} from '../client.js';
 
 const PENDING = 'parley.sign-on.pending';
 const SESSION = 'parley.sign-on.session';
@@ -72,6 +72,11 @@ export async function revokeSignOn() {
   const session = stored(SESSION);
   if (session) {
     localStorage.setItem(ASK_AGAIN, '');
-    await call('DELETE', path('tokens', session.id));
+    await call('DELETE', path('tokens', session.id)).catch(failure => {
+      // A token that has expired needs no revocation.
+      if (!(failure instanceof Refusal && failure.status === 401)) {
+        throw failure;
+      }
+    });
   }
 }

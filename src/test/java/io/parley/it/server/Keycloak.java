@@ -52,6 +52,8 @@ public final class Keycloak implements AutoCloseable {
         .put(
             "JAVA_OPTS",
             "-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true -Dh2.bindAddress=127.0.0.1");
+    // Keycloak would look for SSSD on the machine's D-Bus.
+    builder.environment().put("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=target/no-dbus");
     Path log = Nodes.folder().resolve("keycloak.log");
     ProcessHandle script =
         builder.redirectErrorStream(true).redirectOutput(log.toFile()).start().toHandle();
