@@ -28,6 +28,7 @@ import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.Thresholds;
 import io.parley.node.token.Tokens;
 import io.parley.node.view.Views;
 import io.parley.node.writer.ReplicationWaits;
@@ -86,6 +87,7 @@ public class Node implements NodeStatus {
   @Produces final Service<CounterService> counters = () -> running().data.counters();
   @Produces final Service<Views> views = () -> running().views;
   @Produces final Service<Statements> statements = () -> running().statements;
+  @Produces final Service<Thresholds> thresholds = () -> running().thresholds.thresholds();
   @Produces final Service<RestoreWatch> restores = () -> running().restores;
   @Produces final Service<Sinks> sinks = () -> running().sinks.sinks();
   @Produces final Service<Sites> sites = () -> running().links.transfers.sites();
@@ -97,7 +99,7 @@ public class Node implements NodeStatus {
   @Produces final Service<PartitionStates> partitionStates = () -> running().partitionStates;
   @Produces final Service<Administration> administration = () -> running().administration;
   @Produces final Service<Access> access = () -> running().access;
-  @Produces final Service<Tokens> tokens = () -> running().tokens.tokens;
+  @Produces final Service<Tokens> tokens = () -> running().tokens.tokens();
   @Produces final Service<AuditTrail> audit = () -> running().audit;
   @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
   @Produces final Service<Optional<SignOn>> signOn = () -> running().signOn;

@@ -14,10 +14,14 @@ import io.parley.node.sink.Sinks;
 import io.parley.node.state.AppendCounts;
 import io.parley.node.statement.PeriodStatus;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.Notifier;
+import io.parley.node.token.TokenId;
+import io.parley.node.token.Tokens;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -64,6 +68,36 @@ final class NodeGauges {
         "The part of the database that holds the indexes of views, ids and keys",
         disk::latest,
         sizes -> sizes.map(one -> (double) one.indexes()).orElse(Double.NaN));
+  }
+
+  static void registerTokens(Metrics metrics, Tokens tokens) {
+    metrics.count(
+        "parley.tokens.issued",
+        "API tokens that this node has issued",
+        () -> tokens,
+        all -> all.issued(TokenId.Kind.API));
+    metrics.count(
+        "parley.tokens.links.issued",
+        "Customers' links that this node has issued",
+        () -> tokens,
+        all -> all.issued(TokenId.Kind.LINK));
+    metrics.count(
+        "parley.tokens.refused",
+        "Requests with an invalid API token, link or session",
+        () -> tokens,
+        Tokens::refused);
+    metrics.gauge(
+        "parley.tokens.active",
+        "API tokens that are neither expired nor revoked",
+        () -> tokens,
+        all -> all.expiringWithin(Tokens.LONGEST));
+    metrics.gauge(
+        "parley.tokens.expiring",
+        "API tokens that expire within seven days",
+        () -> tokens,
+        all -> all.expiringWithin(Duration.ofDays(7)));
+    metrics.gauge(
+        "parley.tokens.revocations", "Stored revocations", () -> tokens, Tokens::revocations);
   }
 
   static void registerBackups(Metrics metrics, Backups backups) {
@@ -231,6 +265,29 @@ final class NodeGauges {
                     .flatMap(view -> statements.reviewed(view.name()).stream())
                     .filter(PeriodStatus::overdue)
                     .count());
+  }
+
+  static void registerThresholds(Metrics metrics, Notifier notifier) {
+    metrics.gauge(
+        "parley.thresholds",
+        "Thresholds of all views",
+        notifier::status,
+        Notifier.Status::thresholds);
+    metrics.gauge(
+        "parley.thresholds.unchecked",
+        "Thresholds that do not fit their views, or whose checks keep failing",
+        notifier::status,
+        Notifier.Status::unchecked);
+    metrics.count(
+        "parley.threshold.checks",
+        "Comparisons of a period's totals with its thresholds",
+        () -> notifier,
+        Notifier::checks);
+    metrics.count(
+        "parley.threshold.notices",
+        "Notices that this node has appended",
+        () -> notifier,
+        Notifier::written);
   }
 
   /** Names no sink, so that the alert works whatever the scraper's rights are. */

@@ -35,6 +35,9 @@ import io.parley.node.sink.SinkTask;
 import io.parley.node.sink.Sinks;
 import io.parley.node.statement.StatementTask;
 import io.parley.node.statement.Statements;
+import io.parley.node.threshold.ThresholdTask;
+import io.parley.node.threshold.Thresholds;
+import io.parley.node.token.TokenTask;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
@@ -117,6 +120,7 @@ final class RunningNode implements AutoCloseable {
   final ViewTask viewTask;
   final Statements statements;
   final StatementTask statementTask;
+  final ThresholdTask thresholds;
   final SinkTask sinks;
   final RestoreWatch restores;
   final TransferTask links;
@@ -266,7 +270,7 @@ final class RunningNode implements AutoCloseable {
             data.wholeLog(),
             store.segments(),
             new Rewrites(store.reads()));
-    this.tokens = new TokenTask(this, core.keys, clusterUsers, executor);
+    this.tokens = NodeComponents.tokens(this, core.keys, clusterUsers, executor);
     this.viewTask = new ViewTask(views, executor);
     this.statements =
         new Statements(
@@ -274,6 +278,11 @@ final class RunningNode implements AutoCloseable {
                 views, writer, store, data.wholeLog(), tiles, core.minNodes(), clock::time));
     cleaning.holdFor(statements);
     this.statementTask = new StatementTask(statements, executor);
+    this.thresholds =
+        new ThresholdTask(
+            new Thresholds.Parts(
+                views, statements, writer, store, data.log(), data.wholeLog(), clock::time),
+            executor);
     this.sinks =
         new SinkTask(
             settings,
@@ -322,6 +331,7 @@ final class RunningNode implements AutoCloseable {
                 data.wholeLog(),
                 views::hasApplied,
                 data.retention()::eraseLateCopies,
+                thresholds.thresholds()::erase,
                 checkpoints.storage(),
                 database.wipe(),
                 new StoredMarks(store.reads(), database.notes()),
