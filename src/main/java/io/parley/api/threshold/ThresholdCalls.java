@@ -20,8 +20,11 @@ import io.parley.node.view.Views;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.view.Period;
+import io.parley.view.query.Slice;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of one view's thresholds for one caller, on a server or in the in-memory cluster. */
@@ -107,7 +110,7 @@ public final class ThresholdCalls {
     }
     Period asked =
         period == null ? thresholds.presentPeriod(view) : view.definition().periodNamed(period);
-    List<Usage> usage = views.caughtUp(() -> thresholds.usage(view, asked, keys));
+    List<Usage> usage = views.within(scope).caughtUp(() -> thresholds.usage(view, asked, keys));
     return Json.object()
         .add("period", asked.name())
         .add("items", Json.array(usage, ThresholdCalls::json));
@@ -122,14 +125,12 @@ public final class ThresholdCalls {
   }
 
   private List<String> keysOfLink(View view, @Nullable String key, Scope scope) {
-    if (key != null && !scope.keys().isEmpty() && !scope.keys().contains(key)) {
-      throw new RequestException(ProblemKind.FORBIDDEN, "The link does not open this key.");
-    }
+    Slice slice = views.within(scope).slice(view, Map.of("key", Stream.ofNullable(key).toList()));
     // A threshold is about a key's total over all sites and streams.
     if (!scope.sites().isEmpty() || !StatementAccess.covers(rights, view.definition())) {
       return List.of();
     }
-    return key == null ? scope.keys() : List.of(key);
+    return key == null ? List.copyOf(slice.keys()) : List.of(key);
   }
 
   private View covered(View view) {

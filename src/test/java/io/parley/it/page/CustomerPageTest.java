@@ -44,7 +44,8 @@ class CustomerPageTest {
   @Test
   void incompleteFiguresSaySoAndOutlastAFailingPart() {
     open("#token=any&period=2020-01");
-    page.seeMatch(keyed("/summary"), "January 2020.*may be incomplete.*no longer stored.*3 entries.*Gold.*");
+    page.seeMatch(
+        keyed("/summary"), "January 2020.*may be incomplete.*no longer stored.*3 entries.*Gold.*");
     page.see("The entries cannot be shown");
     assertEquals("Plans · Northwind", page.browser().getTitle());
     assertFalse(page.text("main").contains("Statements"));

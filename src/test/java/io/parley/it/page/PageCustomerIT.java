@@ -57,7 +57,12 @@ class PageCustomerIT extends ApiTest {
 
   @AfterEach
   void deleteWhatWasDefined() {
-    List.of(view + "/thresholds/budget", view, "/sites/" + berlin, "/sites/" + paris, "/users/" + name)
+    List.of(
+            view + "/thresholds/budget",
+            view,
+            "/sites/" + berlin,
+            "/sites/" + paris,
+            "/users/" + name)
         .forEach(path -> api.call("DELETE", path, null));
   }
 
@@ -183,7 +188,8 @@ class PageCustomerIT extends ApiTest {
 
   @Test
   @Tag(Tier.FULL)
-  void onlyAnAllowedOriginFramesThePageAndNoneTheStaffsPage(@TempDir Path empty) throws IOException {
+  void onlyAnAllowedOriginFramesThePageAndNoneTheStaffsPage(@TempDir Path empty)
+      throws IOException {
     sellOnline("acme", sale(5, "Tea", "30"));
     String url = link("'keys':['acme']").getString("url") + JANUARY;
     try (StubNode allowed = new StubNode(empty, ApiServer.embeddingPort());
@@ -217,7 +223,8 @@ class PageCustomerIT extends ApiTest {
 
   private void trust(String policy) {
     page.press("Trusted keys");
-    page.browser().executeScript("arguments[0].value = arguments[1]", page.find("[name=trust]"), policy);
+    page.browser()
+        .executeScript("arguments[0].value = arguments[1]", page.find("[name=trust]"), policy);
     page.press("Save");
   }
 
@@ -251,7 +258,9 @@ class PageCustomerIT extends ApiTest {
         });
     closing.join().is(201);
     eventually(
-        "a final statement", () -> api.get(statements + "/1").json().getString("status"), "final"::equals);
+        "a final statement",
+        () -> api.get(statements + "/1").json().getString("status"),
+        "final"::equals);
   }
 
   private SimulatedShop open(String site) {
@@ -260,20 +269,33 @@ class PageCustomerIT extends ApiTest {
   }
 
   private byte[] exchange(String route, Secret secret, byte[] body) {
-    String[] headers = {Admin.HEADER, Secret.SCHEME + " " + secret.text(), "Content-Type", Wire.MEDIA_TYPE};
+    String[] headers = {
+      Admin.HEADER, Secret.SCHEME + " " + secret.text(), "Content-Type", Wire.MEDIA_TYPE
+    };
     return api.call("POST", "/link/" + route, body, headers).is(200).body();
   }
 
   private void sellOnline(String customer, String sale) {
-    api.call("POST", "/streams/" + name + ".web/entries", bytes(sale), "Content-Type", JSON, "Parley-Key", customer).is(201);
+    api.call(
+            "POST",
+            "/streams/" + name + ".web/entries",
+            bytes(sale),
+            "Content-Type",
+            JSON,
+            "Parley-Key",
+            customer)
+        .is(201);
   }
 
   private static String sale(int day, String item, String net) {
-    return "{\"at\":\"2020-01-%02dT10:00:00Z\",\"item\":\"%s\",\"net\":%s}".formatted(day, item, net);
+    return "{\"at\":\"2020-01-%02dT10:00:00Z\",\"item\":\"%s\",\"net\":%s}"
+        .formatted(day, item, net);
   }
 
   private JsonObject link(String holder) {
-    return send("POST", "/tokens", "{'views':['" + name + "']," + holder + ",'expiresIn':'1h'}").is(201).json();
+    return send("POST", "/tokens", "{'views':['" + name + "']," + holder + ",'expiresIn':'1h'}")
+        .is(201)
+        .json();
   }
 
   private Answer send(String method, String path, String body) {

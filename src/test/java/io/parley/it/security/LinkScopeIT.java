@@ -1,6 +1,5 @@
 package io.parley.it.security;
 
-import java.io.IOException;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
 import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.site.LinkedCluster.Member;
 import io.parley.node.threshold.ThresholdNode;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.NewEntry;
+import io.parley.replica.internal.StatementStreams;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +26,13 @@ class SiteNoticesTest {
     hq.node.define("usage", "{'streams':'*.usage','period':'month'}");
     thresholds.put("plan", "{'value':'count','at':1}");
     shop.node.append("sales.usage", "acme", null, "1");
-    shop.node.append("_thresholds.usage", "acme", null, "2");
+    NewEntry ofShop =
+        new NewEntry(
+            "_thresholds.usage",
+            "application/json",
+            new byte[] {'2'},
+            new EntryAttributes("acme", null, StatementStreams.WRITER));
+    shop.node.local.write(batch -> batch.append(ofShop));
 
     company.run(10);
     thresholds.advance();
