@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param folder has the customer's file, the policy and the archive
  * @param texts what the verifiers of the file say
- * @param recomputed what {@code recompute} says
+ * @param recomputed what the verifier of the archive says
  */
 @NullMarked
 public record SiteCase(
