@@ -119,6 +119,8 @@ public final class SignOn {
   }
 
   /**
+   * Builds the request that the browser takes to the provider.
+   *
    * @param redirectUri the page's address, which the provider compares with the registered ones
    * @param reauthenticate whether the provider must ask for credentials despite a session
    */

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.Tier;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the page does with responses that a working provider or node would not give. */
 @NullMarked
-@Tag(Tier.FULL)
 class SignOnPageTest {
   @RegisterExtension final WebPage page = new WebPage();
 
@@ -34,7 +31,9 @@ class SignOnPageTest {
   }
 
   private void returnWith(String query) {
-    node.responses.put("start", "{\"url\":\"%s?%s\",\"state\":\"mine\",\"verifier\":\"v\"}".formatted(address, query));
+    node.responses.put(
+        "start",
+        "{\"url\":\"%s?%s\",\"state\":\"mine\",\"verifier\":\"v\"}".formatted(address, query));
     page.browser().get(address);
     page.press("Log in with single sign-on");
   }
@@ -54,7 +53,9 @@ class SignOnPageTest {
   @Test
   void aLogoutSaysIfTheTokenWasNotRevoked() {
     node.responses.put("finish", "{\"id\":\"s1\",\"name\":\"sso:ann\",\"token\":\"t\"}");
-    node.responses.put("v1", "{\"node\":\"n1\",\"playground\":[],\"caller\":{\"name\":\"sso:ann\",\"roles\":[\"parley-reader\"]}}");
+    node.responses.put(
+        "v1",
+        "{\"node\":\"n1\",\"playground\":[],\"caller\":{\"name\":\"sso:ann\",\"roles\":[\"parley-reader\"]}}");
     returnWith("state=mine&code=c");
     page.press("Log out");
     page.see(".login .notice", "The token was not revoked");

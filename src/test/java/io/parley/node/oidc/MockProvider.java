@@ -22,6 +22,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
@@ -63,7 +64,8 @@ final class MockProvider implements AutoCloseable {
   Signer signer = payload -> signed(payload, key);
 
   private final Map<String, Authorized> codes = new ConcurrentHashMap<>();
-  private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
 
   MockProvider() throws IOException, JOSEException {
