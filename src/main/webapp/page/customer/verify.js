@@ -12,7 +12,6 @@ import {button, checkbox, hint, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 import {readFile, saveFile} from '../views/views/requests.js';
 
-/** @import {Checked} from '../statement/file.js' */
 /** @import {Statement} from '../views/views/marks.js' */
 /** @import {Portal} from './main.js' */
 /** @typedef {{key: string, entries: number, values: Record<string, string | null>}} ShownLine */
@@ -58,14 +57,17 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     return file.content;
   }
 
-  /** @param {Checked} signed a valid file says nothing about the figures on the page unless they are its own */
-  function inspect(signed) {
-    const isSameKey = signed.line.key === key || key.length > LONG_KEY;
-    const isSameLine = isSameKey && signed.id === statement.id && signed.opening.period === statement.period && signed.line.entries === entries;
-    if (!isSameLine || Object.entries(line.values).some(([value, shown]) => shown !== null && !isSame(shown, signed.line.values[value] ?? ''))) {
-      throw new Error('The signed statement differs from the one that this page shows. Reload the page, and tell the issuer if it still does.');
-    }
-  }
+  /**
+   * A valid file vouches only for its own figures. The verifier compares these readable ones with the signed ones.
+   * @param {Statement & ShownLine} claimed
+   */
+  const isShown = claimed =>
+    claimed.view === view &&
+    claimed.period === statement.period &&
+    claimed.number === statement.number &&
+    (claimed.key === key || key.length > LONG_KEY) &&
+    claimed.entries === entries &&
+    Object.entries(line.values).every(([value, shown]) => shown === null || isSame(shown, claimed.values[value] ?? ''));
 
   async function run() {
     ending.abort();
@@ -76,7 +78,12 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     try {
       const saved = savedKeys();
       const [content, keys] = await Promise.all([fetched(signal), saved ?? issuersKeys()]);
-      draw(await verifyStatement(await content.text(), keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal), inspect}));
+      const text = await content.text();
+      if (!isShown(JSON.parse(text))) {
+        draw(verdict('bad', 'Verification failed', 'The signed statement differs from the one that this page shows. Reload the page, and tell the issuer if it still does.'));
+        return;
+      }
+      draw(await verifyStatement(text, keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal)}));
     } catch (failure) {
       draw(verdict('warning', 'Not checked', messageOf(failure)));
     }

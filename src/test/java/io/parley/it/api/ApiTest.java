@@ -62,6 +62,14 @@ public abstract class ApiTest {
     }
   }
 
+  /** The node has settings for a cluster of three, so retention and closings wait for two more. */
+  public void removeAbsentMembers() {
+    for (String peer : List.of("n2", "n3")) {
+      api.call("PUT", "/peers/" + peer, null).is(200);
+      api.call("DELETE", "/peers/" + peer, null).is(200);
+    }
+  }
+
   /** How many entries the node's log has. */
   public long entries() {
     return api.get("/stats")

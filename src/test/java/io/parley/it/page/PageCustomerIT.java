@@ -82,7 +82,7 @@ class PageCustomerIT extends ApiTest {
     trust(policy);
     page.see(".receipt", "Verified with your trusted keys");
     page.see(".receipt", "Adding up its 3 entries again gives the same totals.");
-    page.seeMatch(".receipt", ".*2 entries[^\n]*" + berlin + ".*1 entry[^\n]*" + paris + ".*");
+    page.seeMatch(".receipt", ".*2 entries signed by site " + berlin + "\\s+1 entry signed by site " + paris + ".*");
 
     trust(policy.replace(berlin, "\0").replace(paris, berlin).replace("\0", paris));
     page.see(".receipt", "Verification failed");
@@ -268,6 +268,7 @@ class PageCustomerIT extends ApiTest {
 
   /** The closing waits for the shops' reports. */
   private void close(List<SimulatedShop> shops) {
+    removeAbsentMembers();
     String statements = view + "/periods/2020-01/statements";
     CompletableFuture<Answer> closing =
         CompletableFuture.supplyAsync(() -> api.call("POST", statements, null));

@@ -254,14 +254,6 @@ class PageRetentionIT extends ApiTest {
     }
   }
 
-  /** The node has settings for a cluster of three, so retention waits for two more. */
-  private void removeAbsentMembers() {
-    for (String peer : List.of("n2", "n3")) {
-      api.call("PUT", "/peers/" + peer, null).is(200);
-      api.call("DELETE", "/peers/" + peer, null).is(200);
-    }
-  }
-
   private void assertNoControls() {
     String shown = page.text("main");
     assertFalse(shown.matches("(?s).*(Edit|Set retention|Erasures|Erase |Reset).*"), shown);

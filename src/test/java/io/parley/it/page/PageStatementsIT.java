@@ -50,6 +50,7 @@ class PageStatementsIT extends ApiTest {
             .formatted(name);
     api.call("PUT", "/views/" + name, bytes(definition), "Content-Type", JSON).is(201);
 
+    removeAbsentMembers();
     page.logIn(server);
     page.browser().get(server.url() + "/parley/#views?view=" + name + "&show=periods");
     page.see(MONTH, "Waiting");
