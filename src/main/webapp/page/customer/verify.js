@@ -2,7 +2,9 @@
 
 import {call, path} from '../client.js';
 import {el, show} from '../dom.js';
+import {order} from '../formula/exact.js';
 import {save} from '../payload.js';
+import {asDecimal} from '../statement/decimal.js';
 import {verifyStatement} from '../statement/report.js';
 import {paced, verdict} from '../tlog/verdict.js';
 import {trustButton, trusted} from '../trust.js';
@@ -12,9 +14,19 @@ import {readFile, saveFile} from '../views/views/requests.js';
 
 /** @import {Statement} from '../views/views/marks.js' */
 /** @import {Portal} from './main.js' */
+/** @typedef {{key: string, entries: number, values: Record<string, string | null>}} ShownLine */
 
 /** Each entry adds about 2 kB to the file, so the user decides about more. */
 const MANY_ENTRIES = 20_000;
+
+/** A view shortens longer keys. */
+const LONG_KEY = 512;
+
+/** @type {(one: string, other: string) => boolean} numbers compare by value */
+function isSame(one, other) {
+  const [first, second] = [asDecimal(one), asDecimal(other)];
+  return first && second ? order(first, second) === 0 : one === other;
+}
 
 function savedKeys() {
   try {
@@ -25,8 +37,9 @@ function savedKeys() {
   }
 }
 
-/** @type {(portal: Portal, statement: Statement, line: {key: string, entries: number}, name: string) => void} */
-export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entries}, name) {
+/** @type {(portal: Portal, statement: Statement, line: ShownLine, name: string) => void} */
+export function verify({tab, view, issuer = 'the issuer'}, statement, line, name) {
+  const {key, entries} = line;
   const result = el('div', {class: 'stack'});
   const chosen = {withEntries: entries <= MANY_ENTRIES, requireSites: false};
   let ending = new AbortController();
@@ -44,6 +57,18 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entr
     return file.content;
   }
 
+  /**
+   * A valid file vouches only for its own figures. The verifier compares these readable ones with the signed ones.
+   * @param {Statement & ShownLine} claimed
+   */
+  const isShown = claimed =>
+    claimed.view === view &&
+    claimed.period === statement.period &&
+    claimed.number === statement.number &&
+    (claimed.key === key || key.length > LONG_KEY) &&
+    claimed.entries === entries &&
+    Object.entries(line.values).every(([value, shown]) => shown === null || isSame(shown, claimed.values[value] ?? ''));
+
   async function run() {
     ending.abort();
     ending = new AbortController();
@@ -53,7 +78,12 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, {key, entr
     try {
       const saved = savedKeys();
       const [content, keys] = await Promise.all([fetched(signal), saved ?? issuersKeys()]);
-      draw(await verifyStatement(await content.text(), keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal)}));
+      const text = await content.text();
+      if (!isShown(JSON.parse(text))) {
+        draw(verdict('bad', 'Verification failed', 'The signed statement differs from the one that this page shows. Reload the page, and tell the issuer if it still does.'));
+        return;
+      }
+      draw(await verifyStatement(text, keys, {requireSites: chosen.requireSites, trusted: saved !== null, progress: paced(draw, signal)}));
     } catch (failure) {
       draw(verdict('warning', 'Not checked', messageOf(failure)));
     }

@@ -14,13 +14,14 @@ import io.parley.cli.register.RegistersCommand;
 import io.parley.cli.sink.SinksCommand;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.site.SitesCommand;
+import io.parley.cli.threshold.ThresholdsCommand;
+import io.parley.cli.token.TokensCommand;
 import io.parley.cli.transfer.ExportCommand;
 import io.parley.cli.transfer.ImportCommand;
 import io.parley.cli.view.CloseCommand;
 import io.parley.cli.view.PeriodsCommand;
 import io.parley.cli.view.SearchCommand;
 import io.parley.cli.view.StatementCommand;
-import io.parley.cli.view.ThresholdsCommand;
 import io.parley.cli.view.TotalsCommand;
 import io.parley.cli.view.ViewsCommand;
 import java.util.Collections;
@@ -60,6 +61,7 @@ final class Commands {
           BackupCommand.class,
           DrainCommand.class,
           UsersCommand.class,
+          TokensCommand.class,
           PolicyCommand.class,
           ReceiptCommand.class,
           VerifyCommand.class,

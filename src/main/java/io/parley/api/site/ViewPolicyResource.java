@@ -7,11 +7,13 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.tlog.PolicyText;
 import io.parley.api.tlog.SignedLogs;
 import io.parley.api.view.ViewReads;
+import io.parley.api.view.ViewType;
 import io.parley.node.Service;
 import io.parley.node.head.HeadService;
 import io.parley.node.site.Sites;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
+import io.parley.view.query.Slice;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -22,6 +24,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The policy that verifies a view's statements down to the signatures of its sites. */
@@ -41,11 +44,14 @@ public class ViewPolicyResource {
       @QueryParam("quorum") @Nullable String quorum,
       @Context HttpServletRequest request) {
     Caller caller = RequestContext.of(request).caller();
-    ViewSites senders = new ViewSites(views.get().get(view), statements.get(), sites.get());
-    String ofSites =
-        PolicyText.ofSites(
-            reads.limited(request, () -> senders.keys(caller.rights(), caller.scope())));
-    String policy = PolicyText.of(heads.get(), quorum) + ofSites;
+    ViewType type =
+        new ViewType(views.get(), statements.get(), ViewReads.rights(request))
+            .within(caller.scope());
+    ViewSites senders = new ViewSites(type.get(view), statements.get(), sites.get());
+    Slice slice = type.slice(senders.view(), Map.of());
+    var keys =
+        reads.limited(request, () -> type.caughtUp(() -> senders.keys(caller.rights(), slice)));
+    String policy = PolicyText.of(heads.get(), quorum) + PolicyText.ofSites(keys);
     return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
   }
 }

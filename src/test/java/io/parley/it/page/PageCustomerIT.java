@@ -57,7 +57,12 @@ class PageCustomerIT extends ApiTest {
 
   @AfterEach
   void deleteWhatWasDefined() {
-    List.of(view + "/thresholds/budget", view, "/sites/" + berlin, "/sites/" + paris, "/users/" + name)
+    List.of(
+            view + "/thresholds/budget",
+            view,
+            "/sites/" + berlin,
+            "/sites/" + paris,
+            "/users/" + name)
         .forEach(path -> api.call("DELETE", path, null));
   }
 
@@ -77,7 +82,7 @@ class PageCustomerIT extends ApiTest {
     trust(policy);
     page.see(".receipt", "Verified with your trusted keys");
     page.see(".receipt", "Adding up its 3 entries again gives the same totals.");
-    page.seeMatch(".receipt", ".*2 entries[^\n]*" + berlin + ".*1 entry[^\n]*" + paris + ".*");
+    page.seeMatch(".receipt", ".*2 entries signed by site " + berlin + "\\s+1 entry signed by site " + paris + ".*");
 
     trust(policy.replace(berlin, "\0").replace(paris, berlin).replace("\0", paris));
     page.see(".receipt", "Verification failed");
@@ -183,7 +188,8 @@ class PageCustomerIT extends ApiTest {
 
   @Test
   @Tag(Tier.FULL)
-  void onlyAnAllowedOriginFramesThePageAndNoneTheStaffsPage(@TempDir Path empty) throws IOException {
+  void onlyAnAllowedOriginFramesThePageAndNoneTheStaffsPage(@TempDir Path empty)
+      throws IOException {
     sellOnline("acme", sale(5, "Tea", "30"));
     String url = link("'keys':['acme']").getString("url") + JANUARY;
     try (StubNode allowed = new StubNode(empty, ApiServer.embeddingPort());
@@ -206,6 +212,27 @@ class PageCustomerIT extends ApiTest {
     page.seeMatch("nav", "Data\\s+Streams\\s+Views\\s+Access\\s+Tokens\\s*");
   }
 
+  @Test
+  @Tag(Tier.FULL)
+  void aValidFileDoesNotVouchForOtherFiguresOnThePage() {
+    sellOnline("acme", sale(5, "Tea", "30"));
+    close(List.of());
+    String inflating =
+        """
+        const real = window.fetch;
+        window.fetch = async (url, options) => {
+          const response = await real(url, options);
+          return String(url).includes('/periods?')
+            ? new Response((await response.text()).replace('"30"', '"31"')) : response;
+        };
+        """;
+    page.browser().executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", inflating));
+    page.browser().get(link("'keys':['acme']").getString("url"));
+    page.see(STATEMENT, "31.00");
+    page.press(STATEMENT, "Verify");
+    page.seeMatch(".receipt", ".*Verification failed.*differs from the one that this page shows.*");
+  }
+
   /** Whether the browser shows the URL in a frame of the application. It stays in that frame. */
   private boolean frames(StubNode application, String url) {
     application.responses.put(
@@ -217,7 +244,8 @@ class PageCustomerIT extends ApiTest {
 
   private void trust(String policy) {
     page.press("Trusted keys");
-    page.browser().executeScript("arguments[0].value = arguments[1]", page.find("[name=trust]"), policy);
+    page.browser()
+        .executeScript("arguments[0].value = arguments[1]", page.find("[name=trust]"), policy);
     page.press("Save");
   }
 
@@ -240,6 +268,7 @@ class PageCustomerIT extends ApiTest {
 
   /** The closing waits for the shops' reports. */
   private void close(List<SimulatedShop> shops) {
+    removeAbsentMembers();
     String statements = view + "/periods/2020-01/statements";
     CompletableFuture<Answer> closing =
         CompletableFuture.supplyAsync(() -> api.call("POST", statements, null));
@@ -251,7 +280,9 @@ class PageCustomerIT extends ApiTest {
         });
     closing.join().is(201);
     eventually(
-        "a final statement", () -> api.get(statements + "/1").json().getString("status"), "final"::equals);
+        "a final statement",
+        () -> api.get(statements + "/1").json().getString("status"),
+        "final"::equals);
   }
 
   private SimulatedShop open(String site) {
@@ -260,20 +291,33 @@ class PageCustomerIT extends ApiTest {
   }
 
   private byte[] exchange(String route, Secret secret, byte[] body) {
-    String[] headers = {Admin.HEADER, Secret.SCHEME + " " + secret.text(), "Content-Type", Wire.MEDIA_TYPE};
+    String[] headers = {
+      Admin.HEADER, Secret.SCHEME + " " + secret.text(), "Content-Type", Wire.MEDIA_TYPE
+    };
     return api.call("POST", "/link/" + route, body, headers).is(200).body();
   }
 
   private void sellOnline(String customer, String sale) {
-    api.call("POST", "/streams/" + name + ".web/entries", bytes(sale), "Content-Type", JSON, "Parley-Key", customer).is(201);
+    api.call(
+            "POST",
+            "/streams/" + name + ".web/entries",
+            bytes(sale),
+            "Content-Type",
+            JSON,
+            "Parley-Key",
+            customer)
+        .is(201);
   }
 
   private static String sale(int day, String item, String net) {
-    return "{\"at\":\"2020-01-%02dT10:00:00Z\",\"item\":\"%s\",\"net\":%s}".formatted(day, item, net);
+    return "{\"at\":\"2020-01-%02dT10:00:00Z\",\"item\":\"%s\",\"net\":%s}"
+        .formatted(day, item, net);
   }
 
   private JsonObject link(String holder) {
-    return send("POST", "/tokens", "{'views':['" + name + "']," + holder + ",'expiresIn':'1h'}").is(201).json();
+    return send("POST", "/tokens", "{'views':['" + name + "']," + holder + ",'expiresIn':'1h'}")
+        .is(201)
+        .json();
   }
 
   private Answer send(String method, String path, String body) {
