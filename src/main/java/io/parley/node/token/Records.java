@@ -4,10 +4,10 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
+import io.parley.tlog.VerifierKey;
 import io.parley.view.payload.JsonLibrary;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +24,15 @@ final class Records {
   static final String TOKEN = "token";
   static final String REVOCATION = "token-revocation";
 
-  /** The records at one moment. The tokens and hashes leave out what is revoked. */
+  /**
+   * The records at one moment. The maps leave out what is revoked; only API tokens have hashes and
+   * signers.
+   */
   record Snapshot(
       List<Definition> source,
       Map<TokenId, Claims> tokens,
-      Set<String> hashes,
+      Map<String, TokenId> hashes,
+      Map<TokenId, VerifierKey> signers,
       Set<TokenId> revoked) {}
 
   private final Tokens.Parts parts;
@@ -61,7 +65,8 @@ final class Records {
             .filter(one -> one.kind().equals(REVOCATION))
             .flatMap(one -> id(one).stream())
             .collect(Collectors.toSet());
-    Snapshot snapshot = new Snapshot(all, new HashMap<>(), new HashSet<>(), revoked);
+    Snapshot snapshot =
+        new Snapshot(all, new HashMap<>(), new HashMap<>(), new HashMap<>(), revoked);
     for (Definition one : all) {
       if (one.kind().equals(TOKEN)) {
         JsonObject json = ClaimsJson.parse(one.json());
@@ -70,11 +75,22 @@ final class Records {
             .ifPresent(
                 claims -> {
                   snapshot.tokens().put(claims.id(), claims);
-                  snapshot.hashes().add(json.getString("sha256", ""));
+                  if (claims.id().kind() == TokenId.Kind.API) {
+                    snapshot.hashes().put(json.getString("sha256", ""), claims.id());
+                    signer(json).ifPresent(key -> snapshot.signers().put(claims.id(), key));
+                  }
                 });
       }
     }
     return snapshot;
+  }
+
+  private static Optional<VerifierKey> signer(JsonObject record) {
+    try {
+      return Optional.of(VerifierKey.parse(record.getString("signer", "")));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   /** Empty for another feature's definition, and for an id of a later release. */
@@ -97,6 +113,7 @@ final class Records {
             .createObjectBuilder()
             .add("claims", ClaimsJson.write(claims))
             .add("sha256", hash)
+            .add("signer", parts.keys().publicKeys().log().toString())
             .build();
     commit(
         parts.definitions().putting(TOKEN, claims.id().text(), json.toString(), Integer.MAX_VALUE));

@@ -4,8 +4,6 @@ import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.access.Role;
 import io.parley.concurrent.LruMap;
-import io.parley.gossip.Peer;
-import io.parley.head.PublicKeys;
 import io.parley.replica.StoreException;
 import io.parley.tlog.VerifierKey;
 import java.util.Collections;
@@ -14,26 +12,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in with a token. It is authentic if its record has its hash, or if a node of the cluster has
- * signed it with its present key. Only the signature's check is cached, so a revocation applies at
- * once. Thread-safe.
+ * Logs in with a token. It is authentic if a node of the cluster has signed it with its present
+ * key, or with an earlier one if a record has its hash. Only the signature's check is cached, so a
+ * revocation applies at once. Thread-safe.
  */
 final class TokenCheck {
   private static final int MAX_CACHED = 2048;
-  private static final String UNSIGNED =
-      "is not signed by the present key of a node that this node knows";
+  static final String UNSIGNED = "is not signed by the present key of a node that this node knows";
 
   private final Tokens.Parts parts;
   private final Records records;
   private final Validity validity;
-  private final VerifierKey ownKey;
+  private final ClusterKeys keys;
   private final Map<String, Checked> cache = Collections.synchronizedMap(new LruMap<>(MAX_CACHED));
 
-  TokenCheck(Tokens.Parts parts, Records records, Validity validity) {
+  TokenCheck(Tokens.Parts parts, Records records, Validity validity, ClusterKeys keys) {
     this.parts = parts;
     this.records = records;
     this.validity = validity;
-    this.ownKey = parts.keys().publicKeys().log();
+    this.keys = keys;
   }
 
   Login check(String token) {
@@ -51,8 +48,12 @@ final class TokenCheck {
       return refused("is incomplete or malformed");
     }
     String hash = SignedToken.hash(token);
-    VerifierKey key = keyOf(signed.signer).filter(signed::isSignedBy).orElse(null);
-    if (key == null && !records.now().hashes().contains(hash)) {
+    VerifierKey key =
+        keys.present(signed.signer)
+            .filter(signed::isSignedBy)
+            .or(() -> recordedSigner(hash).filter(signed::isSignedBy))
+            .orElse(null);
+    if (key == null) {
       return refused(UNSIGNED);
     }
     Claims claims = signed.claims().orElse(null);
@@ -60,7 +61,7 @@ final class TokenCheck {
       return refused("is from a later release, so this node needs an upgrade");
     }
     // A peer can write any record, so only this node's signature will do.
-    if (parts.usersFile() && claims.roles().contains(Role.ADMIN) && !ownKey.equals(key)) {
+    if (parts.usersFile() && claims.roles().contains(Role.ADMIN) && !keys.own.equals(key)) {
       return refused(
           "a node with parley.users-file accepts an administrator's token only if it has signed it itself");
     }
@@ -69,15 +70,11 @@ final class TokenCheck {
     return checked.login();
   }
 
-  /** The keys of removed and imported nodes stay known for their logs, but must admit nobody. */
-  private Optional<VerifierKey> keyOf(String node) {
-    if (node.equals(parts.node())) {
-      return Optional.of(ownKey);
-    }
-    return parts.writer().status().peers().stream()
-            .anyMatch(peer -> peer.node().equals(node) && peer.state() != Peer.State.REMOVED)
-        ? parts.heads().get().current(node).map(PublicKeys::log)
-        : Optional.empty();
+  private Optional<VerifierKey> recordedSigner(String hash) {
+    Records.Snapshot now = records.now();
+    return Optional.ofNullable(now.hashes().get(hash))
+        .map(now.signers()::get)
+        .filter(key -> keys.trusted().contains(key));
   }
 
   private static Login refused(String why) {
@@ -88,10 +85,10 @@ final class TokenCheck {
   private final class Checked {
     private final Claims claims;
     private final String hash;
-    private final @Nullable VerifierKey key;
+    private final VerifierKey key;
     private final Login accepted;
 
-    Checked(Claims claims, String hash, @Nullable VerifierKey key) {
+    Checked(Claims claims, String hash, VerifierKey key) {
       this.claims = claims;
       this.hash = hash;
       this.key = key;
@@ -121,8 +118,8 @@ final class TokenCheck {
 
     private @Nullable String fault() {
       Records.Snapshot now = records.now();
-      return now.hashes().contains(hash)
-              || keyOf(claims.own().node()).filter(one -> one.equals(key)).isPresent()
+      return now.hashes().containsKey(hash)
+              || keys.present(claims.own().node()).filter(one -> one.equals(key)).isPresent()
           ? validity.fault(claims, now)
           : UNSIGNED;
     }

@@ -15,6 +15,7 @@ import io.parley.node.token.TokenId.Kind;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.tlog.VerifierKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,7 @@ public final class Tokens {
   private final InstantSource clock;
   private final Records records;
   private final Validity validity;
+  private final ClusterKeys keys;
   private final TokenCheck check;
   private final Issuer issuer;
   private final Sweeper sweeper;
@@ -75,7 +78,8 @@ public final class Tokens {
     this.clock = parts.clock();
     this.records = new Records(parts);
     this.validity = new Validity(parts);
-    this.check = new TokenCheck(parts, records, validity);
+    this.keys = new ClusterKeys(parts, records);
+    this.check = new TokenCheck(parts, records, validity, keys);
     this.issuer = new Issuer(parts, records);
     this.sweeper = new Sweeper(parts, records, validity);
   }
@@ -113,10 +117,16 @@ public final class Tokens {
   /** The recorded tokens that the caller may revoke, by name. */
   public List<Listed> list(Caller caller) {
     Records.Snapshot now = records.now();
+    Set<VerifierKey> trusted = keys.trusted();
+    Predicate<TokenId> foreign =
+        id -> id.kind() == Kind.API && !trusted.contains(now.signers().get(id));
     return now.tokens().values().stream()
         .filter(one -> manages(caller, one.id(), now))
         .sorted(Comparator.comparing(Claims::name).thenComparing(one -> one.id().text()))
-        .map(one -> new Listed(one, validity.fault(one, now)))
+        .map(
+            one ->
+                new Listed(
+                    one, foreign.test(one.id()) ? TokenCheck.UNSIGNED : validity.fault(one, now)))
         .toList();
   }
 
@@ -159,9 +169,13 @@ public final class Tokens {
     sweeper.review(user);
   }
 
-  /** Reviews this node's own users, and deletes old records. Call it every few seconds. */
+  /**
+   * Reviews this node's own users, deletes old records, and lists the trusted keys. Call it every
+   * few seconds.
+   */
   public void sweep(Instant surelyPassed) {
     sweeper.sweep(surelyPassed);
+    keys.publish();
   }
 
   /** How many this node has issued since it started. */

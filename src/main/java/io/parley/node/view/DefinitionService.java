@@ -33,6 +33,7 @@ public final class DefinitionService {
           "sink",
           "sink-note",
           "token",
+          "token-keys",
           "token-revocation",
           "site",
           "site-template");

@@ -31,6 +31,13 @@ class ReplicatedTokensTest {
     cluster.run(15);
   }
 
+  private void sweep(TokenHost node) {
+    for (int i = 0; i < 2; i++) {
+      node.tokens.sweep(cluster.now());
+      cluster.run(5);
+    }
+  }
+
   @Test
   void aNodeThatIsCutOffAcceptsNewTokensAndRevokesThem() {
     cluster.cutOff.add("n2");
@@ -126,9 +133,10 @@ class ReplicatedTokensTest {
     Issued link = n1.link(admin);
     heal();
     n2.accepts(link);
+    sweep(n2);
     TokenHost renewed = cluster.start("n1", cluster.members.get("n1").store, 1, false);
     Issued fresh = renewed.link(renewed.ownUser("admin", ADMIN, null));
-    for (TokenHost node : List.of(renewed, n2)) {
+    for (TokenHost node : List.of(renewed, n2, cluster.start("n3"))) {
       node.accepts(token);
       node.accepts(fresh);
       node.refuses(link, "not signed");
@@ -139,6 +147,7 @@ class ReplicatedTokensTest {
   void aRemovedNodeIssuesNothingMore() {
     Issued before = n1.create(admin, WRITER);
     heal();
+    sweep(n2);
     cluster.cutOff.add("n1");
     cluster.members.get("n2").gossip.peerDown("n1");
     cluster.members.get("n2").gossip.remove("n1");

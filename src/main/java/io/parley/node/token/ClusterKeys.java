@@ -1,0 +1,139 @@
+package io.parley.node.token;
+
+import io.parley.concurrent.LruMap;
+import io.parley.gossip.Peer;
+import io.parley.head.PublicKeys;
+import io.parley.merkle.Hash;
+import io.parley.node.view.DefinitionService;
+import io.parley.replica.internal.Definition;
+import io.parley.tlog.VerifierKey;
+import io.parley.view.payload.JsonLibrary;
+import jakarta.json.JsonObject;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The keys that are or were this cluster's. A token's record does not prove that of its key,
+ * because an import brings another cluster's records, often with the same node ids. So each node
+ * signs a list of the trusted keys that have API tokens, from which later nodes learn them.
+ * Thread-safe.
+ */
+final class ClusterKeys {
+  private static final String KIND = "token-keys";
+  private static final String PURPOSE = "parley token keys ";
+  private static final int MAX_CACHED = 256;
+
+  final VerifierKey own;
+  private final Tokens.Parts parts;
+  private final Records records;
+  private final Map<Definition, List<VerifierKey>> verified = new LruMap<>(MAX_CACHED);
+  private Set<VerifierKey> trustedBefore = Set.of();
+
+  ClusterKeys(Tokens.Parts parts, Records records) {
+    this.parts = parts;
+    this.records = records;
+    this.own = parts.keys().publicKeys().log();
+  }
+
+  /** The keys of removed and imported nodes stay known for their logs, but are not present ones. */
+  Optional<VerifierKey> present(String node) {
+    if (node.equals(parts.node())) {
+      return Optional.of(own);
+    }
+    return parts.writer().status().peers().stream()
+            .anyMatch(peer -> peer.node().equals(node) && peer.state() != Peer.State.REMOVED)
+        ? parts.heads().get().current(node).map(PublicKeys::log)
+        : Optional.empty();
+  }
+
+  /** The present keys, this node's earlier ones, and all that a trusted key has listed. */
+  Set<VerifierKey> trusted() {
+    return trusted(peer -> true);
+  }
+
+  private Set<VerifierKey> trusted(Predicate<Peer> peers) {
+    Queue<VerifierKey> open = new ArrayDeque<>(List.of(own));
+    parts.heads().get().keys().stream()
+        .filter(one -> one.node().equals(parts.node()))
+        .forEach(one -> open.add(one.log()));
+    parts.writer().status().peers().stream()
+        .filter(peers)
+        .forEach(peer -> present(peer.node()).ifPresent(open::add));
+    Set<VerifierKey> trusted = new HashSet<>();
+    for (VerifierKey key = open.poll(); key != null; key = open.poll()) {
+      if (trusted.add(key)) {
+        open.addAll(listedBy(key));
+      }
+    }
+    return trusted;
+  }
+
+  private List<VerifierKey> listedBy(VerifierKey signer) {
+    String name = nameOf(signer);
+    for (Definition list : parts.definitions().all(KIND)) {
+      if (list.name().equals(name)) {
+        synchronized (verified) {
+          return verified.computeIfAbsent(list, unused -> verify(list, signer));
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private static List<VerifierKey> verify(Definition list, VerifierKey signer) {
+    JsonObject json = ClaimsJson.parse(list.json());
+    String keys = json.getString("keys", "");
+    try {
+      return signer.verifies(
+              PURPOSE + keys, Base64.getDecoder().decode(json.getString("signature", "")))
+          ? Stream.of(keys.split(" ", -1)).map(VerifierKey::parse).toList()
+          : List.of();
+    } catch (IllegalArgumentException e) {
+      return List.of();
+    }
+  }
+
+  private static String nameOf(VerifierKey signer) {
+    return Hash.sha256(signer.publicKey()).hex();
+  }
+
+  /** Writes this node's list again if it lacks a key. Call it every few seconds. */
+  synchronized void publish() {
+    Set<VerifierKey> used = new HashSet<>(records.now().signers().values());
+    used.remove(own);
+    if (used.isEmpty()) {
+      return;
+    }
+    // An imported key can pass for a new peer's until that peer has sent its own.
+    Set<VerifierKey> before = trustedBefore;
+    trustedBefore = trusted(peer -> peer.state() == Peer.State.LIVE);
+    used.retainAll(before);
+    used.retainAll(trustedBefore);
+    if (!listedBy(own).containsAll(used)) {
+      String keys =
+          used.stream().map(VerifierKey::toString).sorted().collect(Collectors.joining(" "));
+      JsonObject json =
+          JsonLibrary.PROVIDER
+              .createObjectBuilder()
+              .add("keys", keys)
+              .add(
+                  "signature",
+                  Base64.getEncoder().encodeToString(parts.keys().signLine(PURPOSE + keys)))
+              .build();
+      records.commit(
+          parts
+              .cells()
+              .removing(
+                  batch -> DefinitionService.record(batch, KIND, nameOf(own), json.toString())));
+    }
+  }
+}
