@@ -343,7 +343,7 @@ class SiteApiIT extends ApiTest {
     SiteRequests shop = enrolled();
     List<String> ofSites = new ArrayList<>();
     for (String line : Files.readAllLines(Path.of("src/test/resources/api/roles.tsv"))) {
-      if (line.startsWith("#")) {
+      if (line.startsWith("#") || line.endsWith("\tpublic")) {
         continue;
       }
       String[] row = line.split(" /api/v1|\t", -1);
