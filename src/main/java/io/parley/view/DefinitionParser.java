@@ -167,12 +167,8 @@ final class DefinitionParser {
             .findFirst()
             .orElseThrow(() -> wrong("period", value, "day, week, month or quarter"));
     for (StreamPattern pattern : streams) {
-      if (StatementStreams.includes(pattern.text())) {
-        throw wrong(
-            "streams",
-            pattern.text(),
-            "no stream of %s in a view with a period"
-                .formatted(StatementStreams.contentOf(pattern.text())));
+      if (StatementStreams.holdsStatements(pattern.text())) {
+        throw wrong("streams", pattern.text(), "no stream of statements in a view with a period");
       }
     }
     return period;

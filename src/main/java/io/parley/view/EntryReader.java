@@ -64,8 +64,11 @@ public final class EntryReader {
     this.readsStatements =
         view.streams().stream()
             .anyMatch(pattern -> StatementStreams.holdsStatements(pattern.text()));
+    // A statement of an earlier release may bill what users had appended to these streams.
     this.readsNotices =
-        view.streams().stream().anyMatch(pattern -> StatementStreams.holdsNotices(pattern.text()));
+        view.period() == null
+            && view.streams().stream()
+                .anyMatch(pattern -> StatementStreams.holdsNotices(pattern.text()));
   }
 
   /**

@@ -128,7 +128,8 @@ final class Provider {
   private JWKSet keys() throws IOException, ParseException {
     URI url = secure("jwks_uri", metadata.getJWKSetURI());
     try {
-      return JWKSet.parse(JSONObjectUtils.parse(body(new HTTPRequest(HTTPRequest.Method.GET, url))));
+      return JWKSet.parse(
+          JSONObjectUtils.parse(body(new HTTPRequest(HTTPRequest.Method.GET, url))));
     } catch (java.text.ParseException e) {
       throw new ParseException(url + " has no key set: " + e.getMessage(), e);
     }

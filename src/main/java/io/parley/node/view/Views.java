@@ -10,11 +10,13 @@ import io.parley.replica.Changes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Store;
+import io.parley.replica.StreamPattern;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.segment.Segments;
+import io.parley.view.DefinitionJson;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.index.Directory;
@@ -151,6 +153,13 @@ public final class Views {
    */
   public Write<DefinitionService.Stored> defining(
       String name, ViewDefinition definition, ViewDefinition fallback) {
+    for (StreamPattern one : definition.streams()) {
+      // The parser must accept it, because an earlier release may have signed such a definition.
+      if (definition.period() != null && StatementStreams.holdsNotices(one.text())) {
+        throw DefinitionJson.wrong(
+            "streams", one.text(), "no stream of notices in a view with a period");
+      }
+    }
     Write<DefinitionService.Stored> preferred = storing(name, definition);
     return new Write<>(
         batch -> {

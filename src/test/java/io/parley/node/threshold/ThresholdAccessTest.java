@@ -18,10 +18,13 @@ import io.parley.api.threshold.ThresholdCalls;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.error.ReplicationException;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Replica;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
+import io.parley.view.EntryReader;
+import io.parley.view.ViewDefinition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -91,6 +94,14 @@ class ThresholdAccessTest extends ThresholdFixture {
     use("acme", 10);
     expect(ACME);
     assertEquals(entries, a.node.views.get("other").status(stream -> true).counts().entries());
+  }
+
+  @Test
+  void noNewViewBillsTheStreamOfNoticesButAnEarlierStatementStillReadsIt() {
+    String json = "{\"streams\":\"_thresholds.usage\",\"period\":\"month\"}";
+    assertThrows(InvalidInputException.class, () -> a.node.define("other", json));
+    Entry ofUser = a.node.append(STREAM, "acme", null, "{}");
+    assertTrue(new EntryReader(ViewDefinition.parse(json)).read(ofUser).isPresent());
   }
 
   private String usage(String streams, String key, List<String> keys, List<String> sites) {
