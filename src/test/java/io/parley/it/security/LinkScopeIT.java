@@ -141,9 +141,7 @@ class LinkScopeIT extends ApiTest {
     append("zulu", "1");
     move(append(OTHER, "2"), "acme");
     eventually("the view is filled", () -> api.get(view + "/periods").is(200));
-    // A node that has never had a peer waits for the members in its configuration.
-    api.call("PUT", "/peers/n9", null).is(200);
-    api.call("DELETE", "/peers/n9", null).is(200);
+    removeAbsentMembers();
     api.call("POST", view + "/periods/2020-01/statements?force=true", null).is(201);
     move(billed, OTHER);
     append("zulu", "1");

@@ -180,6 +180,7 @@ class RightsIT extends ApiTest {
 
   @Test
   void statementsNeedAllStreamsOfTheirView() {
+    removeAbsentMembers();
     String view = "/views/" + id;
     String period = "/periods/2020-01";
     String line = period + "/statements/1";
@@ -199,6 +200,8 @@ class RightsIT extends ApiTest {
       for (String path :
           List.of(
               "/periods",
+              "/thresholds",
+              "/usage?key=a",
               period,
               period + "/unbilled",
               period + "/statements",
