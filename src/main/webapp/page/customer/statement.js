@@ -33,7 +33,7 @@ const PARTIAL = {label: 'Partial', tone: 'warning', text: 'These figures may lac
 export const marksOf = ({status, partial}) => [...(status === 'final' ? [] : [PROVISIONAL]), ...(partial ? [PARTIAL] : [])];
 
 /** @type {(statement: Statement, definition: Definition) => string} */
-export const statementTitle = (statement, definition) => `${periodTitle(statement, definition)}${statement.number > 1 ? `, supplement ${statement.number}` : ''}`;
+export const statementTitle = (statement, definition) => `${periodTitle(statement, definition)}${statement.number > 1 ? `, statement ${statement.number}` : ''}`;
 
 /** @type {(statement: {view: string, period: string, number: number | string}, by?: string) => URLSearchParams} */
 const queryOf = ({view, period, number}, by = '') => new URLSearchParams({view, show: 'statement', period, number: String(number), by});

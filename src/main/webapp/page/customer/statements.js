@@ -21,7 +21,7 @@ const PERIODS = 7;
 export function statements(portal, draw) {
   const {tab, view, definition, scope} = portal;
   /** @type {Listing<Period>} */
-  const periods = new Listing(tab, new URLSearchParams({view, show: 'periods'}), PERIODS, draw);
+  const periods = new Listing(tab, new URLSearchParams({view, show: 'periods', state: 'closed'}), PERIODS, draw);
 
   /** @param {Statement} statement */
   const link = ({period, number}) => addressWith({period, statement: String(number)});

@@ -89,8 +89,11 @@ export const totalsAddress = (query, shape) => `${path('views', query.get('view'
  */
 export function parametersOf(query) {
   const section = sectionOf(query);
+  if (section === 'periods') {
+    return query.getAll('state').map(state => ['state', state]);
+  }
   if (isBilling(query)) {
-    const by = section === 'periods' ? [] : listOf(query, 'by').filter(name => name !== 'key');
+    const by = listOf(query, 'by').filter(name => name !== 'key');
     // An empty key is sent too, so that a customer's faulty link gets an error and not all keys.
     const key = section === 'statement' ? query.get('key') : null;
     return [...(key === null ? [] : [['key', key]]), ...(by.length > 0 ? [['by', ['key', ...by].join(',')]] : [])];

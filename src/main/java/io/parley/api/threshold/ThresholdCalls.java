@@ -126,8 +126,8 @@ public final class ThresholdCalls {
 
   private List<String> keysOfLink(View view, @Nullable String key, Scope scope) {
     Slice slice = views.within(scope).slice(view, Map.of("key", Stream.ofNullable(key).toList()));
-    // A threshold is about a key's total over all sites and streams.
-    if (!scope.sites().isEmpty() || !StatementAccess.covers(rights, view.definition())) {
+    // A threshold is about a key's total over all sites.
+    if (!scope.sites().isEmpty()) {
       return List.of();
     }
     return key == null ? List.copyOf(slice.keys()) : List.of(key);

@@ -48,7 +48,7 @@ public final class TokenRequests {
   /**
    * Issues a link or an API token.
    *
-   * @param requireView fails for a view that the caller cannot see
+   * @param requireView fails for a view that the caller cannot read whole
    * @param application the URL of the context root, with a final slash
    */
   public JsonObject issue(JsonFields fields, Consumer<String> requireView, URI application) {

@@ -81,7 +81,10 @@ public class TokenResource {
             EntryFilter.ALL.inStreams(caller.rights().readStreams()));
     JsonObject issued;
     try {
-      issued = requests(request).issue(fields, visible::get, application.build());
+      issued =
+          requests(request)
+              .issue(
+                  fields, view -> visible.requireLinkable(visible.get(view)), application.build());
     } catch (ForbiddenException e) {
       // The guard audits only the refusals of restricted callers.
       if (!caller.rights().isRestricted()) {

@@ -7,6 +7,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.archive.format.Layout;
+import io.parley.node.statement.StatementAccess;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.View;
@@ -79,6 +80,16 @@ public final class ViewType implements DefinitionType {
     return new ViewType(views, statements, rights, from, link);
   }
 
+  /** A customer would take the totals of some streams for those of all. */
+  public void requireLinkable(View view) {
+    if (!rights.equals(EntryFilter.ALL) && !StatementAccess.covers(rights, view.definition())) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "A link to view \"%s\" needs an issuer who may read all its streams."
+              .formatted(view.name()));
+    }
+  }
+
   /**
    * What the caller may see of a view. It refuses a {@code key} or {@code site} outside that,
    * whether it exists or not.
@@ -87,6 +98,8 @@ public final class ViewType implements DefinitionType {
     if (scope == null) {
       return Slice.ALL;
     }
+    // The view may have got further streams since the link was issued.
+    requireLinkable(view);
     UnaryOperator<String> read = view.definition().key() == null ? key -> key : Texts::shortened;
     Slice slice =
         new Slice(Set.copyOf(scope.keys().stream().map(read).toList()), Set.copyOf(scope.sites()));

@@ -2,6 +2,7 @@ package io.parley.node.threshold;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
+import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
@@ -152,6 +153,14 @@ public final class Thresholds {
           present(batch, next.storedName())
               .filter(old -> ErasedKeys.in(batch, old.key()).covers(old))
               .ifPresent(old -> delete(batch, old));
+          // Replacing it would silently take another customer's threshold away.
+          if (present(batch, next.storedName())
+              .filter(old -> !Objects.equals(old.key(), next.key()))
+              .isPresent()) {
+            throw new MergeConflictException(
+                "The threshold \"%s\" applies to other keys. Choose another name, or delete it first."
+                    .formatted(name));
+          }
           return write.operation().stage(batch);
         },
         write.bytes());

@@ -45,6 +45,7 @@ class ApiThresholdsIT extends ApiTest {
     put(view + "/thresholds/a", "{'value':'n','at':'10'}").is(201);
     put(view + "/thresholds/a", "{'value':'n','at':'10'}").is(200);
     put(view + "/thresholds/b", "{'value':'n','at':'20','key':'acme'}").is(201);
+    put(view + "/thresholds/b", "{'value':'n','at':'20','key':'zeta'}").is(409);
     put(view + "/thresholds/c", "{'value':'m','at':'20'}").is(400);
     api.post("/streams/" + id + ".a/entries", JSON, "{\"k\":\"acme\",\"n\":12}").is(201);
 

@@ -200,6 +200,7 @@ class RightsIT extends ApiTest {
       for (String path :
           List.of(
               "/periods",
+              "/policy",
               "/thresholds",
               "/usage?key=a",
               period,
@@ -211,6 +212,9 @@ class RightsIT extends ApiTest {
         call(some, "GET", view + path, null).is(403);
         call(none, "GET", view + path, null).is(404);
       }
+      String link = "{'views':['%s'],'keys':['a']}".formatted(id);
+      call(all, "POST", "/tokens", link).is(201);
+      call(some, "POST", "/tokens", link).is(403);
       assertTrue(
           !call(some, "GET", "/metrics", null).is(200).text().contains("parley_view_periods"));
 

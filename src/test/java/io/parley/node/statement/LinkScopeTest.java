@@ -259,14 +259,14 @@ class LinkScopeTest extends SalesFixture {
   }
 
   @Test
-  void aLinkReadsNoMoreStreamsThanItsIssuer() {
+  void aLinkNeedsAnIssuerWhoReadsAllStreams() {
     sell("acme", "york", JANUARY, 1);
     sell("acme", "secret", JANUARY, 2);
     close(JANUARY);
     LinkReads link = acme.issuedByReaderOf("use.york");
-    responses(link);
-    assertEquals("1", link.items("totals", "values/n"));
-    assertEquals("1 GBP", link.items("views", "entries", "definition/values/n/unit"));
+    assertTrue(link.text("totals").startsWith("403"));
+    assertTrue(link.text("entries").startsWith("403"));
+    assertEquals("3", acme.issuedByReaderOf("use.*").items("totals", "values/n"));
     assertTrue(link.text("periods").startsWith("403"));
     assertTrue(acme.issuedByReaderOf("other").text("totals").startsWith("404"));
   }
