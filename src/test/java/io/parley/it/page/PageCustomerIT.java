@@ -18,6 +18,7 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +83,9 @@ class PageCustomerIT extends ApiTest {
     trust(policy);
     page.see(".receipt", "Verified with your trusted keys");
     page.see(".receipt", "Adding up its 3 entries again gives the same totals.");
-    page.seeMatch(".receipt", ".*2 entries signed by site " + berlin + "\\s+1 entry signed by site " + paris + ".*");
+    page.seeMatch(
+        ".receipt",
+        ".*2 entries signed by site " + berlin + "\\s+1 entry signed by site " + paris + ".*");
 
     trust(policy.replace(berlin, "\0").replace(paris, berlin).replace("\0", paris));
     page.see(".receipt", "Verification failed");
@@ -113,13 +116,15 @@ class PageCustomerIT extends ApiTest {
     sellOnline("acme", sale(5, "Tea", "30"));
     sellOnline("acme", sale(6, "Coffee", "45.004"));
     sellOnline("bolt", sale(6, "Cake", "77"));
+    // A new threshold does not apply to a period that has ended.
+    sellOnline("acme", "{\"at\":\"" + Instant.now() + "\",\"net\":40}");
     send("PUT", view + "/thresholds/budget", "{'value':'net_amount','at':'100'}").is(201);
     close(List.of());
 
     page.browser().get(link("'keys':['acme']").getString("url"));
-    page.click(".nothing a");
+    page.seeMatch(".usages", ".*Budget\\s+40% used.*40.00 of 100.00 EUR.*");
+    page.click("#period [value='2020-01']");
     page.seeMatch(FIGURES, "Net amount\\s+75.00 EUR");
-    page.seeMatch(".usages", "Budget\\s+75% used.*75.00 of 100.00 EUR\\s*");
     page.find("figure canvas");
     page.seeMatch(keyed("Breakdown") + " tbody", "Coffee\\s+45.00\\s+Tea\\s+30.00\\s*");
     page.find("[name=words]").sendKeys("COF\n");
@@ -226,7 +231,8 @@ class PageCustomerIT extends ApiTest {
             ? new Response((await response.text()).replace('"30"', '"31"')) : response;
         };
         """;
-    page.browser().executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", inflating));
+    page.browser()
+        .executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", inflating));
     page.browser().get(link("'keys':['acme']").getString("url"));
     page.see(STATEMENT, "31.00");
     page.press(STATEMENT, "Verify");

@@ -17,18 +17,29 @@ class EmbedSettingTest {
   private static final String NAME = "parley.http.embed";
 
   private static List<String> read(String value) {
-    return Settings.read(key -> key.equals(NAME) ? Optional.of(value) : Optional.empty(), "n1").get(AccessSettings.EMBED);
+    return Settings.read(key -> key.equals(NAME) ? Optional.of(value) : Optional.empty(), "n1")
+        .get(AccessSettings.EMBED);
   }
 
   @Test
   void originsMayHavePorts() {
-    assertEquals(List.of("http://localhost:3000", "https://app.example.org"), read("https://App.example.org, http://localhost:3000"));
+    assertEquals(
+        List.of("http://localhost:3000", "https://app.example.org"),
+        read("https://App.example.org, http://localhost:3000"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"*", "https:", "example.org", "https://example.org/a", "https://example.org;sandbox"})
+  @ValueSource(
+      strings = {
+        "*",
+        "https:",
+        "example.org",
+        "https://example.org/a",
+        "https://example.org;sandbox"
+      })
   void anythingElseIsRefused(String value) {
-    String message = String.valueOf(assertThrows(RuntimeException.class, () -> read(value)).getMessage());
+    String message =
+        String.valueOf(assertThrows(RuntimeException.class, () -> read(value)).getMessage());
     assertTrue(message.contains(NAME) && message.contains("origins"), message);
   }
 }
