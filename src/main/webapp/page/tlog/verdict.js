@@ -47,7 +47,7 @@ export function witnessList({witnesses, unchecked}) {
     ...witnesses.map(({name, seconds}) => [badge('good', 'Cosigned'), ` ${name} at `, timeOf(seconds)]),
     ...unchecked.map(name => [badge('neutral', 'Not checked'), ` ${name}: its key is not in the policy`]),
   ];
-  return items.length > 0 ? el('ul', {}, items.map(item => el('li', {}, item))) : hint('None has cosigned this head.');
+  return items.length > 0 ? el('ul', {}, items.map(item => el('li', {}, item))) : hint('No witness has cosigned it.');
 }
 
 /** @param {bigint} seconds may be beyond the range of dates */

@@ -26,7 +26,7 @@ public final class Customers {
   private static final String VIEW = "/views/usage";
   private static final String MONTH = "from=2026-01-01&to=2026-02-01";
   private static final String TOTALS = VIEW + "/totals?" + MONTH;
-  private static final String PERIODS = VIEW + "/periods?limit=7";
+  private static final String PERIODS = VIEW + "/periods?limit=7&state=closed";
   private static final String STATEMENT = VIEW + "/periods/" + UsageEvents.MONTH + "/statements/1";
   private static final String SEARCH =
       VIEW + "/entries?limit=25&filter=model+ilike+'%25m3%25'&" + MONTH;
@@ -84,6 +84,7 @@ public final class Customers {
         cluster.closeMonth(events.count());
         visit(server, name + ", closed month, median customer", sample(3), true);
         visit(server, name + ", closed month, largest customer", keys.subList(0, 1), true);
+        browse(server, name + ", closed month, median customer: the page in a browser", sample(4));
       } catch (Exception | AssertionError e) {
         // The rows so far are kept, because a long run is costly to repeat.
         e.printStackTrace(System.out);
@@ -150,6 +151,17 @@ public final class Customers {
     }
   }
 
+  private void browse(ServerNode server, String line, List<String> customers) throws Exception {
+    List<String> urls = new ArrayList<>();
+    for (String key : customers) {
+      urls.add(new Visitor(server, key).url + "&period=" + UsageEvents.MONTH);
+    }
+    List<Double> times = PageLoads.millis(urls);
+    System.out.printf("In a browser: %s ms%n", times.stream().map(Math::round).toList());
+    double page = median(times.stream());
+    rows.add(Row.atMost(line, millis(page), millis(TARGET_MILLIS), page / TARGET_MILLIS, 1));
+  }
+
   private void time(List<Visitor> visitors, String line, String path) throws Exception {
     for (Visitor visitor : visitors) {
       visitor.load(List.of(path));
@@ -165,19 +177,21 @@ public final class Customers {
     private final ServerNode server;
     private final String key;
     private final String token;
+    private final String url;
 
     Visitor(ServerNode server, String key) throws Exception {
       this.server = server;
       this.key = key;
       String body = "{\"views\":[\"usage\"],\"keys\":[\"%s\"],\"expiresIn\":\"1h\"}".formatted(key);
-      this.token =
+      JsonObject link =
           ServerNode.json(
-                  server.sendUntilDone(
-                      server
-                          .request(0, "/tokens")
-                          .header("Content-Type", "application/json")
-                          .POST(BodyPublishers.ofString(body))))
-              .getString("token");
+              server.sendUntilDone(
+                  server
+                      .request(0, "/tokens")
+                      .header("Content-Type", "application/json")
+                      .POST(BodyPublishers.ofString(body))));
+      this.token = link.getString("token");
+      this.url = link.getString("url");
     }
 
     void load(List<String> paths) throws Exception {

@@ -45,8 +45,9 @@ record LinkReads(StatementNode at, EntryFilter rights, Scope scope) {
     return text.isEmpty() ? List.of() : List.of(text.split(" "));
   }
 
-  LinkReads issuedByReaderOf(String pattern) {
-    return new LinkReads(at, rights.inStreams(List.of(new StreamPattern(pattern))), scope);
+  LinkReads issuedByReaderOf(String... patterns) {
+    return new LinkReads(
+        at, rights.inStreams(Stream.of(patterns).map(StreamPattern::new).toList()), scope);
   }
 
   /**

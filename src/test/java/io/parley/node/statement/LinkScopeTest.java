@@ -266,7 +266,7 @@ class LinkScopeTest extends SalesFixture {
     LinkReads link = acme.issuedByReaderOf("use.york");
     assertTrue(link.text("totals").startsWith("403"));
     assertTrue(link.text("entries").startsWith("403"));
-    assertEquals("3", acme.issuedByReaderOf("use.*").items("totals", "values/n"));
+    assertEquals("3", acme.issuedByReaderOf("use.*", "secret").items("totals", "values/n"));
     assertTrue(link.text("periods").startsWith("403"));
     assertTrue(acme.issuedByReaderOf("other").text("totals").startsWith("404"));
   }

@@ -128,7 +128,7 @@ class ThresholdAccessTest extends ThresholdFixture {
     assertEquals(
         "[{'name':'plan','value':'n','at':'10','key':'acme','total':'2.50','crossed':false}]",
         usage("**", null, acme, List.of()));
-    assertEquals("[]", usage("use.a", null, acme, List.of()));
+    assertThrows(RequestException.class, () -> usage("use.a", null, acme, List.of()));
     assertEquals("[]", usage("**", null, acme, List.of("york")));
     assertEquals("[]", usage("**", "zeta", List.of(), List.of("york")));
     assertThrows(RequestException.class, () -> usage("**", "zeta", acme, List.of()));
