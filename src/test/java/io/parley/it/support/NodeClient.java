@@ -124,6 +124,11 @@ public final class NodeClient {
     return all("/log/entries?limit=" + PAGE).map(LogEntry::of).toList();
   }
 
+  /** Corrections have sequences too. Released nodes refuse this request. */
+  List<LogEntry> entriesAndCorrections() {
+    return all("/log/entries?corrections=true&limit=" + PAGE).map(LogEntry::of).toList();
+  }
+
   /** One origin's stream. */
   List<LogEntry> entries(String origin) {
     return all("/log/entries?limit=" + PAGE + "&origin=" + encoded(origin))

@@ -23,7 +23,7 @@ public final class SignedHeads {
    */
   public static Map<String, JsonObject> awaitAll(NodeClient node) {
     Map<String, Long> sizes =
-        node.entries().stream()
+        node.entriesAndCorrections().stream()
             .collect(Collectors.groupingBy(LogEntry::origin, Collectors.counting()));
     Map<String, JsonObject> logs = new HashMap<>();
     eventually(
