@@ -233,7 +233,7 @@ class LinkScopeTest extends SalesFixture {
     assertEquals("3", acme.items("totals?values=n", "values/n"));
     assertEquals("5", york.items("totals?values=n", "values/n"));
     assertEquals("7", LinkReads.of(a, "acme bolt none", "").items("totals?values=n", "values/n"));
-    assertEquals("2", acme.issuedByReaderOf("use.hull").items("totals?values=n", "values/n"));
+    assertEquals("2", LinkReads.of(a, "acme", "hull").items("totals?values=n", "values/n"));
     assertEquals("2 0", acme.items("periods", "billed", "unbilled"));
   }
 
