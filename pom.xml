@@ -1409,7 +1409,7 @@
                   <filterchain><expandproperties/></filterchain>
                 </copy>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/load/**,io/parley/segment/**,io/parley/site/Original.class,io/parley/statement/**,io/parley/text/**,io/parley/verify/**,io/parley/view/**"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/concurrent/LruMap.class,io/parley/load/**,io/parley/segment/**,io/parley/site/Original.class,io/parley/statement/**,io/parley/text/**,io/parley/verify/**,io/parley/view/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
