@@ -79,6 +79,12 @@ class VerifyStatementTest {
   }
 
   @Test
+  void readsAFileBeyondTheDefaultLimitOfTheParser() throws IOException {
+    String file = Json.write(sample.file("acme", first, second));
+    verify(file.replaceFirst(",", "," + " ".repeat(16_000_000))).expect(0, "added up   yes");
+  }
+
+  @Test
   void everyChangedDigitFails() throws IOException {
     byte[] file = Json.write(sample.file("acme", first, second)).getBytes(UTF_8);
     Policy policy = Policy.parse(SampleLog.POLICY);

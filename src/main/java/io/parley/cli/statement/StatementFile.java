@@ -6,13 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.statement.Heading;
 import io.parley.text.Utf8;
 import io.parley.tlog.VerificationException;
+import io.parley.view.payload.JsonLibrary;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParser.Event;
+import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -37,6 +38,11 @@ import java.util.stream.Stream;
 
 /** The members of a customer's file, in any order and layout. Nothing in it is verified. */
 public final class StatementFile {
+  /** A file with its entries can have any length, and Parsson stops at 15 million characters. */
+  private static final JsonParserFactory PARSERS =
+      JsonLibrary.PROVIDER.createParserFactory(
+          Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
+
   private static final String FORMAT = "parley-statement@v1";
   private static final String CREDITED = "credited";
   private static final List<String> SCALARS =
@@ -88,7 +94,7 @@ public final class StatementFile {
   static StatementFile read(
       InputStream in, Function<StatementFile, BiConsumer<Side, String>> entries)
       throws IOException {
-    try (JsonParser parser = JsonProvider.provider().createParser(text(in))) {
+    try (JsonParser parser = PARSERS.createParser(text(in))) {
       StatementFile file = new StatementFile(parser);
       file.object("the file", parser.next(), name -> file.member(name, entries));
       if (parser.hasNext()) {
