@@ -5,11 +5,11 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>war</packaging>
 
   <name>Parley</name>
-  <description>One shared, convergent state for a group of Jakarta EE servers</description>
+  <description>A replicated event log with counters, registers and signed Merkle proofs, for audit trails, usage metering and branch sales</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -23,27 +23,27 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <wildfly.version>39.0.1.Final</wildfly.version>
-    <undertow.version>2.3.26.Final</undertow.version>
-    <resteasy.version>6.2.19.Final</resteasy.version>
+    <undertow.version>2.3.27.Final</undertow.version>
+    <resteasy.version>6.2.20.Final</resteasy.version>
     <payara.version>6.2025.10</payara.version>
     <payara7.version>7.2025.1</payara7.version>
-    <hibernate.version>6.6.40.Final</hibernate.version>
+    <hibernate.version>6.6.59.Final</hibernate.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <flyway.version>13.13.0</flyway.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- Lucene 10 needs Java 21. -->
     <lucene.version>9.12.3</lucene.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <awssdk.version>2.59.7</awssdk.version>
     <slf4j.version>1.7.36</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <gson.version>2.13.2</gson.version>
     <json-api.version>2.1.3</json-api.version>
-    <parsson.version>1.1.7</parsson.version>
+    <parsson.version>1.1.9</parsson.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <aalto.version>1.4.0</aalto.version>
-    <stax2.version>4.3.0</stax2.version>
+    <stax2.version>4.3.2</stax2.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <commons-csv.version>1.14.1</commons-csv.version>
@@ -68,7 +68,7 @@
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
 
     <!-- Servers and their nodes; everything lies under target. Runs and tests use this server; the profile "payara" takes the
          other one. -->
@@ -234,7 +234,7 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
-      <version>11.39</version>
+      <version>11.39.1</version>
       <exclusions>
         <!-- Nothing reads these annotations. -->
         <exclusion>
@@ -329,7 +329,7 @@
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
-      <version>5.6.4</version>
+      <version>5.6.6</version>
     </dependency>
 
     <!-- CSV, in the WAR and in parley-cli.jar. Also in src/cli/THIRD-PARTY.txt. -->
@@ -816,6 +816,11 @@
         <artifactId>maven-war-plugin</artifactId>
         <version>3.4.0</version>
         <configuration>
+          <archive>
+            <manifest>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
           <attachClasses>true</attachClasses>
           <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
@@ -848,6 +853,31 @@
         </configuration>
       </plugin>
 
+      <!-- Otherwise a server would get both the old and the new version of a library that was updated. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>remove-gathered-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${servers}</directory>
+                  <includes>
+                    <include>*-lib/*.jar</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -994,6 +1024,11 @@
             </goals>
             <configuration>
               <artifactItems>
+                <artifactItem>
+                  <groupId>org.eclipse.parsson</groupId>
+                  <artifactId>parsson</artifactId>
+                  <version>${parsson.version}</version>
+                </artifactItem>
                 <artifactItem>
                   <groupId>io.undertow</groupId>
                   <artifactId>undertow-core</artifactId>
@@ -1299,12 +1334,15 @@
               <target>
                 <mkdir dir="${project.build.directory}/core-module"/>
                 <javac srcdir="src/core" destdir="${project.build.directory}/core-module" includeantruntime="false" fork="true">
-                  <compilerarg line="--release 17 --patch-module"/>
+                  <compilerarg line="--release 17 --module-version ${project.version} --patch-module"/>
                   <compilerarg value="io.parley.core=${project.build.outputDirectory}"/>
                 </javac>
                 <jar destfile="${project.build.directory}/parley-core.jar" update="false">
                   <fileset dir="${project.build.outputDirectory}" includes="${core.packages}"/>
                   <fileset dir="${project.build.directory}/core-module"/>
+                  <manifest>
+                    <attribute name="Implementation-Version" value="${project.version}"/>
+                  </manifest>
                 </jar>
               </target>
             </configuration>
@@ -1323,6 +1361,7 @@
                   <fileset dir="${project.build.outputDirectory}" includes="${client.packages}" excludes="io/parley/client/testing/**"/>
                   <manifest>
                     <attribute name="Automatic-Module-Name" value="io.parley.client"/>
+                    <attribute name="Implementation-Version" value="${project.version}"/>
                   </manifest>
                   <service type="jakarta.enterprise.inject.spi.Extension" provider="io.parley.client.cdi.ParleyExtension"/>
                   <service type="jakarta.servlet.ServletContainerInitializer" provider="io.parley.client.cdi.ApplicationInitializer"/>
@@ -1388,6 +1427,7 @@
                   <metainf file="src/testing/beans.xml"/>
                   <manifest>
                     <attribute name="Automatic-Module-Name" value="io.parley.client.testing"/>
+                    <attribute name="Implementation-Version" value="${project.version}"/>
                   </manifest>
                 </jar>
                 <jar destfile="${project.build.directory}/parley-testing-sources.jar" update="false">
@@ -1534,6 +1574,7 @@
             <it.jdk>${it.jdk}</it.jdk>
             <!-- The database for sinks, which the tests' JVM serves, would listen on every address. -->
             <h2.bindAddress>127.0.0.1</h2.bindAddress>
+            <it.version>${project.version}</it.version>
             <it.war>${project.build.directory}/${project.build.finalName}.war</it.war>
             <it.nodes>${it.nodes}</it.nodes>
           </systemPropertyVariables>

@@ -5,7 +5,7 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley-testing</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <description>A Parley cluster in memory, for unit tests</description>
 
   <dependencies>
@@ -23,7 +23,7 @@
     <dependency>
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>parsson</artifactId>
-      <version>1.1.7</version>
+      <version>1.1.9</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -1,9 +1,9 @@
 openapi: 3.0.3
 info:
   title: Parley
-  version: '1'
+  version: 1.0.0
   description: |
-    One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
+    Parley is a replicated event log with counters, registers and checkpoints. Every node accepts writes, all nodes converge by gossip, and signed Merkle proofs show what was written. Views, statements, sinks and sites turn the log into an audit trail, usage metering and branch sales. Paths are under the application, at /parley.
 
     Every path answers 405 (`method-not-allowed`) with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, the keys and policies of sites, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-corrector` what a writer may, and correct events; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
@@ -7793,6 +7793,9 @@ components:
         origin:
           type: string
           description: The origin under which this node writes
+        release:
+          type: string
+          description: The version of Parley that this node runs. Absent before 1.0.0
         address:
           type: string
           description: This node's parley.http.advertised, if set

@@ -12,6 +12,7 @@ import io.parley.node.archive.NodeArchive;
 import io.parley.node.erasure.NodeErasures;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.monitor.Release;
 import io.parley.node.site.Sites;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -48,6 +49,7 @@ public class StatusResource {
         Json.object()
             .add("node", node.state().current().node())
             .add("origin", node.state().current().toString())
+            .add("release", Release.name())
             .addAll(DiscoveryJson.ofServer(node))
             .add("ready", problems.isEmpty())
             .add("joined", node.joined())

@@ -6,13 +6,18 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /** Which release of Parley this is. */
-final class Release {
+public final class Release {
   private static final String FILE = "release.properties";
+  private static final String NAME = read();
 
   private Release() {}
 
   /** The release name from the build. */
-  static String name() {
+  public static String name() {
+    return NAME;
+  }
+
+  private static String read() {
     try (InputStream in = Release.class.getResourceAsStream(FILE)) {
       Properties properties = new Properties();
       properties.load(in);

@@ -37,6 +37,13 @@ class ApiDescriptionIT extends ApiTest {
     assertValid(api.openApi());
   }
 
+  @Test
+  void theDescriptionAndTheStatusHaveTheVersion() throws Exception {
+    String version = System.getProperty("it.version");
+    assertEquals(version, api.openApi().getJsonObject("info").getString("version"));
+    assertEquals(version, api.get("/status").is(200).json().getString("release"));
+  }
+
   private static void assertValid(JsonObject description) {
     String version = description.getString("openapi", "missing");
     assertTrue(version.startsWith("3.0."), "openapi: " + version);

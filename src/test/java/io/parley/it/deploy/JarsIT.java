@@ -15,10 +15,12 @@ import io.parley.it.Tier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.module.ModuleFinder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +41,23 @@ class JarsIT {
 
   private static Path jar(String name) {
     return WAR.resolveSibling("parley-" + name + ".jar");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".war", "-cli.jar", "-client.jar", "-core.jar", "-testing.jar"})
+  void eachManifestHasTheVersion(String suffix) throws Exception {
+    try (JarFile jar = new JarFile(WAR.resolveSibling("parley" + suffix).toFile())) {
+      assertEquals(
+          System.getProperty("it.version"),
+          jar.getManifest().getMainAttributes().getValue("Implementation-Version"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"src/client/pom.xml", "src/testing/pom.xml"})
+  void eachInstalledPomHasTheVersion(Path pom) throws Exception {
+    String version = "\n  <version>" + System.getProperty("it.version") + "</version>";
+    assertTrue(Files.readString(pom).contains(version));
   }
 
   @Test
