@@ -4,6 +4,7 @@ import io.parley.api.http.Framing;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.node.config.AccessSettings;
+import io.parley.node.config.AddressRange;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  * The proxies that terminate TLS in front of this server. Only they may connect over a network
  * without TLS. Only they are trusted to report a client's address.
  */
-public record TrustedProxies(Set<InetAddress> addresses) {
+public record TrustedProxies(Set<AddressRange> ranges) {
   /** Each proxy appends the address of its caller. */
   private static final String FORWARDED_FOR = "X-Forwarded-For";
 
@@ -64,7 +65,8 @@ public record TrustedProxies(Set<InetAddress> addresses) {
   }
 
   private boolean contains(String remote) {
-    return !addresses.isEmpty() && address(remote).filter(addresses::contains).isPresent();
+    return !ranges.isEmpty()
+        && address(remote).filter(a -> ranges.stream().anyMatch(r -> r.contains(a))).isPresent();
   }
 
   /** Parses an IP address. The text is never a host name, so there is no DNS lookup. */

@@ -1,9 +1,7 @@
 package io.parley.node.config;
 
 import io.parley.access.TokenSettings;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -16,8 +14,6 @@ import java.util.stream.Collectors;
 /** The settings for authenticating API callers. */
 public final class AccessSettings {
   private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
-  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
-
   private static final Pattern PAGE = Pattern.compile("http://127\\.0\\.0\\.1:[0-9]{1,5}");
   private static final Pattern ORIGIN = Pattern.compile("https?://" + HOST + "(:[0-9]{1,5})?");
 
@@ -98,15 +94,16 @@ public final class AccessSettings {
           true);
 
   /** The proxies in front of this server. */
-  public static final Setting<Set<InetAddress>> PROXIES =
+  public static final Setting<Set<AddressRange>> PROXIES =
       new Setting<>(
           "parley.http.proxies",
           "",
-          "IP addresses, several separated by commas",
+          "IP addresses, or CIDR ranges with zero host bits such as 10.244.0.0/16, but not /0;"
+              + " several separated by commas",
           "Proxies that end TLS before this server: calls from them need none, and their"
               + " X-Forwarded-For says where a call comes from. Without them and without TLS only"
               + " loopback is served.",
-          value -> words(value).stream().map(AccessSettings::address).collect(Collectors.toSet()));
+          value -> words(value).stream().map(AddressRange::parse).collect(Collectors.toSet()));
 
   /** The browser addresses of a playground cluster's nodes. */
   public static final Setting<List<String>> PLAYGROUND =
@@ -218,18 +215,6 @@ public final class AccessSettings {
         uri.getHost() != null && uri.getPort() != 0 && uri.getPort() <= 65_535,
         "a host and a port");
     return uri;
-  }
-
-  private static InetAddress address(String text) {
-    Setting.require(ADDRESS.matcher(text).matches(), "addresses");
-    try {
-      InetAddress address = InetAddress.getByName(text);
-      Setting.require(
-          !address.isAnyLocalAddress() && !address.isMulticastAddress(), "addresses of machines");
-      return address;
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("want addresses", e);
-    }
   }
 
   private static Setting<String> text(String name, String purpose) {

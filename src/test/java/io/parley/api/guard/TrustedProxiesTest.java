@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.problem.Problem;
+import io.parley.node.config.AccessSettings;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -32,19 +30,8 @@ class TrustedProxiesTest {
           "x-real-ip", List.of("10.0.0.1"),
           "forwarded", List.of("for=10.0.0.1;proto=https"));
 
-  private final TrustedProxies proxies = new TrustedProxies(addresses("10.0.0.1", "fd00::1"));
-
-  private static Set<InetAddress> addresses(String... texts) {
-    return Set.copyOf(Arrays.stream(texts).map(TrustedProxiesTest::address).toList());
-  }
-
-  private static InetAddress address(String text) {
-    try {
-      return InetAddress.getByName(text);
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException(e);
-    }
-  }
+  private final TrustedProxies proxies =
+      new TrustedProxies(AccessSettings.PROXIES.value("10.0.0.1,fd00::1,10.244.0.0/16,fd01::/64"));
 
   private static HttpServletRequest call(
       boolean secure, String local, String remote, Map<String, List<String>> headers) {
@@ -106,6 +93,9 @@ class TrustedProxiesTest {
         "10.0.0.1     | 127.0.0.1; 203.0.113.1             | 203.0.113.1",
         "10.0.0.1     | 127.0.0.1, 203.0.113.1, fd00::1    | 203.0.113.1",
         "10.0.0.1     | fd00::1                            | fd00:0:0:0:0:0:0:1",
+        // Every address of a range is a proxy.
+        "10.244.3.9   | 127.0.0.1, 203.0.113.1, fd01::7    | 203.0.113.1",
+        "10.245.0.0   | 203.0.113.1                        | 10.245.0.0",
         // One client is one address, however it is written.
         "10.0.0.1     | 203.0.113.1:50123                  | 203.0.113.1",
         "10.0.0.1     | ::ffff:203.0.113.1                 | 203.0.113.1",
