@@ -42,6 +42,10 @@ if [ -z "${PARLEY_USERS_FILE:-}${PARLEY_ADMIN_PASSWORD_FILE:-}" ]; then
     export PARLEY_ADMIN_PASSWORD_FILE="$PWD/data/admin-password"
 fi
 unset ADMIN_PASSWORD
+# Kubernetes lets the fsGroup write to a volume's files when it mounts it. The node would then refuse the key that it has made there.
+if [ -f "${PARLEY_TLOG_KEY_FILE:-}" ]; then
+    find -H "$PARLEY_TLOG_KEY_FILE" -user "$(id -u)" -perm -g=w -exec chmod g-w {} +
+fi
 
 refuse() {
     echo "$*" >&2
