@@ -1,10 +1,11 @@
 # Three nodes on one machine, each with a PostgreSQL of its own, so that no database that fails takes all of them away. In this
-# folder, after mvn verify -DskipTests in the project's:
+# folder of the unpacked distribution:
 #
 #   (umask 077; for name in CLUSTER_SECRET ADMIN_PASSWORD DATABASE_PASSWORD; do echo "$name=$(openssl rand -hex 24)"; done > .env)
 #   docker compose up --build
 #
 # Then https://localhost:8443/parley/, whose certificate the node has signed itself; the password of admin is in .env.
+# Take .env along to the folder of the next release, because the databases keep their password.
 # The nodes advertise addresses for clients in this network. A Java client on the host lists the three published ports instead.
 
 name: parley

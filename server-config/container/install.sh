@@ -15,13 +15,15 @@ case $database in
     *) echo "DATABASE: got $database, want h2 or postgresql" >&2 && exit 1 ;;
 esac
 
-# Files that the build's own nodes left behind.
-rm -rf "$home"/glassfish/domains/parley* "$home"/parley-watched "$home"/standalone/configuration/parley*
-chmod -R go-w "$home"
+# The distribution may have been unpacked with any umask.
+chmod -R a+rX,go-w "$home" /parley
 
 # In a container the log is what it prints.
-cp "$here"/console.cli "$here/../wildfly/dedicated/90-console.cli"
-cp "$here"/console.asadmin "$here/../payara/dedicated/90-console.asadmin"
+case $server in
+    wildfly) console=console.cli ;;
+    *) console=console.asadmin ;;
+esac
+cp "$here/$console" "$here/../$server/dedicated/90-$console"
 
 # start.sh puts another certificate in place of this one.
 mkdir -m 700 /etc/parley
@@ -46,4 +48,4 @@ DWH_USER='parley'
 DWH_PASSWORD='told when it starts'
 END
 chmod 600 /etc/parley/parley.env
-"$here/../$server/install.sh" "$home" /parley/parley.war /parley/libraries /etc/parley/parley.env
+"$here/../$server/install.sh" "$home" /parley/lib/parley.war /parley/lib /etc/parley/parley.env
