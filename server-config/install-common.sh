@@ -185,7 +185,7 @@ common() {
     [ "$(id -u)" = 0 ] || fail "got user $(id -un), want root: it gives files to the node's user"
     home=$(readlink -f "$1") && [ -d "$home" ] || fail "HOME: got $1, want the folder of the unpacked server"
     war=$(readlink -f "$2") && [ -f "$war" ] || fail "WAR: got $2, want the file parley.war"
-    libraries=$(readlink -f "$3") && [ -d "$libraries" ] || fail "LIBRARIES: got $3, want the build's target/server"
+    libraries=$(readlink -f "$3") && [ -d "$libraries" ] || fail "LIBRARIES: got $3, want the distribution's lib or the build's target/server"
     settings=$(readlink -f "$4") && [ -f "$settings" ] || fail "SETTINGS: got $4, want a copy of parley.env"
     # Links in its path are looked for, not followed.
     base=$(realpath -ms "${5:-/var/lib/parley}")

@@ -4,8 +4,8 @@
 #   deploy.sh HOME [WAR [LIBRARIES]]
 #
 #   HOME       the unpacked Payara Server
-#   WAR        default target/parley.war
-#   LIBRARIES  default target/server; Hibernate is taken from there
+#   WAR        default: the distribution's lib/parley.war, or target/parley.war
+#   LIBRARIES  default: the distribution's lib, or target/server; Hibernate is taken from there
 #
 # asadmin reads AS_ADMIN_PORT, AS_ADMIN_USER and AS_ADMIN_PASSWORDFILE from the environment.
 # Run it again for a new WAR. It keeps an existing jdbc/parley and the parley.db settings.
@@ -21,8 +21,14 @@ case $# in
     *) fail 'usage: deploy.sh HOME [WAR [LIBRARIES]]' ;;
 esac
 home=$1
-war=${2:-$here/../../target/parley.war}
-libraries=${3:-$here/../../target/server}/payara-lib
+root=$here/../..
+if [ -f "$root/lib/parley.war" ]; then
+    war=${2:-$root/lib/parley.war}
+    libraries=${3:-$root/lib}/payara-lib
+else
+    war=${2:-$root/target/parley.war}
+    libraries=${3:-$root/target/server}/payara-lib
+fi
 [ -x "$home/bin/asadmin" ] || fail "HOME: got $home, want an unpacked Payara Server"
 [ -f "$war" ] || fail "WAR: there is no $war; mvn package -DskipTests builds it"
 [ -f "$libraries/hibernate.jar" ] || fail "LIBRARIES: there is no $libraries/hibernate.jar; mvn package -DskipTests builds it"
@@ -59,12 +65,16 @@ if ! grep -qx jdbc/parley "$work/output"; then
     asadmin multimode --file "$work/commands"
 fi
 
+# This jar lists the others. A running Payara keeps a library that it has loaded, so each list gets a name of its own.
+hibernate=hibernate-$(cd "$libraries" && echo ./*.jar | cksum | cut -d ' ' -f 1).jar
+cp "$libraries/hibernate.jar" "$work/$hibernate"
+
 asadmin list-libraries --type app
 set --
-for library in "$libraries"/*.jar; do
+for library in "$libraries"/*.jar "$work/$hibernate"; do
     grep -qxF "${library##*/}" "$work/output" || set -- "$@" "$library"
 done
 [ $# = 0 ] || asadmin add-library --type app "$@"
 
-asadmin deploy --force=true --name parley --libraries hibernate.jar "$war"
+asadmin deploy --force=true --name parley --libraries "$hibernate" "$war"
 echo "Deployed at /parley. On a new node, the password of admin is in $domain/parley-admin-password"

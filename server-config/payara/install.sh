@@ -5,7 +5,7 @@
 #
 #   HOME       the unpacked Payara Server, for example /opt/payara6; only root may write there
 #   WAR        parley.war
-#   LIBRARIES  the build's target/server; Hibernate and PostgreSQL's driver are taken from there
+#   LIBRARIES  the distribution's lib, or a build's target/server; Hibernate and PostgreSQL's driver are taken from there
 #   SETTINGS   a copy of ../parley.env, readable by root and the node's group alone
 #   BASE       the node's own folder, default /var/lib/parley: server (the domain, rebuilt), data and log (kept)
 #   USER       who the node runs as, default parley; useradd --system --home-dir BASE --shell /usr/sbin/nologin parley

@@ -1,11 +1,12 @@
 #!/bin/sh
 # Makes a node on WildFly ready to start, as root and while it is stopped:
 #
+#   install.sh SETTINGS [BASE [USER]]                       with the WildFly and the WAR of this distribution
 #   install.sh HOME WAR LIBRARIES SETTINGS [BASE [USER]]
 #
 #   HOME       the unpacked WildFly, for example /opt/wildfly-39.0.1.Final; only root may write there
 #   WAR        parley.war
-#   LIBRARIES  the build's target/server; newer libraries and PostgreSQL's driver are taken from there
+#   LIBRARIES  the distribution's lib, or a build's target/server; newer libraries and PostgreSQL's driver are taken from there
 #   SETTINGS   a copy of ../parley.env, readable by root and the node's group alone
 #   BASE       the node's own folder, default /var/lib/parley: server (rebuilt; root's, the node only reads it), data and log (kept)
 #   USER       who the node runs as, default parley; useradd --system --home-dir BASE --shell /usr/sbin/nologin parley
@@ -16,6 +17,11 @@ set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 server=wildfly
 . "$here/../install-common.sh"
+distribution=${here%/*/*}
+if [ $# -le 3 ] && [ -f "$distribution/lib/parley.war" ]; then
+    [ -f "${1:-}" ] || fail "SETTINGS: got ${1:-nothing}, want a copy of parley.env; usage: install.sh SETTINGS [BASE [USER]]"
+    set -- "$distribution/wildfly" "$distribution/lib/parley.war" "$distribution/lib" "$@"
+fi
 common "$@"
 
 [ -f "$home/jboss-modules.jar" ] || fail "HOME: got $home, want an unpacked WildFly: there is no jboss-modules.jar"
@@ -81,10 +87,10 @@ fi
 # Newer libraries override the server's vulnerable ones, see security.md. Modules directly in the modules folder take precedence.
 # A library of another release line is for another server.
 [ -d "$libraries/wildfly-lib" ] || fail "LIBRARIES: no wildfly-lib in $libraries"
-for newer in "$libraries"/wildfly-lib/*.Final.jar; do
+for newer in "$libraries"/wildfly-lib/*.jar; do
     newer=${newer##*/}
-    line=${newer%.*.Final.jar}
-    older=$(find "$home/modules/system/layers/base" -name "$line.*.Final.jar")
+    line=${newer%.[0-9]*.jar}
+    older=$(find "$home/modules/system/layers/base" -name "$line.[0-9]*.jar")
     if [ -n "$older" ] && [ "$(printf '%s\n' "${older##*/}" "$newer" | sort -V | tail -n 1)" != "${older##*/}" ]; then
         own=$(dirname "$older")
         module=$home/modules/${own#"$home/modules/system/layers/base/"}

@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.run.launch.Launch;
 import io.parley.run.shell.Shell;
 import io.parley.run.shop.Api;
 import io.parley.run.shop.Demonstration;
@@ -8,7 +9,6 @@ import io.parley.run.shop.Tills;
 import io.parley.text.TextFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,12 +32,13 @@ public final class Cluster {
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
   private static final Duration REPORT_EVERY = Duration.ofSeconds(5);
 
-  /** A shutdown takes about a second; more on a busy machine. */
-  private static final Duration STOP_DEADLINE = Duration.ofSeconds(20);
+  /** A shutdown takes about a second, but a node may wait 20 s for its writer. */
+  private static final Duration STOP_DEADLINE = Duration.ofSeconds(60);
 
   /** Covers several backoffs of a link, and the first call to a node on a busy machine. */
   private static final Duration LINK_DEADLINE = Duration.ofMinutes(2);
 
+  private final Launch launch;
   private final RunSettings settings;
   private final Layout layout;
   private final String loadShell;
@@ -46,9 +48,12 @@ public final class Cluster {
   private final LocalSinks sinks;
   private boolean stopping;
 
-  private Cluster(
-      RunSettings settings, ServerProduct product, Path war, Path directory, Path drivers)
+  private Cluster(RunSettings settings, ServerProduct product, Launch launch)
       throws IOException, RunFailure {
+    Path directory = launch.data();
+    Path war = launch.war();
+    Path drivers = launch.libraries().resolve("postgresql-lib");
+    this.launch = launch;
     this.settings = settings;
     this.layout = new Layout(settings, directory);
     this.ownAdmin = layout.hasOwnAdmin();
@@ -62,6 +67,7 @@ public final class Cluster {
             home,
             war.toAbsolutePath().resolveSibling(""),
             ownAdmin ? Optional.of(layout.adminPassword()) : Optional.empty());
+    shell.export("TUTORIALS", launch.tutorials());
     sinks
         .url()
         .ifPresent(
@@ -76,7 +82,7 @@ public final class Cluster {
         own.putAll(databases.get(index).settings());
       }
       NodeSpec whole = new NodeSpec(spec.id(), spec.directory(), spec.ports(), own, false);
-      nodes.add(new NodeProcess(settings.name(index), whole, product, war));
+      nodes.add(new NodeProcess(settings.name(index), whole, product, launch));
     }
   }
 
@@ -114,28 +120,38 @@ public final class Cluster {
     if (arguments.length != 4) {
       throw new IllegalArgumentException("want <server> <scripts> <war> <nodes>");
     }
-    RunSettings settings = settings();
-    Path directory = Files.createDirectories(Path.of(arguments[3]));
-    try (FileChannel channel =
-            FileChannel.open(
-                directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock()) {
-      if (lock == null) {
-        throw new RunFailure("another run command uses " + directory + "; end it first");
-      }
-      ServerProduct product = product(settings, Path.of(arguments[0]), Path.of(arguments[1]));
-      product.configure(Path.of(arguments[1]));
-      Path drivers =
-          Installation.of(Path.of(arguments[0]).toAbsolutePath()).libraries("postgresql");
-      new Cluster(settings, product, Path.of(arguments[2]), directory, drivers).run();
+    Launch launch = Launch.ofBuild(arguments);
+    FileChannel lock = lock(Files.createDirectories(launch.data()));
+    try (lock) {
+      run(launch, System.getProperties());
     }
+  }
+
+  /** Keeps other launchers out of a data folder until the channel is closed. */
+  public static FileChannel lock(Path data) throws IOException, RunFailure {
+    FileChannel channel =
+        FileChannel.open(data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (channel.tryLock() == null) {
+      channel.close();
+      throw new RunFailure("Parley is already running on " + data + "; stop it first");
+    }
+    return channel;
+  }
+
+  /** Runs a cluster in a folder that the caller has locked. */
+  public static void run(Launch launch, Properties properties)
+      throws IOException, InterruptedException, RunFailure {
+    RunSettings settings = settings(properties);
+    ServerProduct product = product(settings, launch.server(), launch.scripts());
+    product.configure(launch.scripts());
+    new Cluster(settings, product, launch).run();
   }
 
   private static ServerProduct product(RunSettings settings, Path home, Path scripts)
       throws RunFailure {
     String name = settings.server();
     try {
-      Installation plain = Installation.of(home).on(settings.database());
+      Installation plain = Installation.of(home).on(settings.databaseInUse());
       return ServerProduct.of(
           name, settings.hasDwh() ? plain.withSinks(scripts.resolve("sinks")) : plain);
     } catch (IllegalArgumentException e) {
@@ -143,9 +159,9 @@ public final class Cluster {
     }
   }
 
-  private static RunSettings settings() throws RunFailure {
+  private static RunSettings settings(Properties properties) throws RunFailure {
     try {
-      RunSettings settings = RunSettings.from(System.getProperties());
+      RunSettings settings = RunSettings.from(properties);
       settings.checkPorts();
       return settings;
     } catch (IllegalArgumentException e) {
@@ -251,14 +267,7 @@ public final class Cluster {
           .append(layout.adminPassword())
           .append('\n');
     }
-    text.append("\nLearn: src/docs/tutorials has an audit trail, usage metering and branch sales\n")
-        .append("\nTry:   ")
-        .append(loadShell)
-        .append(ownAdmin ? "" : "\n       export PARLEY_USER=USER PARLEY_PASSWORD_FILE=FILE")
-        .append("\n       parley --help\n       parley status\n       api -i")
-        .append(ownAdmin ? "" : " -u USER")
-        .append(" -d '{\"hello\":\"world\"}' $A/log/entries\n\nStop:  Ctrl-C\n");
-    System.out.println(text);
+    System.out.println(text + "\n" + launch.hints(loadShell, ownAdmin) + "\nStop:  Ctrl-C\n");
   }
 
   private void demonstrate() throws IOException, RunFailure {

@@ -40,7 +40,12 @@ final class Directories {
     Files.createDirectories(to);
     try (Stream<Path> files = Files.list(from).filter(Files::isRegularFile)) {
       for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        Path copy = to.resolve(file.getFileName());
+        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        // The copy of a read-only file is read-only too.
+        if (!Files.isWritable(copy) && !copy.toFile().setWritable(true)) {
+          throw new IOException("cannot make " + copy + " writable");
+        }
       }
     }
   }

@@ -34,7 +34,7 @@ public record Installation(
     return new Installation(home, Path.of(System.getProperty("java.home")), Database.H2, true);
   }
 
-  Installation on(Database other) {
+  public Installation on(Database other) {
     return new Installation(home, javaHome, other, dedicated, sinks);
   }
 

@@ -85,7 +85,7 @@ final class Layout {
   private List<NodeSpec> cluster(Path home, int first, int size, Map<String, String> given)
       throws IOException {
     Map<String, String> shared = new HashMap<>(given);
-    shared.put(
+    shared.putIfAbsent(
         "parley.hazelcast.members",
         IntStream.range(first, first + size)
             .mapToObj(index -> "127.0.0.1:" + settings.ports(index).get(2).number())
@@ -93,7 +93,7 @@ final class Layout {
     if (shared.keySet().stream().noneMatch(name -> name.startsWith("parley.cluster."))) {
       shared.put("parley.cluster.secret-file", Secrets.file(home.resolve("secret")).toString());
     }
-    if (settings.database() == Database.H2 && !shared.containsKey("parley.backup.folder")) {
+    if (settings.databaseInUse() == Database.H2 && !shared.containsKey("parley.backup.folder")) {
       shared.put(
           "parley.backup.folder", Files.createDirectories(home.resolve("backups")).toString());
     }
@@ -110,7 +110,7 @@ final class Layout {
     for (int i = 0; i < size; i++) {
       String id = "n" + (i + 1);
       Map<String, String> own = new HashMap<>(shared);
-      own.put("parley.tlog.key-file", home.resolve(id + ".key").toString());
+      own.putIfAbsent("parley.tlog.key-file", home.resolve(id + ".key").toString());
       own.putIfAbsent("parley.http.advertised", settings.address(first + i));
       nodes.add(new NodeSpec(id, home.resolve(id), settings.ports(first + i), own, false));
     }

@@ -20,7 +20,7 @@ final class NewerModules {
    * server.
    */
   private static final Pattern JAR =
-      Pattern.compile("([a-z0-9-]+)-([0-9]+\\.[0-9]+)\\.([0-9]+)\\.Final\\.jar");
+      Pattern.compile("([a-z0-9-]+)-([0-9]+\\.[0-9]+)\\.([0-9]+)(?:\\.Final)?\\.jar");
 
   private NewerModules() {}
 

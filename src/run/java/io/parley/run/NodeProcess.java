@@ -1,6 +1,7 @@
 package io.parley.run;
 
 import io.parley.run.NodeSpec.JvmOptions;
+import io.parley.run.launch.Launch;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.HttpURLConnection;
@@ -43,16 +44,16 @@ final class NodeProcess {
   private final String id;
   private final NodeSpec spec;
   private final ServerProduct product;
-  private final Path war;
+  private final Launch launch;
   private @Nullable Process process;
   private long logStart;
 
   /** A node that was not started yet. */
-  NodeProcess(String id, NodeSpec spec, ServerProduct product, Path war) {
+  NodeProcess(String id, NodeSpec spec, ServerProduct product, Launch launch) {
     this.id = id;
     this.spec = spec;
     this.product = product;
-    this.war = war;
+    this.launch = launch;
   }
 
   /** Its name in messages. Every shop's node is n1, so it goes by the shop's name. */
@@ -87,14 +88,19 @@ final class NodeProcess {
   void start() throws IOException {
     Directories.createPrivate(spec.directory());
     product.prepare(spec);
-    Files.copy(war, product.deployments(spec).resolve("parley.war"));
+    Files.copy(launch.war(), product.deployments(spec).resolve("parley.war"));
     Files.createDirectories(spec.data());
     Files.createDirectories(log().getParent());
     logStart = Files.exists(log()) ? Files.size(log()) : 0;
     List<String> command = new ArrayList<>(product.command(spec));
     command.addAll(1, JvmOptions.COLLECTOR);
+    // The last of two options counts, so these come after the server's own.
+    command.addAll(command.indexOf(ParentWatchdog.class.getName()), launch.jvmOptions());
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // A node would refuse this variable as an unknown setting.
+    builder.environment().remove(Launch.DATA_VARIABLE);
     Process started =
-        new ProcessBuilder(command)
+        builder
             .directory(spec.directory().toFile())
             .redirectErrorStream(true)
             .redirectOutput(spec.console().toFile())

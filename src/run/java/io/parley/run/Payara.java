@@ -53,10 +53,11 @@ record Payara(Installation installation) implements ServerProduct {
   public void configure(Path directory) throws IOException, InterruptedException, RunFailure {
     Scripts scripts = Scripts.read(directory, installation, ".asadmin");
     Path marker = domains().resolve(domain().getFileName() + ".marker");
-    if (!scripts.wereApplied(marker)) {
+    PayaraSetup setup = new PayaraSetup(this);
+    if (!scripts.wereApplied(marker) || setup.lacksLibraries()) {
       System.out.println("Configuring " + home().getFileName() + " by " + directory);
       Files.deleteIfExists(marker);
-      new PayaraSetup(this).run(scripts);
+      setup.run(scripts);
       scripts.markApplied(marker);
     }
     if (installation.dedicated()) {

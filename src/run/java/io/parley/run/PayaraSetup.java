@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Builds Parley's domain from a fresh Payara domain. Starts it once on free ports and runs the
@@ -77,9 +78,20 @@ final class PayaraSetup {
     Installation installation = payara.installation();
     Path all = domain.resolve("lib");
     Directories.copyFiles(
-        installation.libraries("payara"), installation.dedicated() ? all : all.resolve("applibs"));
+        installation.libraries("payara"), hibernateFolder());
     if (installation.needsPostgresDriver()) {
       Directories.copyFiles(installation.libraries("postgresql"), all);
+    }
+  }
+
+  private Path hibernateFolder() {
+    return domain.resolve(payara.installation().dedicated() ? "lib" : "lib/applibs");
+  }
+
+  /** Whether the domain was made with another version of Hibernate. */
+  boolean lacksLibraries() throws IOException {
+    try (Stream<Path> jars = Files.list(payara.installation().libraries("payara"))) {
+      return jars.anyMatch(jar -> Files.notExists(hibernateFolder().resolve(jar.getFileName())));
     }
   }
 

@@ -30,18 +30,19 @@ public record PostgresBinaries(Path home, List<String> prefix) {
    * @throws UnsupportedOperationException if they do not run on this machine, with the reason
    */
   public static synchronized PostgresBinaries in(Path folder) throws IOException {
-    PostgresArchive archive = PostgresArchive.find();
-    PostgresBinaries binaries = new PostgresBinaries(folder.resolve("binaries"), notAsRoot());
+    Path home = folder.resolve("binaries");
     Path lock = Files.createDirectories(folder).resolve("lock");
     try (FileChannel locked = FileChannel.open(lock, CREATE, WRITE)) {
       // Tests run in several JVMs at once. Closing the channel releases the lock.
       locked.lock();
-      if (Files.notExists(binaries.home)) {
+      if (Files.notExists(home)) {
+        PostgresArchive archive = PostgresArchive.find();
         Path unpacking = Files.createTempDirectory(folder, "unpacking");
         archive.unpack(unpacking);
-        Files.move(unpacking, binaries.home, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(unpacking, home, StandardCopyOption.ATOMIC_MOVE);
       }
     }
+    PostgresBinaries binaries = new PostgresBinaries(home, notAsRoot());
     try {
       binaries.run("postgres", "--version");
     } catch (IOException e) {

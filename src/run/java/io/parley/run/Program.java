@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +30,16 @@ final class Program {
     Path alone = home.resolve("parley-watched");
     String name = ParentWatchdog.class.getName().replace('.', '/') + ".class";
     Path copy = alone.resolve(name);
-    Files.createDirectories(copy.getParent());
-    Path written = alone.resolve("written-by-" + ProcessHandle.current().pid());
+    byte[] code;
     try (InputStream in = ParentWatchdog.class.getClassLoader().getResourceAsStream(name)) {
-      Files.write(written, in.readAllBytes());
+      code = in.readAllBytes();
     }
-    Files.move(written, copy, StandardCopyOption.ATOMIC_MOVE);
+    // The distribution already has the copy, and may be read-only.
+    if (Files.notExists(copy) || !Arrays.equals(code, Files.readAllBytes(copy))) {
+      Files.createDirectories(copy.getParent());
+      Path written = alone.resolve("written-by-" + ProcessHandle.current().pid());
+      Files.move(Files.write(written, code), copy, StandardCopyOption.ATOMIC_MOVE);
+    }
     return List.of(
         // The manual quotes the servers' messages in English.
         "-Duser.language=en",

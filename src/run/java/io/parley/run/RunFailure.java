@@ -2,7 +2,7 @@ package io.parley.run;
 
 /** A failure that the user can fix. Its message says what and how, so it carries no stack trace. */
 public final class RunFailure extends Exception {
-  RunFailure(String message) {
+  public RunFailure(String message) {
     super(message, null, false, false);
   }
 }

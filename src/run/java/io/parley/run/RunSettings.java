@@ -109,7 +109,7 @@ record RunSettings(
               + "\", want one of "
               + String.join(", ", ServerProduct.NAMES));
     }
-    for (String name : List.of("parley.db.user", "parley.db.password")) {
+    for (String name : List.of("parley.db.url", "parley.db.user", "parley.db.password")) {
       if (database == Database.POSTGRESQL && passedOn.containsKey(name)) {
         throw new IllegalArgumentException(
             name + ": the run command sets it for PostgreSQL, want it left out");
@@ -151,6 +151,8 @@ record RunSettings(
    *     names the setting, the value and what is allowed
    */
   static RunSettings from(Properties properties) {
+    int sites = number(properties, SITES, 0);
+    int nodes = number(properties, NODES, sites > 0 ? 1 : 3);
     SortedMap<String, String> passedOn = new TreeMap<>();
     for (String name : new TreeSet<>(properties.stringPropertyNames())) {
       if (name.startsWith("parley.run.") && !KNOWN.contains(name)) {
@@ -163,7 +165,7 @@ record RunSettings(
                 + ": is on the command line, where every user of this machine sees it; want"
                 + " parley.cluster.secret-file, or neither: then one is made");
       }
-      if (PER_NODE.contains(name)) {
+      if (PER_NODE.contains(name) && nodes + sites > 1) {
         throw new IllegalArgumentException(
             name + ": the run command sets it for each node, want it left out");
       }
@@ -173,21 +175,26 @@ record RunSettings(
         passedOn.put(name, properties.getProperty(name));
       }
     }
-    int sites = number(properties, SITES, 0);
     return new RunSettings(
         properties.getProperty(SERVER, "wildfly").strip(),
         database(properties),
-        number(properties, NODES, sites > 0 ? 1 : 3),
+        nodes,
         sites,
         flag(properties, LINK, true),
         number(properties, HTTP_PORT, 8080),
         number(properties, MANAGEMENT_PORT, 9990),
         number(properties, PORT_STEP, 100),
-        number(properties, HAZELCAST_PORT, 5701),
+        number(properties, "parley.hazelcast.port", number(properties, HAZELCAST_PORT, 5701)),
         duration(properties, DEADLINE, Duration.ofMinutes(10)),
         flag(properties, DEMO, false),
         properties.getProperty(DWH, NO_DWH).strip(),
         passedOn);
+  }
+
+  /** Differs from {@link #database} if a single node has the URL of the user's own PostgreSQL. */
+  Database databaseInUse() {
+    boolean own = passedOn.getOrDefault("parley.db.url", "").startsWith("jdbc:postgresql:");
+    return own ? Database.POSTGRESQL : database;
   }
 
   boolean hasDwh() {

@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
  * read the archive, so any number of them can run at once.
  */
 final class ClassArchive {
+  /** The PATH may have another Java, or none. */
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
   private static final String RESPONSE =
       "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}";
 
@@ -50,10 +53,9 @@ final class ClassArchive {
     InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     try (ServerSocket server = new ServerSocket(0, 0, loopback)) {
       new Thread(() -> serve(server), "parley-sample").start();
-      // The shell also takes java from the PATH, where it may differ from this JVM.
       ProcessBuilder command =
           new ProcessBuilder(
-              "java",
+              JAVA,
               "-XX:ArchiveClassesAtExit=" + archive,
               "-jar",
               jar.toString(),

@@ -19,7 +19,7 @@ public final class Shell {
    *
    * @param addresses the root URL of each node and shop, by its name
    * @param home the cluster's folder
-   * @param build the folder of the WAR, the jars and the classes
+   * @param build the folder of the WAR and the jars
    * @param password the file with admin's password, unless the user has supplied the users
    */
   public Shell(Map<String, String> addresses, Path home, Path build, Optional<Path> password) {
@@ -44,9 +44,10 @@ public final class Shell {
   public void addSql(String url, String user, Path password, Path drivers) {
     define(
         "sql",
-        "java -cp %s %s %s %s %s"
+        "%s -cp %s %s %s %s %s"
             .formatted(
-                quoted(build.resolve("classes") + ":" + drivers.resolve("*")),
+                quoted(ClassArchive.JAVA),
+ quoted(build.resolve("parley-classes.jar") + ":" + drivers.resolve("*")),
                 Sql.class.getName(),
                 quoted(url),
                 quoted(user),
@@ -63,14 +64,14 @@ public final class Shell {
 
   private void defineParley() {
     Path jar = build.resolve("parley-cli.jar");
-    StringBuilder java = new StringBuilder("java");
+    StringBuilder java = new StringBuilder(quoted(ClassArchive.JAVA));
     for (String option : ClassArchive.create(jar, home.resolve("parley-cli.jsa"))) {
       java.append(' ').append(quoted(option));
     }
     define("parley", java + " -jar " + quoted(jar));
   }
 
-  private void export(String name, Object value) {
+  public void export(String name, Object value) {
     text.append("export ").append(name).append('=').append(quoted(value)).append('\n');
   }
 
@@ -78,7 +79,7 @@ public final class Shell {
     text.append(name).append("() { ").append(command).append(" \"$@\"; }\n");
   }
 
-  private static String quoted(Object value) {
+  public static String quoted(Object value) {
     return "'" + value.toString().replace("'", "'\\''") + "'";
   }
 }

@@ -1,0 +1,81 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Packs the distribution. The profile "dist" runs this file, and supplies the properties. -->
+<project default="pack">
+  <property name="stage" value="${build}/dist"/>
+  <property name="home" value="${stage}/${name}"/>
+
+  <target name="files">
+    <delete dir="${stage}"/>
+    <copy todir="${home}">
+      <fileset dir="src/dist" includes="bin/*,lib/*,licenses/*"/>
+      <!-- The manual keeps its paths, so that its links work. Compose keeps secrets in .env. -->
+      <fileset dir="." includes="LICENSE,README.md,server-config/**,src/docs/**" excludes="**/.env"/>
+      <fileset dir="." includes="src/main/resources/META-INF/openapi.yaml,src/test/resources/vectors/checkpoint.json"/>
+      <fileset dir="src/docs" includes="tutorials/*/*"/>
+    </copy>
+    <copy todir="${home}/lib">
+      <filelist dir="${build}" files="parley.war,parley-classes.jar,parley-cli.jar,parley-client.jar,parley-core.jar"/>
+      <fileset dir="${servers}" includes="*-lib/*.jar"/>
+    </copy>
+  </target>
+
+  <!-- This is a fresh server, because tests and local clusters change the one in target/server. -->
+  <target name="wildfly" depends="files">
+    <!-- The launcher looks for the libraries beside the server. -->
+    <property name="server" value="${home}/lib/wildfly"/>
+    <unzip src="${servers}/wildfly-dist-${wildfly.version}.zip" dest="${server}">
+      <patternset excludes="*/.galleon/**,*/appclient/**,*/bin/client/**,*/docs/contrib/**,*/docs/examples/**,*/docs/schema/**,*/domain/**"/>
+      <cutdirsmapper dirs="1"/>
+    </unzip>
+    <java classname="io.parley.run.dist.Preconfigure" classpath="${home}/lib/parley-classes.jar" fork="true" failonerror="true">
+      <arg file="${server}"/>
+      <arg file="${home}/server-config/wildfly"/>
+    </java>
+    <delete includeemptydirs="true">
+      <fileset dir="${server}/standalone" includes="data/**,log/**,tmp/**,configuration/standalone_xml_history/**"/>
+    </delete>
+    <move file="${server}" tofile="${home}/wildfly"/>
+  </target>
+
+  <target name="licenses" depends="wildfly">
+    <move file="${home}/wildfly/docs/licenses" tofile="${home}/licenses/wildfly"/>
+    <copy todir="${home}/licenses/war" includeemptydirs="false">
+      <fileset dir="${build}/licenses" excludes="markers/**"/>
+      <fileset dir="${build}/sbom"/>
+    </copy>
+    <unzip src="${home}/lib/parley-cli.jar" dest="${home}/licenses/command">
+      <patternset includes="META-INF/**/*LICENSE*,META-INF/**/*NOTICE*,META-INF/THIRD-PARTY.txt"/>
+      <cutdirsmapper dirs="1"/>
+    </unzip>
+    <unzip dest="${home}/licenses/postgresql-driver">
+      <fileset dir="${home}/lib/postgresql-lib"/>
+      <patternset includes="META-INF/**/LICENSE"/>
+      <cutdirsmapper dirs="1"/>
+    </unzip>
+  </target>
+
+  <target name="checksums" depends="licenses">
+    <!-- {3} is the file's path from the project's folder. -->
+    <checksum algorithm="SHA-256" todir="${stage}/sums" pattern="{0}  {3}">
+      <fileset dir="${home}"/>
+    </checksum>
+    <concat destfile="${home}/SHA256SUMS">
+      <sort>
+        <fileset dir="${stage}/sums"/>
+      </sort>
+      <filterchain>
+        <replaceregex pattern="  .*?/dist/\Q${name}\E/" replace="  "/>
+      </filterchain>
+    </concat>
+  </target>
+
+  <target name="pack" depends="checksums">
+    <property name="programs" value="bin/*,server-config/*/*.sh,wildfly/bin/*.sh"/>
+    <tar destfile="${build}/${name}.tar.gz" compression="gzip" longfile="posix">
+      <tarfileset dir="${stage}" includes="${name}"/>
+      <tarfileset dir="${home}" prefix="${name}" excludes="${programs}"/>
+      <tarfileset dir="${home}" prefix="${name}" includes="${programs}" filemode="755"/>
+    </tar>
+    <checksum file="${build}/${name}.tar.gz" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
+  </target>
+</project>

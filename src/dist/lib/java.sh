@@ -1,0 +1,14 @@
+# shellcheck shell=sh
+# Finds Java for the scripts in bin, and sets $java.
+
+fail() {
+    echo "error: $*" >&2
+    exit 2
+}
+
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+command -v "$java" > /dev/null || fail "cannot find $java; install Java 17 or newer, and put it on the PATH or in JAVA_HOME"
+# Unlike -version, this option starts no JVM.
+version=$("$java" -fullversion 2>&1 | sed -n 's/.*full version "\([0-9][^"]*\)".*/\1/p')
+major=${version%%[!0-9]*}
+[ "${major:-17}" -ge 17 ] || fail "$java is version $version, but Parley needs Java 17 or newer; set JAVA_HOME"

@@ -1,0 +1,100 @@
+package io.parley.run.dist;
+
+import io.parley.run.RunFailure;
+import io.parley.text.TextFile;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Properties;
+
+/** The folder that outlives a version. It is a local cluster's folder with a file of settings. */
+record DataFolder(Path path) {
+  private static final String LINK_URL = "parley.link.url";
+
+  /** Creates what is missing. {@code home} is the distribution. */
+  static DataFolder open(Path given, Path home) throws IOException, RunFailure {
+    Path path = given.toAbsolutePath().normalize();
+    Path existing = path;
+    while (!Files.exists(existing)) {
+      existing = existing.resolveSibling("");
+    }
+    if (path.startsWith(home) || existing.toRealPath().startsWith(home.toRealPath())) {
+      throw new RunFailure(path + " is inside the distribution, which an upgrade replaces; give --data another folder");
+    }
+    // H2's URL and WildFly's expressions give these a meaning.
+    if (path.toString().matches(".*(;|\\\\|\\$[{$]).*")) {
+      throw new RunFailure("the data folder's path must not contain ; \\ ${ or $$: " + path);
+    }
+    if (Files.exists(path.resolve("server")) && Files.exists(path.resolve("data"))) {
+      throw new RunFailure(path + " belongs to one server; use install.sh for an installed node, or give --data the folder above n1");
+    }
+    if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+      throw new RunFailure(existing + " is not a folder that you may write to; see --data");
+    }
+    DataFolder data = new DataFolder(Files.createDirectories(path));
+    if (Files.notExists(data.settingsFile())) {
+      data.write(data.settingsFile(), Files.readString(home.resolve("lib/parley.properties")));
+    }
+    return data;
+  }
+
+  Path settingsFile() {
+    return path.resolve("parley.properties");
+  }
+
+  private Path tokenFile() {
+    return path.resolve("link.token");
+  }
+
+  void save(Options.Link link) throws IOException, RunFailure {
+    if (!Files.isReadable(link.tokenFile())) {
+      throw new RunFailure("--token-file: want a file that you can read, not the token itself");
+    }
+    String token = TextFile.read(link.tokenFile());
+    if (!token.matches("\\S+")) {
+      throw new RunFailure("--token-file: want one line with the token in " + link.tokenFile());
+    }
+    String others = settingsText().replaceAll("(?m)^\\h*parley\\.link\\.(url|token-file)[\\h=:].*\\R?", "");
+    write(tokenFile(), token + "\n");
+    write(settingsFile(), others.stripTrailing() + "\n" + LINK_URL + "=" + link.url() + "\n");
+  }
+
+  /** The given settings override those of the file, which override the defaults. */
+  Properties settings(Map<String, String> given) throws IOException {
+    Properties settings = new Properties();
+    // A single node has no peer that could return its last writes after a power cut.
+    settings.setProperty("parley.db.sync", "true");
+    // The first start of a new version may migrate a large database.
+    settings.setProperty("parley.run.deadline", "1h");
+    // A folder of several nodes needs all of them, or its periods could not be closed.
+    int nodes = 1;
+    while (Files.exists(path.resolve("n" + (nodes + 1)))) {
+      nodes++;
+    }
+    settings.setProperty("parley.run.nodes", Integer.toString(nodes));
+    if (Files.exists(path.resolve("n1/postgresql")) && Files.notExists(path.resolve("n1/data/parley.mv.db"))) {
+      settings.setProperty("parley.run.database", "postgresql");
+    }
+    settings.load(new StringReader(settingsText()));
+    settings.putAll(given);
+    if (settings.containsKey(LINK_URL)) {
+      settings.putIfAbsent("parley.link.token-file", tokenFile().toString());
+    }
+    return settings;
+  }
+
+  private String settingsText() throws IOException {
+    return String.join("\n", TextFile.lines(settingsFile()));
+  }
+
+  /** Replaces a file in one step. Only the owner can read it, as with any temporary file. */
+  private void write(Path file, String text) throws IOException {
+    Path part = Files.createTempFile(path, null, ".part");
+    Files.writeString(part, text, StandardOpenOption.SYNC);
+    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+}

@@ -1,0 +1,116 @@
+package io.parley.run.dist;
+
+import io.parley.run.Cluster;
+import io.parley.run.RunFailure;
+import io.parley.run.launch.Launch;
+import io.parley.run.shell.Shell;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Runs the launcher with the distribution's files and the settings of a data folder. */
+public final class Server {
+  private static final String JVM = "parley.run.jvm";
+
+  /** The launcher has defaults for these settings, which a node would prefer to a variable. */
+  private static final Pattern OVERRIDDEN =
+      Pattern.compile(
+          "PARLEY_((DB|CLUSTER|RUN)_.*|NODE_ID|HAZELCAST_(BIND|PORT|MEMBERS)|ARCHIVE_URL"
+              + "|BACKUP_FOLDER|(ADMIN_PASSWORD|USERS|TLOG_KEY)_FILE|HTTP_ADVERTISED|SINKS_SECRETS)");
+
+  private Server() {}
+
+  /** Takes the distribution's folder, and then the user's arguments. */
+  public static void main(String[] arguments) throws InterruptedException {
+    List<String> given = List.of(arguments).subList(1, arguments.length);
+    try {
+      if (given.contains("--help") || given.contains("-h")) {
+        System.out.print(Options.USAGE);
+      } else if (given.contains("--version") || given.contains("-V")) {
+        System.out.println(release());
+      } else {
+        run(Path.of(arguments[0]), Options.parse(given));
+      }
+    } catch (RunFailure | IOException | IllegalArgumentException e) {
+      // The message of a FileSystemException may be only a path.
+      System.err.println("error: " + (e instanceof FileSystemException ? e : e.getMessage()));
+      System.exit(1);
+    }
+  }
+
+  private static String release() {
+    return "Parley " + Server.class.getPackage().getImplementationVersion();
+  }
+
+  private static void run(Path home, Options options) throws IOException, InterruptedException, RunFailure {
+    Path path =
+        options.data()
+            .or(() -> variable(Launch.DATA_VARIABLE))
+            .or(() -> variable("HOME").map(user -> user.resolve("parley-data")))
+            .orElseThrow(() -> new RunFailure("HOME is not set, so give --data FOLDER"));
+    DataFolder data = DataFolder.open(path, home);
+    FileChannel lock = Cluster.lock(data.path());
+    try (lock) {
+      if (options.link().isPresent()) {
+        data.save(options.link().get());
+      }
+      Properties settings = data.settings(options.settings());
+      check(settings, System.getenv().keySet(), data);
+      List<String> jvm = jvmOptions(Objects.toString(settings.remove(JVM), ""));
+      String command = Shell.quoted(home.resolve("bin/parley"));
+      if (options.data().isPresent()) {
+        command = Launch.DATA_VARIABLE + "=" + Shell.quoted(data.path()) + " " + command;
+      }
+      boolean fresh = Files.notExists(data.path().resolve("n1"));
+      System.out.printf("Starting %s with %s data in %s%n", release(), fresh ? "new" : "the", data.path());
+      Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), settings);
+    }
+  }
+
+  private static Optional<Path> variable(String name) {
+    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty()).map(Path::of);
+  }
+
+  /** Refuses what the launcher would ignore, and what the distribution does not include. */
+  static void check(Properties settings, Set<String> variables, DataFolder data) throws RunFailure {
+    for (String name : settings.stringPropertyNames()) {
+      if (!name.startsWith("parley.")) {
+        throw new RunFailure(name + ": want a setting that begins with \"parley.\"; Java's options go in " + JVM);
+      }
+    }
+    for (String name : variables) {
+      if (OVERRIDDEN.matcher(name).matches()) {
+        throw new RunFailure(name + ": unset this variable, and put the setting in " + data.settingsFile());
+      }
+    }
+    if (!settings.getProperty("parley.run.server", "wildfly").equals("wildfly")) {
+      throw new RunFailure("parley.run.server: the distribution includes only wildfly");
+    }
+    for (String name : List.of("parley.run.database", "parley.run.dwh")) {
+      // The folder of a local cluster may have PostgreSQL's programs.
+      if (settings.getProperty(name, "").strip().equals("postgresql")
+          && Files.notExists(data.path().resolve("postgresql/binaries"))) {
+        throw new RunFailure(name + ": the distribution includes no PostgreSQL; put the JDBC URL of your own in "
+            + (name.endsWith("dwh") ? name : "parley.db.url"));
+      }
+    }
+  }
+
+  private static List<String> jvmOptions(String given) {
+    // As on an installed node, headquarters can be reached over IPv6.
+    List<String> options = new ArrayList<>(List.of("-Djava.net.preferIPv4Stack=false", "-Dh2.bindAddress=127.0.0.1"));
+    if (!given.isBlank()) {
+      options.addAll(List.of(given.strip().split("\\s+")));
+    }
+    return options;
+  }
+}
