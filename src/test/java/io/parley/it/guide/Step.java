@@ -29,10 +29,14 @@ record Step(String commands, boolean repeats, boolean fails, String output) {
       Pattern.compile(
           "~\\p{XDigit}{16}|(?!2026-0[1-3])\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d[\\d:.]*Z?");
 
-  static List<Step> of(Path page) throws IOException {
+  /** Leaves out the blocks marked {@code skipped}, which are for another kind of installation. */
+  static List<Step> of(Path page, String skipped) throws IOException {
     List<Step> steps = new ArrayList<>();
     Matcher block = BLOCKS.matcher(Files.readString(page));
     while (block.find()) {
+      if ((" " + skipped).equals(block.group(1))) {
+        continue;
+      }
       steps.add(
           new Step(
               block.group(2),

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** One bash, which keeps its folder and variables from one block of commands to the next. */
@@ -19,7 +20,7 @@ final class Terminal implements AutoCloseable {
 
   record Result(String output, int failures) {}
 
-  Terminal(Path folder) throws IOException {
+  Terminal(Path folder, Map<String, String> environment) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder("bash", "-o", "pipefail")
             .directory(folder.toFile())
@@ -29,6 +30,7 @@ final class Terminal implements AutoCloseable {
     builder
         .environment()
         .merge("PATH", System.getProperty("java.home") + "/bin", (a, b) -> b + ":" + a);
+    builder.environment().putAll(environment);
     this.bash = builder.start();
     this.input = bash.outputWriter(UTF_8);
     this.output = bash.inputReader(UTF_8);

@@ -1,8 +1,6 @@
 package io.parley.it.guide;
 
-import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
@@ -59,7 +57,7 @@ class TutorialsIT {
         cluster.awaitLine("Stop:  Ctrl-C");
         for (Path page : pages) {
           assertEquals(parameters(pages[0]), parameters(page), page.toString());
-          follow(page, checkout);
+          Tutorial.followInCheckout(page, checkout);
         }
       } finally {
         cluster.stop();
@@ -93,28 +91,5 @@ class TutorialsIT {
             System.getProperty("it.war"),
             checkout.resolve("target/cluster").toString()));
     return new Program(checkout.resolve("run.log"), arguments.toArray(String[]::new));
-  }
-
-  private static void follow(Path page, Path checkout) throws IOException {
-    List<Step> steps = Step.of(page);
-    assertFalse(steps.isEmpty(), page + " has no commands");
-    try (Terminal terminal = new Terminal(checkout)) {
-      for (Step step : steps) {
-        if (step.repeats()) {
-          eventually(page.toString(), () -> check(page, step, terminal));
-        } else {
-          check(page, step, terminal);
-        }
-      }
-    }
-  }
-
-  private static void check(Path page, Step step, Terminal terminal) throws IOException {
-    Terminal.Result result = terminal.run(step.commands());
-    String report =
-        "%s:%n%sprints%n%sand the page shows%n%s"
-            .formatted(page, step.commands(), result.output(), step.output());
-    assertEquals(step.fails() ? 1 : 0, result.failures(), report);
-    assertTrue(step.shows(result.output()), report);
   }
 }
