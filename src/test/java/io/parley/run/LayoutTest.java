@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -26,6 +27,18 @@ class LayoutTest {
 
   private static List<String> values(List<NodeSpec> nodes, String setting) {
     return nodes.stream().map(node -> node.settings().getOrDefault(setting, "")).toList();
+  }
+
+  @Test
+  void aSingleNodeTakesTheSettingsThatDifferBetweenNodes() throws IOException {
+    Map<String, String> own = Map.of("parley.node-id", "till", "parley.hazelcast.port", "5801", "parley.hazelcast.members", "a:1",
+        "parley.tlog.key-file", "/keys/till", "parley.db.url", "jdbc:postgresql://db/parley");
+    Map<String, String> given = new HashMap<>(own);
+    given.put("parley.run.nodes", "1");
+    List<NodeSpec> nodes = create(given);
+    own.forEach((name, value) -> assertEquals(List.of(value), values(nodes, name)));
+    assertEquals(5801, nodes.get(0).ports().get(2).number());
+    assertEquals(List.of(""), values(nodes, "parley.backup.folder"));
   }
 
   @Test

@@ -1,0 +1,260 @@
+package io.parley.it.dist;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.parley.Machine;
+import io.parley.it.Tier;
+import io.parley.it.dist.Host.Job;
+import io.parley.it.guide.Tutorial;
+import io.parley.it.server.Ports;
+import io.parley.it.upgrade.ReleasedWar;
+import io.parley.released.Released;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the distribution as a shop does. {@code -Dit.distribution=FILE} skips its build. */
+@NullMarked
+@Tag(Tier.FULL)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class DistributionIT {
+  private static final Released OLD = Released.FORMAT_4;
+  private static final Path CHECKOUT = Path.of("").toAbsolutePath();
+  private static final String AT_HQ = "PARLEY_DATA=~/parley-tutorial parley ";
+  private static final String BRIEF = "-XX:TieredStopAtLevel=1";
+
+  @TempDir static Path folder;
+  private static Host host;
+  private static Path packed;
+  private static int hqPort;
+
+  @BeforeAll
+  @Timeout(value = 35, unit = TimeUnit.MINUTES)
+  static void startHeadquarters() throws Exception {
+    host = new Host(folder);
+    String given = System.getProperty("it.distribution");
+    packed = given == null ? build() : Path.of(given).toAbsolutePath();
+    unpack("read only");
+    host.run("ln -s '../read only/bin/parley' '../read only/bin/parley-server' tools");
+    hqPort = Ports.reserved(3);
+    host.asUser("exec parley-server --data ~/parley-tutorial " + ports(hqPort)).ready();
+    host.run(
+        """
+        mkdir old
+        git -C "$1" archive "$2" src/run server-config | tar -C old -xf -
+        cp -R "$3" 'read only/wildfly' old
+        chmod -R u+w,go=rX old
+        """, CHECKOUT, OLD.commit(), ReleasedWar.of(OLD));
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    host.close();
+    host.run("chmod -R u+w .");
+  }
+
+  /** Commits the files as they are now to a new repository, and builds a clone of that. */
+  private static Path build() throws Exception {
+    host.run(
+        """
+        git init -q --bare origin
+        (
+          export GIT_DIR="$PWD/origin" GIT_WORK_TREE="$1"
+          cd "$1"
+          git add --all
+          git -c user.name=Test -c user.email=test@example.org -c commit.gpgsign=false commit -qm Sources
+        )
+        git clone -q "file://$PWD/origin" clone
+        cd clone
+        "$2/bin/mvn" -B -Pdist package
+        mv target/*.tar.gz* ..
+        cd ..
+        rm -rf clone origin
+        """, CHECKOUT, System.getProperty("it.maven.home"));
+    return folder.resolve("parley-" + System.getProperty("it.version") + ".tar.gz");
+  }
+
+  private static void unpack(String name) throws Exception {
+    host.run("mkdir \"$1\"; tar -C \"$1\" --strip-components=1 -xf \"$2\"; chmod -R a-w \"$1\"", name, packed);
+  }
+
+  private static String ports(int first) {
+    return "-Dparley.run.http.port=%s -Dparley.run.management.port=%s -Dparley.run.hazelcast.port=%s"
+        .formatted(first, first + 1, first + 2);
+  }
+
+  private static String user(String script) throws Exception {
+    return host.asUser(script).expect(0);
+  }
+
+  private static void assertHas(String wanted, String text) {
+    assertTrue(text.contains(wanted), () -> wanted + " in " + text);
+  }
+
+  @Test
+  void theChecksumsCoverEveryFile() throws Exception {
+    host.run("cd \"$1\"; shasum -a 256 -c \"$2.sha256\"", packed.getParent(), packed);
+    assertEquals(
+        host.run("find 'read only' -type f ! -name SHA256SUMS").lines().count(),
+        host.run("cd 'read only'; shasum -a 256 -c SHA256SUMS").lines().filter(line -> line.endsWith(": OK")).count());
+  }
+
+  @Test
+  void itHasTheLicencesAndThePatchedModules() throws Exception {
+    String licences = host.run("find 'read only/licenses' -type f");
+    for (String part : List.of("wildfly/licenses.html", "hazelcast", "bcprov", "bom.json", "command/THIRD-PARTY.txt")) {
+      assertHas(part, licences);
+    }
+    String modules = host.run("find 'read only/wildfly/modules' -name system -prune -o -name module.xml -exec cat {} +");
+    assertHas("parsson-", modules);
+    host.run("ls 'read only/lib/wildfly-lib'").lines().forEach(jar -> assertHas(jar, modules));
+  }
+
+  @Test
+  void theMeteringTutorialFinishes() throws Exception {
+    Path home = folder.resolve("read only");
+    Tutorial.followInDistribution(home.resolve("src/docs/tutorials/usage-metering.md"), home, host.environment());
+  }
+
+  @Test
+  void aStartThatCannotWorkSaysWhy() throws Exception {
+    assertHas("already running", host.asUser("parley-server --data ~/parley-tutorial " + ports(hqPort)).expect(1));
+    assertHas(hqPort + " (HTTP of n1) is taken", host.asUser("parley-server --data ~/second " + ports(hqPort)).expect(1));
+    assertHas("unknown option --prot", host.asUser("parley-server --prot 1").expect(1));
+    assertHas("cannot find java", host.asUser("JAVA_HOME= parley-server").expect(2));
+    host.run("mkdir -p java8/bin; echo \"$1\" > java8/bin/java; chmod +x java8/bin/java",
+        "#!/bin/sh\necho 'openjdk full version \"1.8.0_402-b06\"' >&2");
+    assertHas("needs Java 17", host.asUser("JAVA_HOME=java8 parley-server").expect(2));
+  }
+
+  @Test
+  void theLocalPasswordGoesToNoOtherUrl() throws Exception {
+    user(AT_HQ + "policy -o ~/hq.policy");
+    Set<Boolean> logins = ConcurrentHashMap.newKeySet();
+    HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    other.createContext("/", call -> {
+      logins.add(call.getRequestHeaders().containsKey("Authorization"));
+      call.sendResponseHeaders(401, -1);
+      call.close();
+    });
+    other.start();
+    try {
+      for (String command : List.of(AT_HQ + "status --url $1", AT_HQ + "status --url=$1", "PARLEY_URL=$1 " + AT_HQ + "status",
+          AT_HQ + "recompute $1 usage 2026-01 --policy ~/hq.policy")) {
+        logins.clear();
+        host.asUser(command, "http://127.0.0.1:" + other.getAddress().getPort()).expect(3);
+        assertEquals(Set.of(false), logins, command);
+      }
+    } finally {
+      other.stop(0);
+    }
+  }
+
+  @Test
+  void aReleasedLocalClusterBecomesAShopThatOutlivesItsDistribution() throws Exception {
+    String ports = ports(Ports.reserved(3));
+    Job released = startReleasedLauncher(ports);
+    String command = "PARLEY_DATA=old/cluster tools/parley ";
+    host.run("echo '{\"item\":\"tea\"}' | " + command + "append sales");
+    released.stop();
+    String key = Files.readString(folder.resolve("old/cluster/n1.key"));
+    host.run("mv old/cluster 'my home/parley-data'");
+    host.giveHomeToUser();
+
+    user(AT_HQ + "sites templates define shop --up sales");
+    user(AT_HQ + "sites define berlin --template shop -o ~/token");
+    unpack("replaced");
+    String options = ports + " -Dparley.run.jvm=" + BRIEF;
+    Job shop = host.asUser("exec replaced/bin/parley-server --link $1 --token-file ~/token " + options,
+        "http://127.0.0.1:" + hqPort + "/parley").ready();
+    assertHas("tea", user("parley tail sales"));
+    eventually("the old sale at HQ", () -> assertHas("tea", user(AT_HQ + "tail sales")));
+    shop.stop();
+    assertHas("stopped in", user("tail -n 5 ~/parley-data/n1/log/server.log"));
+
+    host.run("chmod -R u+w replaced; rm -rf replaced 'my home/token'");
+    user("printf '%s\\n' " + options.replace("-D", "") + " >> ~/parley-data/parley.properties");
+    shop = host.asUser("exec parley-server").ready();
+    user("echo '{\"item\":\"cake\"}' | parley append sales");
+    String sales = eventually("the new sale at HQ", () -> user(AT_HQ + "tail sales"), text -> text.contains("cake"));
+    assertEquals(1, sales.lines().filter(line -> line.contains("tea")).count(), sales);
+    assertEquals(key, Files.readString(folder.resolve("my home/parley-data/n1.key")));
+    shop.stop();
+  }
+
+  /** Starts what the release's {@code mvn -Prun package} starts. */
+  private static Job startReleasedLauncher(String ports) throws Exception {
+    return host.start(
+        """
+        cd old
+        # H2 does not use this class, which needs a library that is gone. Today's takes its place.
+        rm src/run/java/io/parley/run/PostgresBinaries.java
+        "$JAVA_HOME/bin/javac" -proc:none -cp "$1" -d classes $(find src -name '*.java')
+        export JDK_JAVA_OPTIONS=$3
+        exec "$JAVA_HOME/bin/java" -cp "classes:$1" -Dparley.run.nodes=1 $2 io.parley.run.Cluster \\
+          "$PWD/wildfly" server-config/wildfly parley.war "$PWD/cluster"
+        """, System.getProperty("java.class.path"), ports, BRIEF).ready();
+  }
+
+  @Test
+  void theInstallerUpgradesAReleasedNode() throws Exception {
+    Machine.assumeRootOnLinux();
+    int port = Ports.reserved(3);
+    unpack("opt");
+    host.run(
+        """
+        sed "s|/var/lib/parley|$PWD/node|; /^PARLEY_CLUSTER/d; /^PARLEY_HAZELCAST/d" old/server-config/parley.env > parley.env
+        printf '%s\\n' "JAVA_HOME='$JAVA_HOME'" HTTP_PORT=$1 ADMIN_PORT=$(($1 + 1)) PARLEY_HAZELCAST_PORT=$(($1 + 2)) >> parley.env
+        chgrp "$(id -g nobody)" parley.env
+        chmod 640 parley.env
+        JDK_JAVA_OPTIONS=$2 sh old/server-config/wildfly/install.sh old/wildfly old/parley.war opt/lib parley.env node nobody
+        """, port, BRIEF);
+    String login = " -u admin --password-file node/data/server/parley-admin-password --url http://127.0.0.1:" + port;
+    Job node = startInstalled("old", login);
+    user("echo '{\"item\":\"rice\"}' | parley append sales" + login);
+    node.stop();
+
+    host.run("JDK_JAVA_OPTIONS=$1 opt/server-config/wildfly/install.sh parley.env node nobody", BRIEF);
+    node = startInstalled("opt", login);
+    assertHas("rice", user("parley tail sales" + login));
+    assertEquals(-1, Files.mismatch(folder.resolve("opt/lib/parley.war"), folder.resolve("node/server/parley.war")));
+    node.stop();
+  }
+
+  /** Starts the node as the systemd unit does. */
+  private static Job startInstalled(String home, String login) throws Exception {
+    Path log = folder.resolve("node/log/server.log");
+    Files.deleteIfExists(log);
+    Job node = host.asUser(
+        """
+        set -a
+        . ./parley.env
+        PARLEY_TLOG_KEY_FILE=$PWD/node/key/signing.key
+        RUN_CONF=$PWD/node/server/configuration/standalone.conf
+        LAUNCH_JBOSS_IN_BACKGROUND=1 JDK_JAVA_OPTIONS=$2
+        exec "$1/wildfly/bin/standalone.sh" --read-only-server-config=standalone.xml "-Djboss.server.base.dir=$PWD/node/server"
+        """, home, BRIEF);
+    // WildFly logs these codes when it has started without errors, and with them.
+    eventually("the start", () -> Files.exists(log) ? Files.readString(log) : "",
+        text -> text.contains("WFLYSRV0025") || text.contains("WFLYSRV0026") || !node.process().isAlive());
+    assertTrue(node.process().isAlive(), node.output());
+    assertHas("WFLYSRV0025", Files.readString(log));
+    eventually("the login", () -> user("parley status" + login));
+    return node;
+  }
+}

@@ -1,0 +1,95 @@
+package io.parley.run.dist;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.run.RunFailure;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ServerTest {
+  private static final Path HOME = Path.of("src/dist").toAbsolutePath();
+
+  @TempDir Path folder;
+
+  private static void assertRefused(String reason, Executable call) {
+    String message = assertThrows(RunFailure.class, call).getMessage();
+    assertTrue(message.contains(reason), message);
+    assertFalse(message.contains("s3cret"), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--token=s3cret, unknown option --token",
+    "s3cret, unexpected argument",
+    "--data, exactly one value",
+    "--data a --data=b, exactly one value",
+    "--link https://hq.example.org, together",
+    "--link http://hq.example.org --token-file t, want an https URL",
+    "--link https://ann:s3cret@hq.example.org --token-file t, without login",
+    "--link https://hq.example.org:x --token-file t, is invalid",
+    "-Dhttp.port=1, begins with",
+    "-Dparley.run.server=payara, only wildfly",
+    "-Dparley.run.dwh=postgresql, no PostgreSQL"
+  })
+  void aWrongArgumentIsRefused(String arguments, String reason) throws Exception {
+    DataFolder data = DataFolder.open(folder, HOME);
+    assertRefused(reason, () -> Server.check(data.settings(Options.parse(List.of(arguments.split(" "))).settings()), Set.of(), data));
+  }
+
+  @Test
+  void aVariableThatWouldBeIgnoredIsRefused() {
+    assertRefused("parley.properties", () -> Server.check(new Properties(), Set.of("PARLEY_DB_URL"), new DataFolder(folder)));
+  }
+
+  @Test
+  void dataMayNotBeInTheDistributionOrBelongToAnInstalledNode() throws Exception {
+    Path home = Files.createDirectory(folder.resolve("server"));
+    Path link = Files.createSymbolicLink(folder.resolve("data"), home);
+    assertRefused("inside the distribution", () -> DataFolder.open(link.resolve("a/b"), home));
+    assertRefused("install.sh", () -> DataFolder.open(folder, HOME));
+  }
+
+  @Test
+  void argumentsOverrideTheFileWhichOverridesDurableDefaults() throws Exception {
+    DataFolder data = DataFolder.open(folder, HOME);
+    assertEquals("true", data.settings(Map.of()).get("parley.db.sync"));
+    Files.writeString(data.settingsFile(), "\uFEFFparley.db.sync = false \r\n");
+    assertEquals("false", DataFolder.open(folder, HOME).settings(Map.of()).get("parley.db.sync"));
+    assertEquals("true", data.settings(Map.of("parley.db.sync", "true")).get("parley.db.sync"));
+  }
+
+  @Test
+  void aLocalClusterKeepsItsNodesAndItsDatabase() throws Exception {
+    for (String node : List.of("n1", "n2", "n3")) {
+      Files.createDirectories(folder.resolve(node + "/postgresql"));
+    }
+    Properties settings = DataFolder.open(folder, HOME).settings(Map.of());
+    assertEquals("3", settings.get("parley.run.nodes"));
+    assertEquals("postgresql", settings.get("parley.run.database"));
+  }
+
+  @Test
+  void aNewLinkReplacesOnlyTheOldLink() throws Exception {
+    DataFolder data = DataFolder.open(folder, HOME);
+    Files.writeString(data.settingsFile(), "parley.link.url=old\nparley.link.token-file = old\nparley.link.margin=1d");
+    URI url = URI.create("https://hq.example.org/parley");
+    data.save(new Options.Link(url, Files.writeString(folder.resolve("given"), "new\r\n")));
+    assertRefused("not the token", () -> data.save(new Options.Link(url, Path.of("s3cret"))));
+
+    assertEquals(List.of("parley.link.margin=1d", "parley.link.url=" + url), Files.readAllLines(data.settingsFile()));
+    assertEquals("new\n", Files.readString(Path.of(data.settings(Map.of()).getProperty("parley.link.token-file"))));
+  }
+}
