@@ -6,6 +6,7 @@ import {panel} from '../ui.js';
 /** @import {View} from '../view.js' */
 
 const TUTORIALS = {
+  'replication.md': 'Split a cluster and watch it converge',
   'audit-trail.md': 'Keep an audit trail that others can verify',
   'usage-metering.md': 'Meter usage and close a month',
   'branch-sales.md': 'Collect the sales of shops that go offline',
@@ -31,7 +32,7 @@ export function firstSteps(view) {
       {class: 'steps'},
       step('Append entries.', append, ' They appear under ', el('a', {href: '#streams'}, 'Streams'), '.'),
       step('Get totals from a view.', `${define} under `, el('a', {href: '#views'}, 'Views'), '.'),
-      step('Follow a tutorial.', 'They are in the folder ', code('src/docs/tutorials'), ' of Parley’s source.', el('ul', {}, tutorials)),
+      step('Follow a tutorial.', 'They are in the folder ', code('src/docs/tutorials'), ' of Parley’s source or distribution.', el('ul', {}, tutorials)),
     ),
   );
 }

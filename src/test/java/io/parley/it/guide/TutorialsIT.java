@@ -33,9 +33,10 @@ class TutorialsIT {
   private static final Pattern FIRST_COMMAND = Pattern.compile("(?m)^mvn .*-Prun package(.*)$");
 
   @Test
-  void theReadmeAndTwoTutorialsWorkInTurnOnOneCluster() throws Exception {
+  void theReadmeAndThreeTutorialsWorkInTurnOnOneCluster() throws Exception {
     follow(
         Path.of("README.md"),
+        TUTORIALS.resolve("replication.md"),
         TUTORIALS.resolve("audit-trail.md"),
         TUTORIALS.resolve("usage-metering.md"));
   }
