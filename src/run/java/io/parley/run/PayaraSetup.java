@@ -77,8 +77,7 @@ final class PayaraSetup {
   private void copyLibraries() throws IOException {
     Installation installation = payara.installation();
     Path all = domain.resolve("lib");
-    Directories.copyFiles(
-        installation.libraries("payara"), hibernateFolder());
+    Directories.copyFiles(installation.libraries("payara"), hibernateFolder());
     if (installation.needsPostgresDriver()) {
       Directories.copyFiles(installation.libraries("postgresql"), all);
     }

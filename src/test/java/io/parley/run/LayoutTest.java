@@ -31,8 +31,18 @@ class LayoutTest {
 
   @Test
   void aSingleNodeTakesTheSettingsThatDifferBetweenNodes() throws IOException {
-    Map<String, String> own = Map.of("parley.node-id", "till", "parley.hazelcast.port", "5801", "parley.hazelcast.members", "a:1",
-        "parley.tlog.key-file", "/keys/till", "parley.db.url", "jdbc:postgresql://db/parley");
+    Map<String, String> own =
+        Map.of(
+            "parley.node-id",
+            "till",
+            "parley.hazelcast.port",
+            "5801",
+            "parley.hazelcast.members",
+            "a:1",
+            "parley.tlog.key-file",
+            "/keys/till",
+            "parley.db.url",
+            "jdbc:postgresql://db/parley");
     Map<String, String> given = new HashMap<>(own);
     given.put("parley.run.nodes", "1");
     List<NodeSpec> nodes = create(given);

@@ -23,14 +23,18 @@ record DataFolder(Path path) {
       existing = existing.resolveSibling("");
     }
     if (path.startsWith(home) || existing.toRealPath().startsWith(home.toRealPath())) {
-      throw new RunFailure(path + " is inside the distribution, which an upgrade replaces; give --data another folder");
+      throw new RunFailure(
+          path
+              + " is inside the distribution, which an upgrade replaces; give --data another folder");
     }
     // H2's URL and WildFly's expressions give these a meaning.
     if (path.toString().matches(".*(;|\\\\|\\$[{$]).*")) {
       throw new RunFailure("the data folder's path must not contain ; \\ ${ or $$: " + path);
     }
     if (Files.exists(path.resolve("server")) && Files.exists(path.resolve("data"))) {
-      throw new RunFailure(path + " belongs to one server; use install.sh for an installed node, or give --data the folder above n1");
+      throw new RunFailure(
+          path
+              + " belongs to one server; use install.sh for an installed node, or give --data the folder above n1");
     }
     if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
       throw new RunFailure(existing + " is not a folder that you may write to; see --data");
@@ -58,7 +62,8 @@ record DataFolder(Path path) {
     if (!token.matches("\\S+")) {
       throw new RunFailure("--token-file: want one line with the token in " + link.tokenFile());
     }
-    String others = settingsText().replaceAll("(?m)^\\h*parley\\.link\\.(url|token-file)[\\h=:].*\\R?", "");
+    String others =
+        settingsText().replaceAll("(?m)^\\h*parley\\.link\\.(url|token-file)[\\h=:].*\\R?", "");
     write(tokenFile(), token + "\n");
     write(settingsFile(), others.stripTrailing() + "\n" + LINK_URL + "=" + link.url() + "\n");
   }
@@ -76,7 +81,8 @@ record DataFolder(Path path) {
       nodes++;
     }
     settings.setProperty("parley.run.nodes", Integer.toString(nodes));
-    if (Files.exists(path.resolve("n1/postgresql")) && Files.notExists(path.resolve("n1/data/parley.mv.db"))) {
+    if (Files.exists(path.resolve("n1/postgresql"))
+        && Files.notExists(path.resolve("n1/data/parley.mv.db"))) {
       settings.setProperty("parley.run.database", "postgresql");
     }
     settings.load(new StringReader(settingsText()));

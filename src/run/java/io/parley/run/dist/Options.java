@@ -46,7 +46,8 @@ record Options(Optional<Path> data, Optional<Link> link, Map<String, String> set
         throw new RunFailure(fault + "; see parley-server --help");
       }
     }
-    return new Options(Optional.ofNullable(options.get("--data")).map(Path::of), link(options), settings);
+    return new Options(
+        Optional.ofNullable(options.get("--data")).map(Path::of), link(options), settings);
   }
 
   private static Optional<Link> link(Map<String, String> options) throws RunFailure {
@@ -59,7 +60,8 @@ record Options(Optional<Path> data, Optional<Link> link, Map<String, String> set
       throw new RunFailure("give --link and --token-file together");
     }
     // Once it is saved, a URL that the node refuses would stop every later start.
-    if (!url.matches("(https://[^/@?#]+|http://(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?)(/[^?#]*)?")) {
+    if (!url.matches(
+        "(https://[^/@?#]+|http://(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?)(/[^?#]*)?")) {
       throw new RunFailure(
           "--link: want an https URL without login or query, such as"
               + " https://hq.example.org/parley; http only on loopback");

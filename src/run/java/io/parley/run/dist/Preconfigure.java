@@ -5,7 +5,9 @@ import io.parley.run.Installation;
 import io.parley.run.ServerProduct;
 import java.nio.file.Path;
 
-/** Builds every configuration of the distribution's WildFly, so that no start has to write there. */
+/**
+ * Builds every configuration of the distribution's WildFly, so that no start has to write there.
+ */
 public final class Preconfigure {
   private Preconfigure() {}
 

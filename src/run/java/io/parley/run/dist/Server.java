@@ -51,9 +51,11 @@ public final class Server {
     return "Parley " + Server.class.getPackage().getImplementationVersion();
   }
 
-  private static void run(Path home, Options options) throws IOException, InterruptedException, RunFailure {
+  private static void run(Path home, Options options)
+      throws IOException, InterruptedException, RunFailure {
     Path path =
-        options.data()
+        options
+            .data()
             .or(() -> variable(Launch.DATA_VARIABLE))
             .or(() -> variable("HOME").map(user -> user.resolve("parley-data")))
             .orElseThrow(() -> new RunFailure("HOME is not set, so give --data FOLDER"));
@@ -71,7 +73,8 @@ public final class Server {
         command = Launch.DATA_VARIABLE + "=" + Shell.quoted(data.path()) + " " + command;
       }
       boolean fresh = Files.notExists(data.path().resolve("n1"));
-      System.out.printf("Starting %s with %s data in %s%n", release(), fresh ? "new" : "the", data.path());
+      System.out.printf(
+          "Starting %s with %s data in %s%n", release(), fresh ? "new" : "the", data.path());
       Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), settings);
     }
   }
@@ -84,12 +87,14 @@ public final class Server {
   static void check(Properties settings, Set<String> variables, DataFolder data) throws RunFailure {
     for (String name : settings.stringPropertyNames()) {
       if (!name.startsWith("parley.")) {
-        throw new RunFailure(name + ": want a setting that begins with \"parley.\"; Java's options go in " + JVM);
+        throw new RunFailure(
+            name + ": want a setting that begins with \"parley.\"; Java's options go in " + JVM);
       }
     }
     for (String name : variables) {
       if (OVERRIDDEN.matcher(name).matches()) {
-        throw new RunFailure(name + ": unset this variable, and put the setting in " + data.settingsFile());
+        throw new RunFailure(
+            name + ": unset this variable, and put the setting in " + data.settingsFile());
       }
     }
     if (!settings.getProperty("parley.run.server", "wildfly").equals("wildfly")) {
@@ -99,15 +104,18 @@ public final class Server {
       // The folder of a local cluster may have PostgreSQL's programs.
       if (settings.getProperty(name, "").strip().equals("postgresql")
           && Files.notExists(data.path().resolve("postgresql/binaries"))) {
-        throw new RunFailure(name + ": the distribution includes no PostgreSQL; put the JDBC URL of your own in "
-            + (name.endsWith("dwh") ? name : "parley.db.url"));
+        throw new RunFailure(
+            name
+                + ": the distribution includes no PostgreSQL; put the JDBC URL of your own in "
+                + (name.endsWith("dwh") ? name : "parley.db.url"));
       }
     }
   }
 
   private static List<String> jvmOptions(String given) {
     // As on an installed node, headquarters can be reached over IPv6.
-    List<String> options = new ArrayList<>(List.of("-Djava.net.preferIPv4Stack=false", "-Dh2.bindAddress=127.0.0.1"));
+    List<String> options =
+        new ArrayList<>(List.of("-Djava.net.preferIPv4Stack=false", "-Dh2.bindAddress=127.0.0.1"));
     if (!given.isBlank()) {
       options.addAll(List.of(given.strip().split("\\s+")));
     }

@@ -47,7 +47,7 @@ public final class Shell {
         "%s -cp %s %s %s %s %s"
             .formatted(
                 quoted(ClassArchive.JAVA),
- quoted(build.resolve("parley-classes.jar") + ":" + drivers.resolve("*")),
+                quoted(build.resolve("parley-classes.jar") + ":" + drivers.resolve("*")),
                 Sql.class.getName(),
                 quoted(url),
                 quoted(user),

@@ -59,7 +59,10 @@ class DistributionIT {
         git -C "$1" archive "$2" src/run server-config | tar -C old -xf -
         cp -R "$3" 'read only/wildfly' old
         chmod -R u+w,go=rX old
-        """, CHECKOUT, OLD.commit(), ReleasedWar.of(OLD));
+        """,
+        CHECKOUT,
+        OLD.commit(),
+        ReleasedWar.of(OLD));
   }
 
   @AfterAll
@@ -85,12 +88,17 @@ class DistributionIT {
         mv target/*.tar.gz* ..
         cd ..
         rm -rf clone origin
-        """, CHECKOUT, System.getProperty("it.maven.home"));
+        """,
+        CHECKOUT,
+        System.getProperty("it.maven.home"));
     return folder.resolve("parley-" + System.getProperty("it.version") + ".tar.gz");
   }
 
   private static void unpack(String name) throws Exception {
-    host.run("mkdir \"$1\"; tar -C \"$1\" --strip-components=1 -xf \"$2\"; chmod -R a-w \"$1\"", name, packed);
+    host.run(
+        "mkdir \"$1\"; tar -C \"$1\" --strip-components=1 -xf \"$2\"; chmod -R a-w \"$1\"",
+        name,
+        packed);
   }
 
   private static String ports(int first) {
@@ -111,16 +119,27 @@ class DistributionIT {
     host.run("cd \"$1\"; shasum -a 256 -c \"$2.sha256\"", packed.getParent(), packed);
     assertEquals(
         host.run("find 'read only' -type f ! -name SHA256SUMS").lines().count(),
-        host.run("cd 'read only'; shasum -a 256 -c SHA256SUMS").lines().filter(line -> line.endsWith(": OK")).count());
+        host.run("cd 'read only'; shasum -a 256 -c SHA256SUMS")
+            .lines()
+            .filter(line -> line.endsWith(": OK"))
+            .count());
   }
 
   @Test
   void itHasTheLicencesAndThePatchedModules() throws Exception {
     String licences = host.run("find 'read only/licenses' -type f");
-    for (String part : List.of("wildfly/licenses.html", "hazelcast", "bcprov", "bom.json", "command/THIRD-PARTY.txt")) {
+    for (String part :
+        List.of(
+            "wildfly/licenses.html",
+            "hazelcast",
+            "bcprov",
+            "bom.json",
+            "command/THIRD-PARTY.txt")) {
       assertHas(part, licences);
     }
-    String modules = host.run("find 'read only/wildfly/modules' -name system -prune -o -name module.xml -exec cat {} +");
+    String modules =
+        host.run(
+            "find 'read only/wildfly/modules' -name system -prune -o -name module.xml -exec cat {} +");
     assertHas("parsson-", modules);
     host.run("ls 'read only/lib/wildfly-lib'").lines().forEach(jar -> assertHas(jar, modules));
   }
@@ -128,16 +147,22 @@ class DistributionIT {
   @Test
   void theMeteringTutorialFinishes() throws Exception {
     Path home = folder.resolve("read only");
-    Tutorial.followInDistribution(home.resolve("src/docs/tutorials/usage-metering.md"), home, host.environment());
+    Tutorial.followInDistribution(
+        home.resolve("src/docs/tutorials/usage-metering.md"), home, host.environment());
   }
 
   @Test
   void aStartThatCannotWorkSaysWhy() throws Exception {
-    assertHas("already running", host.asUser("parley-server --data ~/parley-tutorial " + ports(hqPort)).expect(1));
-    assertHas(hqPort + " (HTTP of n1) is taken", host.asUser("parley-server --data ~/second " + ports(hqPort)).expect(1));
+    assertHas(
+        "already running",
+        host.asUser("parley-server --data ~/parley-tutorial " + ports(hqPort)).expect(1));
+    assertHas(
+        hqPort + " (HTTP of n1) is taken",
+        host.asUser("parley-server --data ~/second " + ports(hqPort)).expect(1));
     assertHas("unknown option --prot", host.asUser("parley-server --prot 1").expect(1));
     assertHas("cannot find java", host.asUser("JAVA_HOME= parley-server").expect(2));
-    host.run("mkdir -p java8/bin; echo \"$1\" > java8/bin/java; chmod +x java8/bin/java",
+    host.run(
+        "mkdir -p java8/bin; echo \"$1\" > java8/bin/java; chmod +x java8/bin/java",
         "#!/bin/sh\necho 'openjdk full version \"1.8.0_402-b06\"' >&2");
     assertHas("needs Java 17", host.asUser("JAVA_HOME=java8 parley-server").expect(2));
   }
@@ -146,16 +171,23 @@ class DistributionIT {
   void theLocalPasswordGoesToNoOtherUrl() throws Exception {
     user(AT_HQ + "policy -o ~/hq.policy");
     Set<Boolean> logins = ConcurrentHashMap.newKeySet();
-    HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    other.createContext("/", call -> {
-      logins.add(call.getRequestHeaders().containsKey("Authorization"));
-      call.sendResponseHeaders(401, -1);
-      call.close();
-    });
+    HttpServer other =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    other.createContext(
+        "/",
+        call -> {
+          logins.add(call.getRequestHeaders().containsKey("Authorization"));
+          call.sendResponseHeaders(401, -1);
+          call.close();
+        });
     other.start();
     try {
-      for (String command : List.of(AT_HQ + "status --url $1", AT_HQ + "status --url=$1", "PARLEY_URL=$1 " + AT_HQ + "status",
-          AT_HQ + "recompute $1 usage 2026-01 --policy ~/hq.policy")) {
+      for (String command :
+          List.of(
+              AT_HQ + "status --url $1",
+              AT_HQ + "status --url=$1",
+              "PARLEY_URL=$1 " + AT_HQ + "status",
+              AT_HQ + "recompute $1 usage 2026-01 --policy ~/hq.policy")) {
         logins.clear();
         host.asUser(command, "http://127.0.0.1:" + other.getAddress().getPort()).expect(3);
         assertEquals(Set.of(false), logins, command);
@@ -180,8 +212,11 @@ class DistributionIT {
     user(AT_HQ + "sites define berlin --template shop -o ~/token");
     unpack("replaced");
     String options = ports + " -Dparley.run.jvm=" + BRIEF;
-    Job shop = host.asUser("exec replaced/bin/parley-server --link $1 --token-file ~/token " + options,
-        "http://127.0.0.1:" + hqPort + "/parley").ready();
+    Job shop =
+        host.asUser(
+                "exec replaced/bin/parley-server --link $1 --token-file ~/token " + options,
+                "http://127.0.0.1:" + hqPort + "/parley")
+            .ready();
     assertHas("tea", user("parley tail sales"));
     eventually("the old sale at HQ", () -> assertHas("tea", user(AT_HQ + "tail sales")));
     shop.stop();
@@ -191,7 +226,9 @@ class DistributionIT {
     user("printf '%s\\n' " + options.replace("-D", "") + " >> ~/parley-data/parley.properties");
     shop = host.asUser("exec parley-server").ready();
     user("echo '{\"item\":\"cake\"}' | parley append sales");
-    String sales = eventually("the new sale at HQ", () -> user(AT_HQ + "tail sales"), text -> text.contains("cake"));
+    String sales =
+        eventually(
+            "the new sale at HQ", () -> user(AT_HQ + "tail sales"), text -> text.contains("cake"));
     assertEquals(1, sales.lines().filter(line -> line.contains("tea")).count(), sales);
     assertEquals(key, Files.readString(folder.resolve("my home/parley-data/n1.key")));
     shop.stop();
@@ -200,7 +237,7 @@ class DistributionIT {
   /** Starts what the release's {@code mvn -Prun package} starts. */
   private static Job startReleasedLauncher(String ports) throws Exception {
     return host.start(
-        """
+            """
         cd old
         # H2 does not use this class, which needs a library that is gone. Today's takes its place.
         rm src/run/java/io/parley/run/PostgresBinaries.java
@@ -208,7 +245,11 @@ class DistributionIT {
         export JDK_JAVA_OPTIONS=$3
         exec "$JAVA_HOME/bin/java" -cp "classes:$1" -Dparley.run.nodes=1 $2 io.parley.run.Cluster \\
           "$PWD/wildfly" server-config/wildfly parley.war "$PWD/cluster"
-        """, System.getProperty("java.class.path"), ports, BRIEF).ready();
+        """,
+            System.getProperty("java.class.path"),
+            ports,
+            BRIEF)
+        .ready();
   }
 
   @Test
@@ -223,16 +264,23 @@ class DistributionIT {
         chgrp "$(id -g nobody)" parley.env
         chmod 640 parley.env
         JDK_JAVA_OPTIONS=$2 sh old/server-config/wildfly/install.sh old/wildfly old/parley.war opt/lib parley.env node nobody
-        """, port, BRIEF);
-    String login = " -u admin --password-file node/data/server/parley-admin-password --url http://127.0.0.1:" + port;
+        """,
+        port, BRIEF);
+    String login =
+        " -u admin --password-file node/data/server/parley-admin-password --url http://127.0.0.1:"
+            + port;
     Job node = startInstalled("old", login);
     user("echo '{\"item\":\"rice\"}' | parley append sales" + login);
     node.stop();
 
-    host.run("JDK_JAVA_OPTIONS=$1 opt/server-config/wildfly/install.sh parley.env node nobody", BRIEF);
+    host.run(
+        "JDK_JAVA_OPTIONS=$1 opt/server-config/wildfly/install.sh parley.env node nobody", BRIEF);
     node = startInstalled("opt", login);
     assertHas("rice", user("parley tail sales" + login));
-    assertEquals(-1, Files.mismatch(folder.resolve("opt/lib/parley.war"), folder.resolve("node/server/parley.war")));
+    assertEquals(
+        -1,
+        Files.mismatch(
+            folder.resolve("opt/lib/parley.war"), folder.resolve("node/server/parley.war")));
     node.stop();
   }
 
@@ -240,18 +288,26 @@ class DistributionIT {
   private static Job startInstalled(String home, String login) throws Exception {
     Path log = folder.resolve("node/log/server.log");
     Files.deleteIfExists(log);
-    Job node = host.asUser(
-        """
+    Job node =
+        host.asUser(
+            """
         set -a
         . ./parley.env
         PARLEY_TLOG_KEY_FILE=$PWD/node/key/signing.key
         RUN_CONF=$PWD/node/server/configuration/standalone.conf
         LAUNCH_JBOSS_IN_BACKGROUND=1 JDK_JAVA_OPTIONS=$2
         exec "$1/wildfly/bin/standalone.sh" --read-only-server-config=standalone.xml "-Djboss.server.base.dir=$PWD/node/server"
-        """, home, BRIEF);
+        """,
+            home,
+            BRIEF);
     // WildFly logs these codes when it has started without errors, and with them.
-    eventually("the start", () -> Files.exists(log) ? Files.readString(log) : "",
-        text -> text.contains("WFLYSRV0025") || text.contains("WFLYSRV0026") || !node.process().isAlive());
+    eventually(
+        "the start",
+        () -> Files.exists(log) ? Files.readString(log) : "",
+        text ->
+            text.contains("WFLYSRV0025")
+                || text.contains("WFLYSRV0026")
+                || !node.process().isAlive());
     assertTrue(node.process().isAlive(), node.output());
     assertHas("WFLYSRV0025", Files.readString(log));
     eventually("the login", () -> user("parley status" + login));

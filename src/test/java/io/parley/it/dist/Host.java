@@ -33,7 +33,8 @@ final class Host implements AutoCloseable {
     }
 
     Job ready() throws IOException {
-      eventually("the start", this::output, text -> text.contains("Stop:  Ctrl-C") || !process.isAlive());
+      eventually(
+          "the start", this::output, text -> text.contains("Stop:  Ctrl-C") || !process.isAlive());
       assertTrue(process.isAlive(), output());
       return this;
     }
@@ -50,7 +51,8 @@ final class Host implements AutoCloseable {
   Host(Path folder) throws Exception {
     this.folder = folder;
     this.root = run("id -u").equals("0");
-    run("chmod 755 .; mkdir tools 'my home'; ln -s /usr/bin/* tools; ln -sf /bin/* tools; rm -f tools/mvn* tools/openssl tools/java*");
+    run(
+        "chmod 755 .; mkdir tools 'my home'; ln -s /usr/bin/* tools; ln -sf /bin/* tools; rm -f tools/mvn* tools/openssl tools/java*");
     giveHomeToUser();
   }
 
@@ -61,7 +63,8 @@ final class Host implements AutoCloseable {
   }
 
   Map<String, String> environment() {
-    return Map.of("HOME", folder.resolve("my home").toString(), "PATH", folder.resolve("tools").toString());
+    return Map.of(
+        "HOME", folder.resolve("my home").toString(), "PATH", folder.resolve("tools").toString());
   }
 
   /** Runs a script as the user of the tests. It must succeed. */
@@ -76,7 +79,9 @@ final class Host implements AutoCloseable {
   Job asUser(String script, Object... arguments) throws IOException {
     ProcessBuilder shell = shell(script, arguments);
     if (root) {
-      shell.command().addAll(0, List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups"));
+      shell
+          .command()
+          .addAll(0, List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups"));
     }
     shell.environment().clear();
     shell.environment().putAll(environment());
@@ -94,7 +99,12 @@ final class Host implements AutoCloseable {
   private Job start(ProcessBuilder shell) throws IOException {
     Path log = Files.createTempFile(folder, "job", ".log");
     shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    Process process = shell.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    Process process =
+        shell
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
     process.getOutputStream().close();
     started.add(process);
     return new Job(process, log);

@@ -46,12 +46,20 @@ class ServerTest {
   })
   void aWrongArgumentIsRefused(String arguments, String reason) throws Exception {
     DataFolder data = DataFolder.open(folder, HOME);
-    assertRefused(reason, () -> Server.check(data.settings(Options.parse(List.of(arguments.split(" "))).settings()), Set.of(), data));
+    assertRefused(
+        reason,
+        () ->
+            Server.check(
+                data.settings(Options.parse(List.of(arguments.split(" "))).settings()),
+                Set.of(),
+                data));
   }
 
   @Test
   void aVariableThatWouldBeIgnoredIsRefused() {
-    assertRefused("parley.properties", () -> Server.check(new Properties(), Set.of("PARLEY_DB_URL"), new DataFolder(folder)));
+    assertRefused(
+        "parley.properties",
+        () -> Server.check(new Properties(), Set.of("PARLEY_DB_URL"), new DataFolder(folder)));
   }
 
   @Test
@@ -84,12 +92,18 @@ class ServerTest {
   @Test
   void aNewLinkReplacesOnlyTheOldLink() throws Exception {
     DataFolder data = DataFolder.open(folder, HOME);
-    Files.writeString(data.settingsFile(), "parley.link.url=old\nparley.link.token-file = old\nparley.link.margin=1d");
+    Files.writeString(
+        data.settingsFile(),
+        "parley.link.url=old\nparley.link.token-file = old\nparley.link.margin=1d");
     URI url = URI.create("https://hq.example.org/parley");
     data.save(new Options.Link(url, Files.writeString(folder.resolve("given"), "new\r\n")));
     assertRefused("not the token", () -> data.save(new Options.Link(url, Path.of("s3cret"))));
 
-    assertEquals(List.of("parley.link.margin=1d", "parley.link.url=" + url), Files.readAllLines(data.settingsFile()));
-    assertEquals("new\n", Files.readString(Path.of(data.settings(Map.of()).getProperty("parley.link.token-file"))));
+    assertEquals(
+        List.of("parley.link.margin=1d", "parley.link.url=" + url),
+        Files.readAllLines(data.settingsFile()));
+    assertEquals(
+        "new\n",
+        Files.readString(Path.of(data.settings(Map.of()).getProperty("parley.link.token-file"))));
   }
 }
