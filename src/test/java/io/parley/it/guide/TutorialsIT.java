@@ -2,6 +2,7 @@ package io.parley.it.guide;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.server.Nodes;
@@ -34,6 +35,9 @@ class TutorialsIT {
 
   @Test
   void theReadmeAndThreeTutorialsWorkInTurnOnOneCluster() throws Exception {
+    assumeTrue(
+        io.parley.Program.works("bash", "-c", "curl --version && jq --version"),
+        "needs curl and jq");
     follow(
         Path.of("README.md"),
         TUTORIALS.resolve("replication.md"),
