@@ -211,7 +211,7 @@ public final class Cluster {
           endedEarly(awaited.get(i));
         } else if (states.get(i) == NodeProcess.State.REFUSED && !isStopping()) {
           System.out.println(awaited.get(i).tail());
-          throw new RunFailure(awaited.get(i).id() + " did not deploy Parley; see why above");
+          throw new RunFailure(awaited.get(i).refusal());
         } else if (taken.compareTo(settings.deadline()) > 0
             && states.get(i) != NodeProcess.State.READY) {
           System.out.println(awaited.get(i).tail());

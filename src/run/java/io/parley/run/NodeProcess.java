@@ -154,14 +154,25 @@ final class NodeProcess {
 
   /** The end of what the node wrote since it was started last. */
   String tail() {
+    List<String> causes = causes();
     return tail(spec.console(), 0)
         + tail(log(), logStart)
         + (Files.exists(product.refusal(spec)) ? tail(product.refusal(spec), 0) : "")
-        + causes();
+        + (causes.isEmpty() ? "" : "--- causes ---\n" + String.join("\n", causes) + "\n");
+  }
+
+  /** Says in one line why the server refused the WAR. */
+  String refusal() {
+    List<String> causes = causes();
+    if (causes.isEmpty()) {
+      return id + " did not deploy Parley; see why above";
+    }
+    String root = causes.get(causes.size() - 1).replaceFirst("^Caused by: (\\S+: )?", "");
+    return id + " did not deploy Parley: " + root.replaceFirst("^(.{240}).+", "$1... (see above)");
   }
 
   /** The causes from the log's stack traces. Long traces push them out of the log's tail. */
-  private String causes() {
+  private List<String> causes() {
     Set<String> causes = new LinkedHashSet<>();
     try (RandomAccessFile content = new RandomAccessFile(log().toFile(), "r")) {
       content.seek(Math.min(logStart, content.length()));
@@ -171,9 +182,9 @@ final class NodeProcess {
         }
       }
     } catch (IOException e) {
-      return "";
+      return List.of();
     }
-    return causes.isEmpty() ? "" : "--- causes ---\n" + String.join("\n", causes) + "\n";
+    return List.copyOf(causes);
   }
 
   private static String tail(Path file, long from) {

@@ -85,7 +85,8 @@ record DataFolder(Path path) {
         && Files.notExists(path.resolve("n1/data/parley.mv.db"))) {
       settings.setProperty("parley.run.database", "postgresql");
     }
-    settings.load(new StringReader(settingsText()));
+    // A backslash in a password or a path is not an escape.
+    settings.load(new StringReader(settingsText().replace("\\", "\\\\")));
     settings.putAll(given);
     if (settings.containsKey(LINK_URL)) {
       settings.putIfAbsent("parley.link.token-file", tokenFile().toString());

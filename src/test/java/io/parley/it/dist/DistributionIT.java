@@ -159,6 +159,8 @@ class DistributionIT {
     assertHas(
         hqPort + " (HTTP of n1) is taken",
         host.asUser("parley-server --data ~/second " + ports(hqPort)).expect(1));
+    String typo = "parley-server --data ~/second -Dparley.kep=5 " + ports(Ports.reserved(3));
+    assertHas("did not deploy Parley: settings: got [parley.kep]", host.asUser(typo).expect(1));
     assertHas("unknown option --prot", host.asUser("parley-server --prot 1").expect(1));
     assertHas("cannot find java", host.asUser("JAVA_HOME= parley-server").expect(2));
     host.run(

@@ -56,6 +56,13 @@ class ServerTest {
   }
 
   @Test
+  void aBackslashIsPartOfAValue() throws Exception {
+    DataFolder data = DataFolder.open(folder, HOME);
+    Files.writeString(data.settingsFile(), "parley.db.password=a\\user\\\nparley.db.user=ann");
+    assertEquals("a\\user\\", data.settings(Map.of()).get("parley.db.password"));
+  }
+
+  @Test
   void aVariableThatWouldBeIgnoredIsRefused() {
     assertRefused(
         "parley.properties",
