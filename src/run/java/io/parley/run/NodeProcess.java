@@ -161,15 +161,14 @@ final class NodeProcess {
         + (causes.isEmpty() ? "" : "--- causes ---\n" + String.join("\n", causes) + "\n");
   }
 
-  /** The beginning of the last cause in the log, such as a wrong setting, for a one-line error. */
-  String lastCause() {
+  /** Says in one line why the server refused the WAR. */
+  String refusal() {
     List<String> causes = causes();
-    return causes.isEmpty()
-        ? "see why above"
-        : causes
-            .get(causes.size() - 1)
-            .replaceFirst("^Caused by: ([\\w.$]+Exception: )*", "")
-            .replaceFirst("^(.{200}).+", "$1... (see above)");
+    if (causes.isEmpty()) {
+      return id + " did not deploy Parley; see why above";
+    }
+    String root = causes.get(causes.size() - 1).replaceFirst("^Caused by: (\\S+: )?", "");
+    return id + " did not deploy Parley: " + root.replaceFirst("^(.{240}).+", "$1... (see above)");
   }
 
   /** The causes from the log's stack traces. Long traces push them out of the log's tail. */

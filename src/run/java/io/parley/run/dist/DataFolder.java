@@ -85,7 +85,7 @@ record DataFolder(Path path) {
         && Files.notExists(path.resolve("n1/data/parley.mv.db"))) {
       settings.setProperty("parley.run.database", "postgresql");
     }
-    // A backslash in a password or a path is meant as it is, and not as an escape.
+    // A backslash in a password or a path is not an escape.
     settings.load(new StringReader(settingsText().replace("\\", "\\\\")));
     settings.putAll(given);
     if (settings.containsKey(LINK_URL)) {
