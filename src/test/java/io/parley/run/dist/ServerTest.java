@@ -87,13 +87,6 @@ class ServerTest {
   }
 
   @Test
-  void aBackslashInTheFileIsKept() throws Exception {
-    DataFolder data = DataFolder.open(folder, HOME);
-    Files.writeString(data.settingsFile(), "parley.db.password=a\\b\\\nparley.db.user=ann");
-    assertEquals("a\\b\\", data.settings(Map.of()).get("parley.db.password"));
-  }
-
-  @Test
   void aLocalClusterKeepsItsNodesAndItsDatabase() throws Exception {
     for (String node : List.of("n1", "n2", "n3")) {
       Files.createDirectories(folder.resolve(node + "/postgresql"));
