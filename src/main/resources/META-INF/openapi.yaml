@@ -8847,6 +8847,7 @@ components:
         overdue: {type: boolean, description: Whether the oldest is older than parley.erasure.deadline}
         heldBy: {type: array, items: {$ref: '#/components/schemas/ErasureHold'}}
         sites: {$ref: '#/components/schemas/SiteConfirmations'}
+        linked: {type: boolean, description: 'Only in the status of a site. `finished` says nothing about the copies at headquarters'}
     ErasureHold:
       type: object
       required: [node, kind, detail]

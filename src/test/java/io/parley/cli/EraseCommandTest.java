@@ -138,6 +138,12 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
+  void aSiteDoesNotSpeakForHeadquarters() {
+    cluster.next("/status", json(200, "{'erasures':{'finished':true,'linked':true}}"));
+    parley("erase --check").expect(0, "Finished in this cluster", "Headquarters may still have");
+  }
+
+  @Test
   void onlyTheJsonNamesAThousandSites() {
     HttpHandler many = unconfirmedBy(numbers(1, 1000).strip().replace("\n", ","));
     cluster.next("/status", many, many);

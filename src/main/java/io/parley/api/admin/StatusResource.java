@@ -10,6 +10,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.archive.NodeArchive;
 import io.parley.node.erasure.NodeErasures;
+import io.parley.node.link.Link;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.monitor.Release;
@@ -25,6 +26,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 
 /** This node's status, with the reasons if it is not ready. */
 @Path("status")
@@ -37,6 +39,7 @@ public class StatusResource {
   @Inject private Service<NodeErasures> erasures;
   @Inject private Service<DiskUsage> disk;
   @Inject private Service<Sites> sites;
+  @Inject private Service<Optional<Link>> link;
 
   /** Returns the facts that decide readiness. */
   @GET
@@ -45,6 +48,9 @@ public class StatusResource {
     List<String> problems = monitor.get().problems();
     JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
     progress.addAll(SiteErasures.of(sites.get(), rights, problems.isEmpty()));
+    if (link.get().isPresent()) {
+      progress.add("linked", true);
+    }
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())

@@ -223,13 +223,19 @@ public final class EraseCommand extends NodeCommand {
 
   private void show(Fields progress, boolean finished) {
     Optional<String> sites = unconfirmedSites(progress);
+    boolean linked = progress.flag("linked");
     if (finished) {
-      terminal().print(sites.isEmpty() ? "Finished everywhere" : "Finished in this cluster");
+      terminal()
+          .print(sites.isEmpty() && !linked ? "Finished everywhere" : "Finished in this cluster");
     } else {
       terminal().print(summary(progress));
       holds(progress).forEach(hold -> terminal().print("  held by " + hold));
     }
     sites.ifPresent(terminal()::print);
+    if (linked) {
+      terminal()
+          .print("Headquarters may still have copies. Check there after the link has synced.");
+    }
   }
 
   /** Names the sites that have yet to confirm an erasure, if there are any. */

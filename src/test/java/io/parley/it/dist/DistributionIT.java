@@ -232,6 +232,7 @@ class DistributionIT {
         eventually(
             "the new sale at HQ", () -> user(AT_HQ + "tail sales"), text -> text.contains("cake"));
     assertEquals(1, sales.lines().filter(line -> line.contains("tea")).count(), sales);
+    assertHas("Headquarters may still have", user("parley erase --check --wait"));
     assertEquals(key, Files.readString(folder.resolve("my home/parley-data/n1.key")));
     shop.stop();
   }
