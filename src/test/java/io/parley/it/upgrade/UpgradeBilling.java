@@ -34,6 +34,10 @@ final class UpgradeBilling {
   void billAtEveryNode() {
     for (Server server : cluster.servers()) {
       SampleSales.sell(cluster.without(server).get(1).client(), ++sales);
+      if (sales > 1) {
+        // A node makes a supplement only if it already has an unbilled entry.
+        cluster.awaitEqual();
+      }
       JsonObject statement = Periods.close(server.client(), SampleSales.PERIOD, sales);
       assertEquals(Integer.toString(sales), cents(statement));
       for (Server peer : cluster.without(server)) {
