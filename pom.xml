@@ -329,7 +329,8 @@
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
-      <version>5.6.6</version>
+      <!-- 5.6.6 loses a refusal that comes over TLS before the body is sent; see HttpCallsTest. -->
+      <version>5.6.4</version>
     </dependency>
 
     <!-- CSV, in the WAR and in parley-cli.jar. Also in src/cli/THIRD-PARTY.txt. -->
