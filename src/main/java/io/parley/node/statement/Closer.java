@@ -81,8 +81,9 @@ final class Closer {
     }
     requireClosable(ledger, chain, reports);
     if (missing == null) {
-      // A site that can be asked may have entries for a supplement.
+      // A peer or site that can be asked may have entries for a supplement.
       if (barrier == null
+          && !reports.hasLivePeer()
           && ledger.sites().stream().noneMatch(SiteReports.Sent::connected)
           && isClosed(ledger, chain, now)) {
         return unchanged(chain);

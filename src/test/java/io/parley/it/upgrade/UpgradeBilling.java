@@ -35,7 +35,7 @@ final class UpgradeBilling {
     for (Server server : cluster.servers()) {
       SampleSales.sell(cluster.without(server).get(1).client(), ++sales);
       if (sales > 1) {
-        // A node makes a supplement only if it already has an unbilled entry.
+        // A released node makes a supplement only if it already has an unbilled entry.
         cluster.awaitEqual();
       }
       JsonObject statement = Periods.close(server.client(), SampleSales.PERIOD, sales);

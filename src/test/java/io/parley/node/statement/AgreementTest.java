@@ -84,6 +84,17 @@ class AgreementTest extends SalesFixture {
   }
 
   @Test
+  void aSupplementWaitsForALateEntryThatOnlyAPeerHas() {
+    StatementNode b = join("b");
+    define(DATED);
+    sale("1", "2027-01-05", 10);
+    close(JANUARY);
+    pass(Duration.ZERO);
+    sale(b, "use.a", "acme", "2", "2027-01-06", 5);
+    assertEquals("5", billed(JANUARY));
+  }
+
+  @Test
   void aChangedExportOfTheSameEventIsAConflictHoweverLateItComes() {
     define(DATED);
     sale("1", "2027-01-05", 10);
