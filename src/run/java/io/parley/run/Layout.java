@@ -61,7 +61,7 @@ final class Layout {
     if (hasOwnAdmin()) {
       Path password = Secrets.file(adminPassword());
       given.put(ADMIN_PASSWORD, password.toString());
-      Secrets.curl(directory.resolve(".curlrc"), "admin", password);
+      Secrets.curl(directory, "admin", password);
     }
     Map<String, String> main = new HashMap<>(given);
     if (settings.demo()) {

@@ -43,12 +43,24 @@ public final class Secrets {
     return file(path, "whsec_");
   }
 
-  /** Writes the credentials that curl reads when {@code CURL_HOME} names the directory. */
-  static void curl(Path path, String user, Path password) throws IOException {
-    Files.deleteIfExists(path);
-    Files.createFile(path, closed());
-    String quoted = TextFile.read(password).replace("\\", "\\\\").replace("\"", "\\\"");
-    Files.writeString(path, "user = \"" + user + ":" + quoted + "\"\n");
+  /** Makes curl log in at this machine only, when {@code CURL_HOME} names the directory. */
+  static void curl(Path directory, String user, Path password) throws IOException {
+    String secret = TextFile.read(password);
+    // Before version 7.84, curl takes quotes in this file for a part of the password.
+    String login =
+        " login %s password %s"
+            .formatted(user, secret.matches("[!$-~]+") ? secret : quotedForCurl(secret));
+    Path logins = directory.resolve("curl-logins").toAbsolutePath();
+    Files.deleteIfExists(logins);
+    Files.createFile(logins, closed());
+    Files.writeString(logins, "machine 127.0.0.1" + login + "\nmachine localhost" + login + "\n");
+    Files.writeString(
+        directory.resolve(".curlrc"),
+        "netrc-optional\nnetrc-file = " + quotedForCurl(logins.toString()) + "\n");
+  }
+
+  private static String quotedForCurl(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
   /** Writes settings in {@link Properties} format. They may include a password. */

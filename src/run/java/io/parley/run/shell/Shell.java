@@ -10,9 +10,29 @@ import java.util.Optional;
 
 /** Writes the file {@code env}, which sets a POSIX shell up for a local cluster. */
 public final class Shell {
+  /** Runs in a subshell, which forgets the cluster's password before it calls another machine. */
+  private static final String PARLEY =
+      """
+      parley() (
+        previous=''
+        url=${PARLEY_URL:-http://127.0.0.1:8080}
+        for argument in "$@"; do
+          [ "$previous" != --url ] || url=$argument
+          case $argument in --url=*) url=${argument#--url=} ;; esac
+          previous=$argument
+        done
+        case $url in
+          http://127.0.0.1:* | http://localhost:*) ;;
+          *) [ "${PARLEY_PASSWORD_FILE:-}" != %s ] || unset PARLEY_PASSWORD_FILE ;;
+        esac
+        exec %s -jar %s "$@"
+      )
+      """;
+
   private final StringBuilder text = new StringBuilder();
   private final Path home;
   private final Path build;
+  private final String passwordFile;
 
   /**
    * Defines what every cluster has.
@@ -25,6 +45,7 @@ public final class Shell {
   public Shell(Map<String, String> addresses, Path home, Path build, Optional<Path> password) {
     this.home = home;
     this.build = build;
+    this.passwordFile = password.map(Path::toString).orElse("");
     export("CLUSTER", home);
     addresses.forEach((name, address) -> export(name.toUpperCase(Locale.ROOT), address));
     String first = Objects.requireNonNull(addresses.get("n1"));
@@ -68,7 +89,7 @@ public final class Shell {
     for (String option : ClassArchive.create(jar, home.resolve("parley-cli.jsa"))) {
       java.append(' ').append(quoted(option));
     }
-    define("parley", java + " -jar " + quoted(jar));
+    text.append(PARLEY.formatted(quoted(passwordFile), java, quoted(jar)));
   }
 
   public void export(String name, Object value) {

@@ -194,6 +194,10 @@ class DistributionIT {
         host.asUser(command, "http://127.0.0.1:" + other.getAddress().getPort()).expect(3);
         assertEquals(Set.of(false), logins, command);
       }
+      String loaded = ". ~/parley-tutorial/env; unset -f parley; " + AT_HQ + "status --url $1";
+      assertHas(
+          "needs --password-file",
+          host.asUser(loaded, "http://127.0.0.1:" + other.getAddress().getPort()).expect(2));
     } finally {
       other.stop(0);
     }

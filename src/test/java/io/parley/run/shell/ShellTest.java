@@ -57,6 +57,28 @@ class ShellTest {
   }
 
   @Test
+  void parleyUsesTheClustersPasswordOnlyOnThisMachine() throws Exception {
+    CommandJar.writeTo(folder);
+    // No password file exists, so each command ends before it connects, and says what it wanted.
+    Optional<Path> password = Optional.of(folder.resolve("local-secret"));
+    String load =
+        new Shell(Map.of("n1", "http://127.0.0.1:8080"), folder, folder, password).write();
+    Map<String, String> errors =
+        Map.of(
+            "parley status --url http://localhost:8081", "local-secret",
+            "parley status --url https://hq.invalid", "needs --password-file",
+            "parley status --url=https://hq.invalid", "needs --password-file",
+            "PARLEY_URL=https://hq.invalid; parley status", "needs --password-file",
+            "parley status --url https://hq.invalid; parley status", "local-secret",
+            "PARLEY_PASSWORD_FILE=hq-secret; parley status --url https://hq.invalid", "hq-secret");
+
+    for (var error : errors.entrySet()) {
+      String output = Program.output(folder, "sh", "-c", load + "; " + error.getKey() + " 2>&1; :");
+      assertTrue(output.contains(error.getValue()), error.getKey() + ": " + output);
+    }
+  }
+
+  @Test
   void withTheUsersOwnAccountsItSetsNoLogin() throws Exception {
     new Shell(Map.of("n1", "http://127.0.0.1:8080"), folder, folder, Optional.empty()).write();
 
