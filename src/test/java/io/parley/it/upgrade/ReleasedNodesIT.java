@@ -87,6 +87,7 @@ class ReleasedNodesIT {
       server.stop();
       // The upgraded node has to catch up from its peers.
       cluster.without(server).forEach(peer -> peer.client().append("{}"));
+      load.throttle();
       server.withWar(Deployments.WAR).start();
       load.finish();
       cluster.awaitEqual();

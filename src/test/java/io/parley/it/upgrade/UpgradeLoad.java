@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class UpgradeLoad implements AutoCloseable {
-  /** Leaves processor time for the node that is starting. */
   private static final int INTERVAL_MILLIS = 50;
+  private static final int INTERVALS_WHEN_THROTTLED = 40;
 
   private static final int WRITES_PER_PHASE = 20;
 
@@ -60,6 +60,7 @@ final class UpgradeLoad implements AutoCloseable {
   private final FeedConsumer consumer = new FeedConsumer("");
   private ScheduledExecutorService threads = Executors.newScheduledThreadPool(0);
   private @Nullable Processor processor;
+  private volatile boolean throttled;
 
   private record Writer(String name, Consumer<String> append, AtomicInteger writes) {}
 
@@ -125,11 +126,21 @@ final class UpgradeLoad implements AutoCloseable {
     }
     threads = Executors.newScheduledThreadPool(writers.size());
     for (Writer writer : writers) {
-      var unused =
-          threads.scheduleWithFixedDelay(
-              () -> write(writer), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      AtomicInteger intervals = new AtomicInteger();
+      Runnable turn =
+          () -> {
+            if (!throttled || intervals.getAndIncrement() % INTERVALS_WHEN_THROTTLED == 0) {
+              write(writer);
+            }
+          };
+      var unused = threads.scheduleWithFixedDelay(turn, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
     awaitProgress();
+  }
+
+  /** Leaves processor time for a node that is starting, until {@link #finish}. */
+  void throttle() {
+    throttled = true;
   }
 
   private void write(Writer writer) {
@@ -155,6 +166,7 @@ final class UpgradeLoad implements AutoCloseable {
 
   /** Lets each writer append some more, then stops them so that the nodes can be compared. */
   void finish() throws InterruptedException {
+    throttled = false;
     awaitProgress();
     threads.shutdown();
     assertTrue(threads.awaitTermination(Eventually.DEADLINE_MINUTES, TimeUnit.MINUTES));
@@ -167,14 +179,16 @@ final class UpgradeLoad implements AutoCloseable {
       checkCounts(processor);
     }
     // The client retries an append with an id at another node, which may store a second copy.
+    // Once all nodes are upgraded, it gives plain appends an id too.
     Set<String> seen = new HashSet<>();
     assertEachOnce(
         "stored",
         cluster.client(0).entries().stream()
             .filter(
                 entry ->
-                    !(streams && entry.text("load").startsWith("client-"))
-                        || seen.add(entry.text("load")))
+                    entry.id().isEmpty()
+                        || !entry.text("load").startsWith("client-")
+                        || seen.add(entry.id()))
             .toList());
     consumer.drain(cluster.client(0), cluster.client(2), cluster.client(1));
     assertEachOnce("consumed", consumer.items().stream().map(LogEntry::of).toList());
