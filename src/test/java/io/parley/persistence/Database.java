@@ -16,7 +16,9 @@ import io.parley.segment.Pages;
 import jakarta.persistence.EntityManagerFactory;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.h2.api.ErrorCode;
 import org.hibernate.SessionFactory;
 import org.hibernate.stat.Statistics;
 
@@ -141,10 +143,29 @@ public final class Database implements AutoCloseable {
     pool.getHikariPoolMXBean().softEvictConnections();
   }
 
+  /**
+   * Leaves the files as a killed process does. After {@link #crash}, the pool may reopen H2 by
+   * itself, and closing it without the node's workarounds can set the file back.
+   */
+  public void kill() {
+    try (Connection last =
+            DriverManager.getConnection(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword());
+        var statement = last.createStatement()) {
+      close();
+      statement.execute("shutdown immediately");
+    } catch (SQLException e) {
+      if (e.getErrorCode() != ErrorCode.DATABASE_CALLED_AT_SHUTDOWN) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
   /** Closes everything, as a server does when it stops. */
   @Override
   public void close() {
-    factory.close();
+    if (factory.isOpen()) {
+      factory.close();
+    }
     pool.close();
   }
 }

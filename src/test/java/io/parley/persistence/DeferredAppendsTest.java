@@ -127,8 +127,7 @@ class DeferredAppendsTest {
   void i1TheyComeBackAfterAKill() {
     append(300);
     ReplicaState before = replica.state();
-    database.crash();
-    database.close();
+    database.kill();
     open();
     assertEquals(before, replica.state());
     assertNothingIsLost();
@@ -140,8 +139,7 @@ class DeferredAppendsTest {
     ReplicaState before = replica.state();
     store.end();
     assertFalse(Files.exists(folder.resolve("parley.redo")));
-    database.crash();
-    database.close();
+    database.kill();
     open();
     assertEquals(before, replica.state());
   }
@@ -167,7 +165,7 @@ class DeferredAppendsTest {
     database.settings().put(Map.of("fanout", "5"));
     append(10);
     ReplicaState before = replica.state();
-    database.crash();
+    database.kill();
     for (int start = 0; start < 2; start++) {
       database.close();
       assertThrows(StoreException.class, this::open);

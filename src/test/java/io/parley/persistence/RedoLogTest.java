@@ -230,8 +230,7 @@ class RedoLogTest {
       throws Exception {
     write(3);
     var before = replica.state();
-    database.crash();
-    database.close();
+    database.kill();
     Files.move(log, RedoFiles.older(log));
     open(Database.at(Address.h2(folder, 0)));
     assertEquals(before, replica.state());
@@ -303,8 +302,7 @@ class RedoLogTest {
     var before = replica.state();
     byte[] whole = Files.readAllBytes(log);
     write();
-    database.crash();
-    database.close();
+    database.kill();
     // A kill within an append leaves the earlier bytes as they were, and part of the new ones.
     try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE)) {
       file.truncate(file.size() - 100).write(ByteBuffer.wrap(whole));
@@ -326,8 +324,7 @@ class RedoLogTest {
     store.relieve();
     replica.reload();
     write();
-    database.crash();
-    database.close();
+    database.kill();
     Files.move(copy, folder.resolve("parley.mv.db"), StandardCopyOption.REPLACE_EXISTING);
     open();
     assertEquals(Optional.empty(), store.load().current(), "the incarnation has ended");

@@ -107,7 +107,7 @@ class StoredViewsTest {
       load(node, commits());
       assertMonthlyTotals(commits(), node);
       rest = eraseFirstAuthor(node, commits());
-      database.crash();
+      database.kill();
     }
     try (Database database = Database.h2(folder)) {
       ViewNode node = ViewNode.on(database.store(), "a", network);

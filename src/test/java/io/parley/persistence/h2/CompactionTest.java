@@ -56,7 +56,7 @@ class CompactionTest {
       long size = Files.size(embedded.file());
       assertTrue(size < STORES * REGISTER_BYTES / 5, "bytes: " + size);
       written = replica.state();
-      database.crash();
+      database.kill();
     }
     try (Database database = Database.h2(folder)) {
       JpaStore store = database.store();

@@ -179,7 +179,7 @@ class RestoreDrillTest {
       assertEquals(new Origin("a", 2), node.state().current());
       assertEquals(1, node.state().entries());
       node.append(null, WipingNode.kept());
-      node.database.crash();
+      node.database.kill();
     }
     try (WipingNode node = new WipingNode(Address.h2(restored), 3)) {
       assertEquals(new Origin("a", 2), node.state().current());

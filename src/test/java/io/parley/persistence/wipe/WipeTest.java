@@ -246,7 +246,7 @@ class WipeTest {
       node.fill();
       node.erase(SECRETS[1]);
       IntStream.range(0, steps).forEach(step -> node.wipe.step());
-      node.database.crash();
+      node.database.kill();
     }
     try (WipingNode node = new WipingNode(Address.h2(folder, delay))) {
       assertTrue(node.pending());
@@ -315,7 +315,7 @@ class WipeTest {
       writes.get();
       reads.get();
       assertWiped(node);
-      node.database.crash();
+      node.database.kill();
     } finally {
       threads.shutdown();
     }
