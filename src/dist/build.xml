@@ -11,6 +11,9 @@
       <!-- The manual keeps its paths, so that its links work. Compose keeps secrets in .env. -->
       <fileset dir="." includes="LICENSE,README.md,server-config/**,src/docs/**" excludes="**/.env"/>
       <fileset dir="." includes="src/main/resources/META-INF/openapi.yaml,src/test/resources/vectors/checkpoint.json"/>
+    </copy>
+    <!-- One copy task gives a file only one destination, and the manual has these files too. -->
+    <copy todir="${home}">
       <fileset dir="src/docs" includes="tutorials/*/*"/>
     </copy>
     <copy todir="${home}/lib">
