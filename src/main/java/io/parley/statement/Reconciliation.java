@@ -11,6 +11,7 @@ import io.parley.view.index.Ruling;
 import io.parley.view.index.ViewRow;
 import io.parley.view.index.ViewRow.Status;
 import io.parley.view.rows.Key;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,9 +153,27 @@ public final class Reconciliation {
               flush(pins);
             }
           }
+          reportLostCredits(billing, chunk);
         });
     flush(pins);
     return billed[0];
+  }
+
+  /** A billed replacement cannot be held back, and these rows may never have had its original. */
+  private void reportLostCredits(Billing billing, List<ViewRow> chunk) {
+    Map<Period, List<ViewRow>> owed = new LinkedHashMap<>();
+    for (ViewRow row : chunk) {
+      if (row.correction() != null
+          && !history.lacking().isEmpty()
+          && billing.isRead(row)
+          && billing.judge(row, List.of()).status() == Status.COUNTED) {
+        billing
+            .owing(row)
+            .filter(period -> !row.ref().isCoveredBy(chain.cursor(period)))
+            .ifPresent(period -> owed.computeIfAbsent(period, first -> new ArrayList<>()).add(row));
+      }
+    }
+    owed.forEach((period, its) -> target.accept(new Ruling.Uncredited(period, its)));
   }
 
   /** A correction is a conflict if an entry that it takes back cannot be credited. */

@@ -133,15 +133,16 @@ public final class Unbilled {
 
   private Account traces() {
     Account.Builder account = new Account.Builder();
-    rows.forEachTrace(
-        period,
+    Consumer<List<Trace>> count =
         chunk -> {
           for (Trace trace : chunk) {
             if (trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base)) {
               account.add(trace.site(), Fates.of(trace.fate(), 1));
             }
           }
-        });
+        };
+    rows.forEachTrace(period, count);
+    rows.forEachLostCredit(period, count);
     return account.build();
   }
 

@@ -20,7 +20,7 @@ public enum Fate {
   VOIDED,
   /** It was erased before a statement had read it. */
   ERASED,
-  /** A hard limit or a gap took it before it was billed. */
+  /** A hard limit or a gap took it while a statement still needed it. */
   LOST;
 
   /** The name of its count in JSON. */

@@ -18,9 +18,9 @@ const LOSSES = /** @type {const} */ (['conflicts', 'erased', 'lost']);
 
 const MEANINGS = {
   rejected: 'that the view cannot read',
-  conflicts: 'with the identity of a counted entry, but other content',
+  conflicts: 'with the identity of a counted entry but other content, or without a credit',
   erased: 'that an erasure took before billing',
-  lost: 'that a hard limit or a gap took before billing',
+  lost: 'that a hard limit or a gap took before billing or crediting',
 };
 
 /** @param {number} amount */

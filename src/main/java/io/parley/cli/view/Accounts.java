@@ -149,9 +149,10 @@ final class Accounts {
 
   private static String fate(String view, String count) {
     return switch (count) {
-      case "conflicts" -> "in conflict with a counted one; see parley views rejected " + view;
+      case "conflicts" ->
+          "in conflict with a counted one, or without a credit; see parley views rejected " + view;
       case "erased" -> "that an erasure took before billing";
-      default -> "that a hard limit or a gap took before billing";
+      default -> "that a hard limit or a gap took before billing or crediting";
     };
   }
 

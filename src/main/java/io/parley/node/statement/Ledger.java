@@ -23,6 +23,7 @@ import io.parley.view.index.PeriodRows;
 import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.index.RemovalSet.Expiries;
 import io.parley.view.index.ViewReader;
+import io.parley.view.index.ViewRow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +33,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -271,18 +274,30 @@ final class Ledger {
       return known;
     }
     long[] earliest = {Long.MAX_VALUE};
+    ObjLongConsumer<ViewRow> hold =
+        (row, since) -> {
+          earliest[0] = Math.min(earliest[0], since);
+          needed.add(row.stamp().origin(), row.stream(), row.stamp().version());
+        };
+    Consumer<ViewRow> holdVoided = row -> hold.accept(row, row.voidedBy().get(0).timestamp());
     Unbilled.Found found =
         unbilled(rows, chain, period, view.cursor().merge(ends))
             .forEach(
-                (row, rules) -> {
-                  earliest[0] = Math.min(earliest[0], row.stamp().timestamp());
-                  needed.add(row.stamp().origin(), row.stream(), row.stamp().version());
+                new Unbilled.Observer() {
+                  @Override
+                  public void accept(ViewRow row, int rules) {
+                    hold.accept(row, row.stamp().timestamp());
+                  }
+
+                  @Override
+                  public void voided(ViewRow row) {
+                    // Unless a statement lists it, a retry counts once its corrections expire.
+                    if (row.identity() != null) {
+                      holdVoided.accept(row);
+                    }
+                  }
                 },
-                credited -> {
-                  earliest[0] = Math.min(earliest[0], credited.voidedBy().get(0).timestamp());
-                  needed.add(
-                      credited.stamp().origin(), credited.stream(), credited.stamp().version());
-                });
+                holdVoided);
     Late read = new Late(last, spans, corrections, found.account(), needed, earliest[0]);
     if (rows.isCurrent()) {
       late.put(period, read);
@@ -316,7 +331,7 @@ final class Ledger {
       long loaded = Math.min(latest + Math.min(delay, PAUSE), found.earliest() + MAX_LOADING);
       boolean afterwards = found.earliest() >= period.end() + delay;
       due = OptionalLong.of(afterwards ? loaded : period.end() + delay);
-    } else if (grace != null && found.count() > 0) {
+    } else if (grace != null && !found.needed().isEmpty()) {
       // A supplement is made together with the next regular statement.
       long next = definition.periodAt(found.earliest() - delay).end();
       due = OptionalLong.of(Math.max(next, period.end()) + delay);

@@ -38,6 +38,10 @@ final class Needed {
     return needed;
   }
 
+  boolean isEmpty() {
+    return first.isEmpty();
+  }
+
   boolean has(Entry entry) {
     return entry.version()
         >= first.getOrDefault(new Place(entry.origin(), entry.stream()), Long.MAX_VALUE);

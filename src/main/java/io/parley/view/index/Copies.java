@@ -75,6 +75,14 @@ final class Copies {
     return copies.stream().anyMatch(one -> one.row.sighting().content() == other.content());
   }
 
+  boolean hasVoidedRivalOf(ViewRow row) {
+    return row.status() == Status.VOIDED
+        && copies.stream()
+            .anyMatch(
+                one ->
+                    one.row.status() == Status.VOIDED && one.row.voidedBy().equals(row.voidedBy()));
+  }
+
   /** Gives each copy its status. */
   void decide() {
     copies.sort(LOG_ORDER);

@@ -107,8 +107,11 @@ final class Documents {
 
   /** Its time is the period's start, because a trace must not tell the event's. */
   static Document of(Trace trace, Key term, long period) {
-    return new Document(Keys.trace(term, trace.stamp()), Kind.TRACE, period, trace.encode())
-        .term(term);
+    return of(Keys.trace(term, trace.stamp()), trace, term, period);
+  }
+
+  static Document of(Key name, Trace trace, Key term, long period) {
+    return new Document(name, Kind.TRACE, period, trace.encode()).term(term);
   }
 
   static ViewRow row(byte[] content) {

@@ -269,6 +269,8 @@ public final class Indexer {
     RowWriter writer = new RowWriter(now);
     if (ruling instanceof Ruling.Pin pin) {
       writer.pin(pin.rows());
+    } else if (ruling instanceof Ruling.Uncredited owed) {
+      writer.periods.uncredited(owed.period().start(), owed.replacements());
     } else if (ruling instanceof Ruling.Forget forget) {
       writer.periods.forget(forget.period(), forget.traces());
     } else if (ruling instanceof Ruling.Settle settle) {

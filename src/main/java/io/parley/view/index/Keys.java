@@ -54,6 +54,11 @@ final class Keys {
     return start('W').fixed(period).toKey();
   }
 
+  /** As {@link #traces}, for billed events that have gone before their credit. */
+  static Key lostCredits(long period) {
+    return start('C').fixed(period).toKey();
+  }
+
   /** The name of a trace with this term. */
   static Key trace(Key term, Stamp stamp) {
     return term.plus(row(stamp));

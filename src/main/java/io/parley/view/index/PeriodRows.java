@@ -321,6 +321,13 @@ public final class PeriodRows {
     traces(Keys.erasedTraces(period.start()), action);
   }
 
+  /** Reads the traces of the billed events that have gone before their credit, in chunks. */
+  public void forEachLostCredit(Period period, Consumer<List<Trace>> action) {
+    if (corrections(period).size() > 0) {
+      traces(Keys.lostCredits(period.start()), action);
+    }
+  }
+
   private void traces(Key term, Consumer<List<Trace>> action) {
     read(
         snapshot ->

@@ -2,6 +2,7 @@ package io.parley.view.index;
 
 import io.parley.crdt.VersionVector;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
 import io.parley.view.Fate;
 import io.parley.view.Fates;
 import io.parley.view.Period;
@@ -11,9 +12,11 @@ import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the spans and traces of a view's periods in one step. Without periods it does nothing. */
@@ -27,6 +30,7 @@ final class PeriodWriter {
   final List<Document> added = new ArrayList<>();
 
   final List<Key> deleted = new ArrayList<>();
+  private final Set<Key> lostCredits = new HashSet<>();
 
   PeriodWriter(Build build) {
     this.build = build;
@@ -45,6 +49,10 @@ final class PeriodWriter {
       row.voidedBy().forEach(correction -> build.corrected(periodOf(row), correction));
       Fates fates = Fates.of(row.status().fate(), change);
       change(Span.of(periodOf(row), row.stamp(), row.stream(), row.site(), fates, Fates.NONE));
+      if (change > 0 && row.status() == ViewRow.Status.CONFLICT && row.correction() != null) {
+        // The row itself now reports the credit.
+        deleted.add(lostCredit(periodOf(row), row));
+      }
     }
   }
 
@@ -62,7 +70,8 @@ final class PeriodWriter {
     if (view.excludes(build.periodAt(period))) {
       // No statement would ever release a trace, and retention has not waited for one.
       boolean lost = fate != Fate.ERASED && row.status() == ViewRow.Status.COUNTED;
-      count(period, Trace.of(row, lost ? Fate.LOST : fate), 1);
+      Fate harmless = fate == Fate.LOST ? row.status().fate() : fate;
+      count(period, Trace.of(row, lost ? Fate.LOST : harmless), 1);
     } else if (!row.ref().isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY))) {
       Trace trace = Trace.of(row, fate);
       added.add(Documents.of(trace, Keys.traces(period), period));
@@ -70,12 +79,47 @@ final class PeriodWriter {
     }
   }
 
-  /** If a row leaves while it waits for its credit, its corrections must be judged again. */
-  void leaving(ViewRow row) {
+  /**
+   * If a row leaves while it waits for its credit, its corrections must be judged again.
+   *
+   * @param credit how the period reports that credit; null if a rival may still get it
+   */
+  void leaving(ViewRow row, @Nullable Fate credit) {
     if (view.period() != null && row.status() == ViewRow.Status.VOIDED && mayBeInTotals(row)) {
       PeriodState state = build.state;
       build.state = state.following(state.statement(), state.serial(), VersionVector.EMPTY);
+      if (credit != null) {
+        loseCredit(periodOf(row), row, row.voidedBy().get(0), credit);
+      }
     }
+  }
+
+  /** See {@link Ruling.Uncredited}. An earlier trace stays, because it knows the cause. */
+  void uncredited(long period, List<ViewRow> replacements) {
+    for (ViewRow row : replacements) {
+      List<Key> name = List.of(lostCredit(period, row));
+      if (build.index.read(snapshot -> snapshot.named(name)).isEmpty()) {
+        loseCredit(period, row, row.stamp(), Fate.CONFLICT);
+      }
+    }
+  }
+
+  /**
+   * A correction's row cannot report a lost credit if another period has billed it, or if it is
+   * gone too. This trace has its stamp, so the supplement that owed the credit accounts for it.
+   */
+  private void loseCredit(long period, ViewRow row, Stamp correction, Fate fate) {
+    Key name = lostCredit(period, row);
+    if (lostCredits.add(name)) {
+      Trace trace = new Trace(correction, row.stream(), row.site(), fate, 0, 0);
+      deleted.add(name);
+      added.add(Documents.of(name, trace, Keys.lostCredits(period), period));
+      build.corrected(period, correction);
+    }
+  }
+
+  private static Key lostCredit(long period, ViewRow anyVersion) {
+    return Keys.lostCredits(period).plus(anyVersion.event());
   }
 
   void erased(ViewRow row, ErasureCell erasure) {

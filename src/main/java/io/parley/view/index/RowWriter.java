@@ -124,10 +124,13 @@ final class RowWriter {
       if (erasure == null && row.status() == Status.CORRECTION) {
         continue;
       }
-      periods.leaving(row);
+      boolean overrun = erasure == null && row.stamp().timestamp() <= unguarded;
+      Fate credit = overrun ? Fate.LOST : Fate.CONFLICT;
+      periods.leaving(
+          row, copies.filter(all -> all.hasVoidedRivalOf(row)).isEmpty() ? credit : null);
       if (erasure == null) {
         boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
-        periods.gone(row, repeated ? Fate.REPEATED : expired(row, unguarded));
+        periods.gone(row, repeated ? Fate.REPEATED : expired(row, overrun));
       } else {
         periods.erased(row, erasure);
         if (row.correction() != null) {
@@ -146,14 +149,16 @@ final class RowWriter {
   }
 
   /** The fate of a row that has expired before a statement has read it. */
-  private static Fate expired(ViewRow row, long unguarded) {
+  private static Fate expired(ViewRow row, boolean overrun) {
+    if (overrun && row.status() == Status.VOIDED && row.identity() != null) {
+      // No statement can list it any more, so a retry that outlives its corrections would count.
+      return Fate.LOST;
+    }
     if (row.status() != Status.COUNTED) {
       return row.status().fate();
     }
     // If retention has waited, the row repeats one whose statement the rows do not follow yet.
-    return row.identity() != null && row.stamp().timestamp() > unguarded
-        ? Fate.REPEATED
-        : Fate.LOST;
+    return row.identity() != null && !overrun ? Fate.REPEATED : Fate.LOST;
   }
 
   /** See {@link Ruling.Pin}. A row may have been removed meanwhile. */
@@ -211,7 +216,7 @@ final class RowWriter {
   /** Writes the documents, and then the counts and spans, so that those are never ahead. */
   void finish() {
     Documents documents = new Documents(build.view);
-    List<Key> deleted = new ArrayList<>(periods.deleted);
+    List<Key> deleted = new ArrayList<>();
     List<Document> added = new ArrayList<>();
     Map<Part, Counts> counts = new HashMap<>();
     for (Copy copy : touched) {
@@ -228,6 +233,7 @@ final class RowWriter {
         }
       }
     }
+    deleted.addAll(periods.deleted);
     added.addAll(periods.added);
     build.upkeep.written(added.size(), deleted.size());
     build.index.write(deleted, added);

@@ -9,6 +9,9 @@ public sealed interface Ruling {
   /** Fixes the statuses that these rows have. */
   record Pin(List<ViewRow> rows) implements Ruling {}
 
+  /** Records that a period cannot credit the events whose replacements others have billed. */
+  record Uncredited(Period period, List<ViewRow> replacements) implements Ruling {}
+
   /** Deletes traces for which a statement accounts. */
   record Forget(Period period, List<Trace> traces) implements Ruling {}
 

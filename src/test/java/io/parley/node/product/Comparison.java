@@ -369,9 +369,9 @@ final class Comparison {
     JsonObject totals = answers.totals("by=sale,key,site" + window);
     List<Item> items = Answers.items(totals);
     requireKnown(items, "a total");
-    corrections.checkTotals(items, billed);
     JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
     boolean marked = totals.getBoolean("partial", false) || omitted.getBoolean("expired", false);
+    corrections.checkTotals(items, billed, marked);
     // A day of the new rules is only a part of a period that was closed under the old ones.
     boolean cutsPeriods = zoneHasChanged && !window.isEmpty();
     for (List<Copy> event : events) {

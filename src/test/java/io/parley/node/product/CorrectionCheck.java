@@ -109,11 +109,18 @@ record CorrectionCheck(Model model, Set<Copy> present) {
     }
   }
 
-  /** A billed sale that is gone cannot be credited, and so stays in the totals of its period. */
-  void checkTotals(List<Item> items, List<Item> billed) {
+  /**
+   * A billed sale that is gone cannot be credited, and so stays in the totals of its period. The
+   * retry of a sale whose corrections are all gone may count if the totals report a loss.
+   */
+  void checkTotals(List<Item> items, List<Item> billed, boolean reportLoss) {
     for (List<Copy> event : voidedAmong(items, "a total")) {
+      boolean forgotten =
+          model.allowsLoss
+              && model.versionsOf(event.get(0)).stream()
+                  .noneMatch(one -> one.corrects != null && present.contains(one));
       unless(
-          counted(event, billed, "a statement").isPresent()
+          (counted(event, billed, "a statement").isPresent() || (forgotten && reportLoss))
               && event.stream().anyMatch(this::isGone),
           "totals have no voided sale",
           model.versionsOf(event.get(0)));
