@@ -185,7 +185,7 @@ public final class ErasureSender {
         new RelaySender(host).relay(one, receiver, received).ifPresent(batch::addRelayed);
       }
       if (one.scope() != null
-          || Original.writer(receiver).equals(one.by())
+          || isKnownTo(receiver, one)
           || (stream != null && !Patterns.anyCovers(shared, stream))) {
         continue;
       }
@@ -204,6 +204,16 @@ public final class ErasureSender {
       }
     }
     return Optional.of(batch.build());
+  }
+
+  /**
+   * An erasure does not return to where it came from. A late one does, because it takes a
+   * correction that headquarters did not have yet, and may have received since.
+   */
+  private static boolean isKnownTo(String receiver, ErasureCell erasure) {
+    boolean late = erasure.entry() != null && erasure.absence().time() < erasure.timestamp();
+    return Original.writer(receiver).equals(erasure.by())
+        && !(late && receiver.equals(Provenance.HQ));
   }
 
   /**

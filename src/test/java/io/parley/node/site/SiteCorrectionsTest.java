@@ -244,6 +244,27 @@ class SiteCorrectionsTest {
   }
 
   @Test
+  void anEntrysErasureAtHeadquartersTakesAReplacementThatWasStillOnItsWay() {
+    Entry sale = sell(berlin, "shared", "a", 1);
+    sell(berlin, "shared", "b", 2);
+    company.run(8);
+    company.offline.add("berlin");
+    correct(berlin, sale, "ann", 10);
+    company.run(2);
+    hq.erase(copyAt(hq, "shared"));
+    company.offline.clear();
+    company.run(30);
+    var retention = berlin.node.data.retention();
+    retention
+        .erasures()
+        .forEach(one -> retention.eraseLateCopies(one, berlin.node.state().version()));
+    company.run(30);
+    for (Member at : List.of(berlin, hq, paris)) {
+      assertEquals(List.of("2"), amounts(at));
+    }
+  }
+
+  @Test
   void anOlderHeadquartersIsSentNoCorrectionThatItWouldTake() {
     Entry sale = sell(berlin, "sales.berlin", "a", 1);
     company.tamper =
