@@ -171,7 +171,10 @@ final class Placing {
     String taken = null;
     for (Stored row : found) {
       Status status = statusOf(row, inView);
-      boolean same = row.id().equals(further) || rows.isSameEvent(row, source.reading());
+      boolean same =
+          row.id().equals(further)
+              || rows.isSameEvent(row, source.reading())
+              || rows.isRepeatedBy(row, source);
       boolean rival =
           same || (status == null ? isRival(row, identified) : status != Status.COUNTED);
       boolean stands =

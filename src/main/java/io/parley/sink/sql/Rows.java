@@ -279,6 +279,14 @@ final class Rows {
     return row.differences(new Stored(valuesOf(reading)), telling).isEmpty();
   }
 
+  /** In a view without a time, a repeat may be read by another definition than the row was. */
+  boolean isRepeatedBy(Stored row, Source source) {
+    return haveVersions()
+        && Erasures.contentOf(source.entry())
+            .filter(content -> content.hex().equals(row.text(CONTENT)))
+            .isPresent();
+  }
+
   private Map<String, @Nullable Object> valuesOf(Reading reading) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     read.forEach((name, value) -> values.put(name, value.apply(reading)));
