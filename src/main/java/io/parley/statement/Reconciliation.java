@@ -179,7 +179,8 @@ public final class Reconciliation {
   /** A correction is a conflict if an entry that it takes back cannot be credited. */
   private ViewRow ruleOnCorrection(Billing billing, ViewRow row) {
     if (row.status() == Status.VOIDED) {
-      return row;
+      // A void may have been a conflict only because its credit was provisional.
+      return row.hasEvent() || billing.owing(row).isPresent() ? row : row.withoutEvent(null);
     }
     if (row.hasEvent()) {
       return isListed(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;

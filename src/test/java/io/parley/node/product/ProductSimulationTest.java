@@ -1,6 +1,7 @@
 package io.parley.node.product;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.parley.Seeds;
 import io.parley.Trials;
@@ -10,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Shops, headquarters, a view, its statements and its table run together. Totals, statements,
@@ -47,6 +50,17 @@ class ProductSimulationTest {
               "supplement"),
           reached);
     }
+  }
+
+  @ParameterizedTest(name = "{1}")
+  @CsvSource({
+    "480903447903, a void is corrected again while its credit is provisional",
+    "889417032403, a lost sale is repeated after a change of price",
+    "1018328934153, a correction from a shop crosses the erasure of its sale"
+  })
+  void theyAlsoAgreeInRareCases(long seed, String story) {
+    Setup setup = Setup.of(seed, Set.of(Step.Kind.HARD_LIMIT), Set.of());
+    assertNull(Run.of(setup, setup.steps()).failure(), story);
   }
 
   private static Set<Step.Kind> kinds(String property) {
