@@ -27,10 +27,13 @@ final class PeriodWriter {
   private @Nullable Period last;
 
   /** The traces for the step's write. */
-  final List<Document> added = new ArrayList<>();
+  private final List<Document> added = new ArrayList<>();
 
-  final List<Key> deleted = new ArrayList<>();
-  private final Set<Key> lostCredits = new HashSet<>();
+  private final List<Key> deleted = new ArrayList<>();
+  private final Map<Key, Document> lostCredits = new HashMap<>();
+
+  /** The lost credits for which a lost replacement in the same period stands. */
+  private final Set<Key> reported = new HashSet<>();
 
   PeriodWriter(Build build) {
     this.build = build;
@@ -76,6 +79,9 @@ final class PeriodWriter {
       Trace trace = Trace.of(row, fate);
       added.add(Documents.of(trace, Keys.traces(period), period));
       count(period, trace, 1);
+      if (fate == Fate.LOST && row.correction() != null) {
+        reported.add(lostCredit(period, row));
+      }
     }
   }
 
@@ -110,12 +116,9 @@ final class PeriodWriter {
    */
   private void loseCredit(long period, ViewRow row, Stamp correction, Fate fate) {
     Key name = lostCredit(period, row);
-    if (lostCredits.add(name)) {
-      Trace trace = new Trace(correction, row.stream(), row.site(), fate, 0, 0);
-      deleted.add(name);
-      added.add(Documents.of(name, trace, Keys.lostCredits(period), period));
-      build.corrected(period, correction);
-    }
+    Trace trace = new Trace(correction, row.stream(), row.site(), fate, 0, 0);
+    lostCredits.putIfAbsent(name, Documents.of(name, trace, Keys.lostCredits(period), period));
+    build.corrected(period, correction);
   }
 
   private static Key lostCredit(long period, ViewRow anyVersion) {
@@ -165,6 +168,14 @@ final class PeriodWriter {
       deleted.add(Keys.trace(term, trace.stamp()));
       count(period.start(), trace, -1);
     }
+  }
+
+  /** Adds its traces to the step's write. */
+  void addTo(List<Key> deletions, List<Document> additions) {
+    reported.forEach(lostCredits::remove);
+    List.of(deleted, reported, lostCredits.keySet()).forEach(deletions::addAll);
+    additions.addAll(added);
+    additions.addAll(lostCredits.values());
   }
 
   void finish() {

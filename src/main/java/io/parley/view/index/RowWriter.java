@@ -233,8 +233,7 @@ final class RowWriter {
         }
       }
     }
-    deleted.addAll(periods.deleted);
-    added.addAll(periods.added);
+    periods.addTo(deleted, added);
     build.upkeep.written(added.size(), deleted.size());
     build.index.write(deleted, added);
     counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));

@@ -129,6 +129,15 @@ class LostCreditsTest extends SalesFixture {
   }
 
   @Test
+  void aLostReplacementOfTheSamePeriodCountsOnce() {
+    Entry wrong = sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    correct(wrong, "acme", "{'t':'2027-01-05T10:00:00Z','n':8}");
+    overrun();
+    assertEquals("billed 1, lost 1", account(JANUARY));
+  }
+
+  @Test
   void aRivalThatWasNeverBilledLosesNoCredit() {
     Entry wrong = sale("1", "2027-01-05", 7);
     pass(Duration.ofMinutes(10));
