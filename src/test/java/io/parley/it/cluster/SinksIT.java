@@ -4,6 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.cluster.OrderedWriters.Written;
@@ -115,8 +116,46 @@ class SinksIT extends ClusterTest {
     int rows = eventually("the table", () -> rows(postgres).size(), any -> true);
     int requests = hook.requests().size();
     writers.awaitWrites(WRITES);
-    eventually("more rows", () -> rows(postgres).size(), now -> now > rows);
+    eventually(
+        "more than " + rows + " rows",
+        () -> rows(postgres).size() > rows || waitsForDeadNode(postgres),
+        done -> done);
     eventually("more requests", () -> hook.requests().size(), now -> now > requests);
+  }
+
+  /** A node can die with writes that only the table has. The next sender then waits (I15). */
+  private boolean waitsForDeadNode(PostgresServer postgres) throws SQLException {
+    List<Server> alive = cluster.servers().stream().filter(Server::isAlive).toList();
+    if (alive.size() == cluster.servers().size()) {
+      return false;
+    }
+    try (Connection connection = connect(postgres);
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "select reached from parley_sinks where target = 'sunk' order by epoch desc")) {
+      assertTrue(row.next(), "the table has a cursor");
+      String cursor = row.getString(1);
+      return alive.stream()
+          .map(
+              one ->
+                  one.client()
+                      .call(
+                          "GET",
+                          "/streams/" + STREAM,
+                          null,
+                          (String) null,
+                          "Parley-Cursor",
+                          cursor))
+          .allMatch(
+              response ->
+                  response.status() == 503 && response.json().getString("type").endsWith("behind"));
+    }
+  }
+
+  private static Connection connect(PostgresServer postgres) throws SQLException {
+    return DriverManager.getConnection(
+        postgres.url("postgres"), postgres.user(), postgres.password());
   }
 
   private void awaitDelivery() {
@@ -197,9 +236,7 @@ class SinksIT extends ClusterTest {
 
   /** In the order of writing within each key, because shorter numbers sort first. */
   private static List<Written> rows(PostgresServer postgres) throws SQLException {
-    try (Connection connection =
-            DriverManager.getConnection(
-                postgres.url("postgres"), postgres.user(), postgres.password());
+    try (Connection connection = connect(postgres);
         Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(

@@ -221,6 +221,29 @@ class TableSinkTest {
     }
 
     @Test
+    void theNextSenderWaitsForWritesThatOnlyTheTableHasAndDoublesNone(@TempDir Path secrets) {
+      SinkNode b = new SinkNode("b", network, secrets, null, database.source);
+      network.settle();
+      a.put(SINK, ENTRIES);
+      run(3);
+      network.cutOff("a");
+      a.node.append("use", "k", "first", "1");
+      run(3);
+      assertEquals(List.of("1"), payloads());
+
+      b.node.append("use", "k", "first", "1");
+      b.node.append("use", "k", "second", "2");
+      SinkNode.run(network, 60, List.of(b));
+      assertEquals(List.of("1"), payloads());
+      assertEquals(2, b.sinks.status(SINK).lag().entries());
+
+      network.reconnect("a");
+      a.node.append("use", "k", "third", "3");
+      SinkNode.run(network, 30, List.of(a, b));
+      assertEquals(List.of("1", "2", "3"), payloads());
+    }
+
+    @Test
     void aRowNamesTheSiteOfACopy() {
       a.node.define("v", VIEW);
       a.put(SINK, ROWS);
