@@ -135,18 +135,9 @@ class SinksIT extends ClusterTest {
             statement.executeQuery(
                 "select reached from parley_sinks where target = 'sunk' order by epoch desc")) {
       assertTrue(row.next(), "the table has a cursor");
-      String cursor = row.getString(1);
+      String feed = "/log/feed?limit=1&stream=" + STREAM + "&after=" + row.getString(1);
       return alive.stream()
-          .map(
-              one ->
-                  one.client()
-                      .call(
-                          "GET",
-                          "/streams/" + STREAM,
-                          null,
-                          (String) null,
-                          "Parley-Cursor",
-                          cursor))
+          .map(one -> one.client().call("GET", feed, null, null))
           .allMatch(
               response ->
                   response.status() == 503 && response.json().getString("type").endsWith("behind"));
