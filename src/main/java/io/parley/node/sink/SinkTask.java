@@ -57,7 +57,8 @@ public final class SinkTask {
     this.sinks =
         new Sinks(
             parts,
-            new Targets(settings, formats, () -> poster(settings), SinkTask::lookUp, parts.time()),
+            new Targets(
+                settings, formats, () -> poster(settings), SinkTask::dataSource, parts.time()),
             threads);
     // Readiness reports an unavailable store.
     this.task =
@@ -76,6 +77,18 @@ public final class SinkTask {
       poster = new HttpPoster(factory, SinkSettings.proxy(settings));
     }
     return poster;
+  }
+
+  /**
+   * A sink reads the log while it has a connection, and that can start a transaction of the node.
+   * Payara enlists the connection in it, unless the name has this suffix.
+   */
+  private static DataSource dataSource(String name) throws NamingException {
+    try {
+      return lookUp(name + "__nontx");
+    } catch (NamingException e) {
+      return lookUp(name);
+    }
   }
 
   @SuppressWarnings("BanJNDI") // Only names from the node's own settings get here.

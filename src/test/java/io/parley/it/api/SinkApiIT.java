@@ -16,7 +16,9 @@ import io.parley.it.support.Receiver;
 import io.parley.it.support.SinkTargets;
 import io.parley.it.support.Tokens;
 import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -127,6 +129,24 @@ class SinkApiIT extends ApiTest {
     assertEquals(
         List.of("{\"n\":1}", "{\"n\":2}"),
         SinkTargets.column("select \"payload\" from \"%s\" order by \"sequence\"".formatted(id)));
+  }
+
+  /** A new sender compares the table with the log, which first commits the latest appends. */
+  @Test
+  void aTableIsTakenOverWhileEntriesArrive() throws IOException {
+    String definition =
+        "{'streams':['%1$s'],'sql':{'dataSource':'%2$s','table':'%1$s'}}"
+            .formatted(id, SinkTargets.DATA_SOURCE);
+    String count = "select count(*) from \"%s\"".formatted(id);
+    for (int round = 1; round <= 4; round++) {
+      api.call("DELETE", sink + "?force=true", null);
+      send("PUT", sink, definition).is(201);
+      someAtOnce(Collections.nCopies(300, "{}"), this::append);
+      await("it has caught up", one -> one.getJsonObject("lag").getInt("entries") == 0);
+      assertEquals(List.of(Integer.toString(round * 300)), SinkTargets.column(count));
+    }
+    // The sink would recover as soon as the appends pause, so only the log shows this.
+    assertFalse(server.log().contains("non-XA"), "the node's transaction enlisted the table");
   }
 
   @Test

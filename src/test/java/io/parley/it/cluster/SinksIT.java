@@ -56,6 +56,7 @@ class SinksIT extends ClusterTest {
         assertEntries("the table", written, rows(postgres));
         assertEntries("the receiver", written, firstSeen());
         erase(postgres, written);
+        assertFalse(cluster.on("payara").log().contains("non-XA"), "Payara enlisted the table");
       } finally {
         SinkTargets.receiver().start();
         SINKS.forEach(sink -> call("DELETE", sink + "?force=true", null));
