@@ -6,6 +6,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /** The application's error page. Turns the server's own errors into problems. */
 @WebServlet(urlPatterns = ErrorServlet.PATH, asyncSupported = true)
@@ -16,6 +17,9 @@ public class ErrorServlet extends HttpServlet {
 
   /** Named by the error page in web.xml. */
   static final String PATH = "/error";
+
+  /** Such a segment can lead out of the API. */
+  private static final Pattern PARENT = Pattern.compile("/(\\.|%2[eE]){2}");
 
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response) {
@@ -32,9 +36,24 @@ public class ErrorServlet extends HttpServlet {
     Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
     Object path = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI);
     if (status instanceof Integer code && path instanceof String instance) {
-      ServletProblems.send(response, Problems.of(code), instance);
+      ServletProblems.send(response, problem(request, code, instance), instance);
     } else {
       ServletProblems.send(response, Problems.of(404), request.getRequestURI());
     }
+  }
+
+  /**
+   * The default servlet gets a path of the API only while the API is not mapped yet. Clients would
+   * take its 404 as final.
+   */
+  static Problem problem(HttpServletRequest request, int status, String path) {
+    boolean early =
+        status == 404
+            && "default".equals(request.getAttribute(RequestDispatcher.ERROR_SERVLET_NAME))
+            && path.startsWith(request.getContextPath() + "/api/v1/")
+            && !PARENT.matcher(path).find();
+    return early
+        ? Problem.of(ProblemKind.REPLICATION, "This node is starting; retry, or ask another node")
+        : Problems.of(status);
   }
 }
