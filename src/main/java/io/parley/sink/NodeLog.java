@@ -6,6 +6,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
+import io.parley.view.ClosedBounds;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.function.Function;
 /** Port: what a table asks its node about the log. Thread-safe. */
 public interface NodeLog {
   ReplicaState state();
+
+  /** The bounds that the view's closed periods keep although its zone's rules have changed. */
+  ClosedBounds closedBounds();
 
   /** Whether no node has the origin's versions after this node's, up to this one. */
   boolean hasLost(Origin origin, long upTo);

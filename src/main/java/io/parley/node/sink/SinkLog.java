@@ -13,6 +13,7 @@ import io.parley.replica.internal.IdWindow;
 import io.parley.retention.internal.Originals;
 import io.parley.sink.Message;
 import io.parley.sink.NodeLog;
+import io.parley.view.ClosedBounds;
 import io.parley.view.Correction;
 import io.parley.view.index.RemovalSet;
 import io.parley.view.index.ViewReader;
@@ -46,6 +47,15 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   @Override
   public ReplicaState state() {
     return parts.writer().state();
+  }
+
+  @Override
+  public ClosedBounds closedBounds() {
+    return parts.views().all().stream()
+        .filter(one -> one.name().equals(view) && one.isServed())
+        .findFirst()
+        .map(one -> one.definition().closed())
+        .orElse(ClosedBounds.NONE);
   }
 
   @Override

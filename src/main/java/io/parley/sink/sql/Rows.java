@@ -11,6 +11,7 @@ import io.parley.retention.Erasures;
 import io.parley.retention.internal.Originals;
 import io.parley.sink.Message;
 import io.parley.sink.SinkDefinition;
+import io.parley.view.ClosedBounds;
 import io.parley.view.Correction;
 import io.parley.view.DefinitionJson;
 import io.parley.view.EntryReader;
@@ -96,13 +97,15 @@ final class Rows {
   private final Map<String, Function<Reading, @Nullable Object>> read = new LinkedHashMap<>();
 
   final @Nullable ViewDefinition view;
-  private final @Nullable EntryReader reader;
+  private @Nullable ViewDefinition bounded;
+  private @Nullable EntryReader reader;
 
   /**
    * @param view null: whole entries
    */
   Rows(@Nullable ViewDefinition view) {
     this.view = view;
+    this.bounded = view;
     this.reader = view == null ? null : new EntryReader(view);
     addRead(
         TIME,
@@ -132,6 +135,21 @@ final class Rows {
         Column.Type.NAME,
         row -> Originals.of(row.entry()).map(one -> one.digest().hex()).orElse(null));
     add(WRITTEN, Column.Type.INTEGER, row -> Originals.firstWritten(row.entry()).orElse(null));
+  }
+
+  /**
+   * Reads entries as the view does, because an entry's period decides which definition applies.
+   *
+   * @return the view's definition with these bounds
+   */
+  ViewDefinition follow(ClosedBounds bounds) {
+    ViewDefinition present = Objects.requireNonNull(bounded);
+    if (!present.closed().byName().equals(bounds.byName())) {
+      present = present.with(new ClosedBounds(bounds.byName(), present.closed().versions()));
+      bounded = present;
+      reader = new EntryReader(present);
+    }
+    return present;
   }
 
   private void add(String name, Column.Type type, Function<Source, @Nullable Object> value) {

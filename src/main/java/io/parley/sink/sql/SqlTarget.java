@@ -189,11 +189,14 @@ public final class SqlTarget implements Target {
 
   /** Goes back to the entries that a change of the view concerns. Returns the new state. */
   private State followView(Session session, State state) throws SQLException, TargetException {
+    if (!rows.areOfView()) {
+      return state;
+    }
+    ViewDefinition view = rows.follow(log.closedBounds());
     ViewDefinition before = access.outdated(session).orElse(null);
     if (before == null) {
       return state;
     }
-    ViewDefinition view = Objects.requireNonNull(rows.view);
     Rewriting rewriting = new Rewriting(before, view, rows, log);
     // Before the lock is taken, because the view has to fill again.
     if (rewriting.firstEntries().entrySet().stream()

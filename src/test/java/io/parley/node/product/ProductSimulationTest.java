@@ -63,6 +63,12 @@ class ProductSimulationTest {
     assertNull(Run.of(setup, setup.steps()).failure(), story);
   }
 
+  @Test
+  void theTableHasTheViewsPricesAfterTheZonesRulesHaveChanged() {
+    Setup setup = Setup.of(138301732172L, Set.of(), Set.of());
+    assertNull(Run.of(setup, setup.steps()).failure());
+  }
+
   private static Set<Step.Kind> kinds(String property) {
     return Stream.of(System.getProperty(property, "").split(",", -1))
         .filter(name -> !name.isBlank())
