@@ -9,6 +9,8 @@ import io.parley.sink.webhook.HttpPoster;
 import io.parley.sink.webhook.Poster;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Hashtable;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -27,6 +29,13 @@ public final class SinkTask {
 
   /** A request that takes longer is cut off, and repeated by the next sender. */
   private static final int STOP_SECONDS = 2;
+
+  /**
+   * A sink reads the log while it has a connection, which can start a transaction of the node. This
+   * keeps Payara from enlisting the connection, however its pool is set up. WildFly ignores it.
+   */
+  private static final Map<String, String> NOT_ENLISTED =
+      Map.of("com.sun.enterprise.connectors.jndisuffix", "__nontx");
 
   private final Sinks sinks;
   private final SerialTask task;
@@ -57,8 +66,7 @@ public final class SinkTask {
     this.sinks =
         new Sinks(
             parts,
-            new Targets(
-                settings, formats, () -> poster(settings), SinkTask::dataSource, parts.time()),
+            new Targets(settings, formats, () -> poster(settings), SinkTask::lookUp, parts.time()),
             threads);
     // Readiness reports an unavailable store.
     this.task =
@@ -79,21 +87,11 @@ public final class SinkTask {
     return poster;
   }
 
-  /**
-   * A sink reads the log while it has a connection, and that can start a transaction of the node.
-   * Payara enlists the connection in it, unless the name has this suffix.
-   */
-  private static DataSource dataSource(String name) throws NamingException {
-    try {
-      return lookUp(name + "__nontx");
-    } catch (NamingException e) {
-      return lookUp(name);
-    }
-  }
-
-  @SuppressWarnings("BanJNDI") // Only names from the node's own settings get here.
+  // Only names from the node's own settings get here, and JNDI needs a Hashtable.
+  @SuppressWarnings({"BanJNDI", "JdkObsolete"})
   private static DataSource lookUp(String name) throws NamingException {
-    if (InitialContext.doLookup(name) instanceof DataSource source) {
+    if (new InitialContext(new Hashtable<>(NOT_ENLISTED)).lookup(name)
+        instanceof DataSource source) {
       return source;
     }
     throw new NamingException(name + " is not a data source");
