@@ -15,6 +15,7 @@ import io.parley.it.server.ServerSetup;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -92,7 +93,12 @@ class ApiConnectionsIT extends ApiTest {
   @Test
   void whoAsksForMuchAndNeverReadsLosesTheConnection() throws IOException {
     String call = "GET /parley/page/parley.css HTTP/1.1\nHost: localhost\n\n";
-    try (Socket silent = api.begin(call.repeat(4000))) {
+    try (Socket silent = api.begin(call)) {
+      try {
+        silent.getOutputStream().write(bytes(call.replace("\n", "\r\n").repeat(4000)));
+      } catch (SocketException e) {
+        // Payara can close the connection before all requests are written.
+      }
       ApiClient.awaitClosed(silent);
     }
   }
