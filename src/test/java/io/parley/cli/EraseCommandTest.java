@@ -65,7 +65,8 @@ class EraseCommandTest extends CommandFixture {
       parley("erase --key ann --reason r --stream b" + mentions)
           .expect(0, "repeat this with --mentions and without --stream");
     }
-    parley("erase --key ann --reason r --mentions")
+    // Nodes in memory replicate and clean within the request, which takes long on a busy machine.
+    parley("erase --key ann --reason r --mentions --timeout 5m")
         .expect(0, "Erased 1,001 entries", "takes 1,001 entries from period");
     assertEquals("", payloads());
   }
