@@ -1945,7 +1945,7 @@
         <!-- For metering, questions, upgrade, views and statements: the number of events. -->
         <parley.bench.events>1000000</parley.bench.events>
         <parley.bench.databases>H2,PostgreSQL</parley.bench.databases>
-        <!-- For metering and upgrade; see src/docs/benchmarks.md. -->
+        <!-- For metering and upgrade; see src/docs/internals/benchmarks.md. -->
         <parley.bench.nodes>1</parley.bench.nodes>
         <parley.bench.other/>
         <parley.bench.close>false</parley.bench.close>

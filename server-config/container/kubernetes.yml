@@ -12,7 +12,7 @@
 # *.parley-nodes.parley.svc. Sites and browsers then use https://HOST/parley/, and pods use https://parley:8443/parley/.
 #
 # After changing tls.crt or admin's password, run kubectl rollout restart statefulset/parley. The databases keep their first password.
-# Rotate the key "cluster" as ../operating.md says, with such a restart after each step, because Kubernetes updates files with a delay.
+# Rotate the key "cluster" as src/docs/guides/operating.md says, with such a restart after each step, because Kubernetes updates files with a delay.
 
 # The annotations are those of the retired ingress-nginx. Traefik 3.7 reads them with these options:
 #

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts the node of this container. Its settings are environment variables (settings.md); beside them:
+# Starts the node of this container. Its settings are environment variables (src/docs/reference/settings.md); beside them:
 #
 #   HEAP               of the JVM, 512m if left out
 #   ADMIN_PASSWORD     of the user admin; left out, a random one is in data/admin-password

@@ -1,5 +1,5 @@
 # Alerts for Prometheus. They expect that each node is scraped under the job "parley"; see prometheus.yml beside this file.
-# operating.md says what to do where the summary does not.
+# src/docs/guides/operating.md says what to do where the summary does not.
 groups:
   - name: parley
     rules:
@@ -95,7 +95,7 @@ groups:
         expr: increase(parley_messages_dropped_total{reason=~"unknown_sender|sender_mismatch|unproved|forbidden|malformed|invalid|ignored"}[10m]) > 0
         labels: {severity: page}
         annotations:
-          summary: "A member that has the secret does what no node does ({{ $labels.reason }}). See security.md."
+          summary: "A member that has the secret does what no node does ({{ $labels.reason }}). See src/docs/guides/security.md."
 
       - alert: ParleyStatesMissing
         expr: parley_transfer_states_missing > 0
@@ -115,7 +115,7 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "The database of {{ $labels.instance }} has {{ $value }} damaged rows that no peer has repaired; see damage.md."
+          summary: "The database of {{ $labels.instance }} has {{ $value }} damaged rows that no peer has repaired; see src/docs/guides/damage.md."
 
       - alert: ParleyDatabaseWarning
         expr: parley_database_warnings > 0

@@ -1,4 +1,4 @@
--- Removes erased data from PostgreSQL's files. Read ../erasure.md first, then run as the database's owner:
+-- Removes erased data from PostgreSQL's files. Read src/docs/guides/erasure.md first, then run as the database's owner:
 --     psql -v ON_ERROR_STOP=1 -f wipe.sql parley
 
 SET statement_timeout = 0;
@@ -105,7 +105,7 @@ BEGIN
     PERFORM pg_sleep(1);
     IF current_setting('wal_recycle')::boolean AND current_setting('parley.ignore_wal', true) IS DISTINCT FROM 'on' THEN
         RAISE 'The tables are wiped, but recycled files of the write-ahead log keep erased data'
-            USING HINT = 'Set wal_recycle = off, and run this script again. See erasure.md.';
+            USING HINT = 'Set wal_recycle = off, and run this script again. See src/docs/guides/erasure.md.';
     END IF;
 
     -- Tells the node.

@@ -84,7 +84,7 @@ if needs_postgresql_driver; then
     install -m 644 "$here/postgresql/module.xml" "$libraries/postgresql-lib/$driver" "$module"
 fi
 
-# Newer libraries override the server's vulnerable ones, see security.md. Modules directly in the modules folder take precedence.
+# Newer libraries override the server's vulnerable ones, see src/docs/guides/security.md. Modules directly in the modules folder take precedence.
 # A library of another release line is for another server.
 [ -d "$libraries/wildfly-lib" ] || fail "LIBRARIES: no wildfly-lib in $libraries"
 for newer in "$libraries"/wildfly-lib/*.jar; do

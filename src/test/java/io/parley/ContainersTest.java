@@ -93,7 +93,7 @@ class ContainersTest {
 
   @Test
   void everyVariableIsASetting() throws IOException {
-    String settings = Files.readString(Path.of("server-config/settings.md")).replace('-', '.');
+    String settings = Files.readString(Path.of("src/docs/reference/settings.md")).replace('-', '.');
     Set<String> unknown = new TreeSet<>();
     try (Stream<Path> files = Files.list(FOLDER)) {
       for (Path file : files.toList()) {

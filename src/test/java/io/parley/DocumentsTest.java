@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that documentation links resolve and that the pages define what the code cites. */
 class DocumentsTest {
-  private static final Path DESIGN = Path.of("src/docs/design.md");
+  private static final Path DESIGN = Path.of("src/docs/internals/design.md");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
   private static final Pattern RULE = Pattern.compile("\\bI[0-9]{1,2}\\b");
   private static final Pattern DEFINED = Pattern.compile("(?m)^\\| (I[0-9]+) \\|");
@@ -64,6 +64,15 @@ class DocumentsTest {
       }
     }
     assertEquals(List.of(), broken);
+  }
+
+  @Test
+  void theIndexListsEveryPage() throws IOException {
+    Path index = Path.of("src/docs/README.md");
+    Set<Path> unlisted = new TreeSet<>(files("src/docs", ".md"));
+    unlisted.remove(index);
+    all(LINK, index).forEach(link -> unlisted.remove(index.resolveSibling(link.group(1))));
+    assertEquals(Set.of(), unlisted);
   }
 
   @Test

@@ -42,7 +42,7 @@ public final class FallbackDataSource implements DataSource {
     } catch (ReflectiveOperationException e) {
       throw new SQLException(
           "This server has neither the datasource java:/jdbc/parley nor the module"
-              + " com.h2database.h2; see server-config/databases.md",
+              + " com.h2database.h2; see src/docs/guides/databases.md",
           e);
     }
   }

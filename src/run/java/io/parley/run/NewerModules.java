@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Overrides the vulnerable libraries of an unpacked WildFly with newer ones. {@code
- * server-config/security.md} names them. {@code server-config/wildfly/install.sh} does the same.
+ * src/docs/guides/security.md} names them. {@code server-config/wildfly/install.sh} does the same.
  */
 final class NewerModules {
   /**

@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
  * the marked place of its page's program.
  */
 public final class Manual {
-  public static final String CLIENT = "src/docs/client.md";
+  public static final String CLIENT = "src/docs/guides/client.md";
 
   private static final String MARK = "// Paste further examples here.";
   private static final Pattern BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the documentation tells an application's author to do. {@code ManualIT} runs it. */
 class ManualTest {
   @ParameterizedTest
-  @ValueSource(strings = {Manual.CLIENT, "src/docs/testing.md", "src/docs/processors.md"})
+  @ValueSource(
+      strings = {Manual.CLIENT, "src/docs/guides/testing.md", "src/docs/guides/processors.md"})
   void theExamplesCompile(String page, @TempDir Path folder) throws IOException {
     Map<String, String> sources = Manual.sources(page);
     assertFalse(sources.isEmpty());

@@ -17,7 +17,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
 class RecipesTest {
   @Test
   void eachRecipePasses(@TempDir Path folder) throws Exception {
-    URL[] classes = {Manual.compile(Manual.sources("src/docs/recipes.md"), folder).toUri().toURL()};
+    URL[] classes = {
+      Manual.compile(Manual.sources("src/docs/guides/recipes.md"), folder).toUri().toURL()
+    };
     try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
       Class<?> page = loader.loadClass("ShopTest");
       List<Method> recipes =

@@ -188,7 +188,7 @@ class PostgresRestoreTest {
 
     Matcher manual =
         Pattern.compile("psql parley -c \"([^\"]+)\"")
-            .matcher(Files.readString(Path.of("server-config/backup.md")));
+            .matcher(Files.readString(Path.of("src/docs/guides/backup.md")));
     assertTrue(manual.find());
     execute(manual.group(1));
     start();

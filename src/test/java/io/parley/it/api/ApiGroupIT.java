@@ -88,7 +88,8 @@ class ApiGroupIT extends ApiTest {
   }
 
   private Process startConsumer(Path folder) throws IOException {
-    String script = Files.readString(Path.of("src/docs/groups.md")).split("```(bash)?", -1)[1];
+    String script =
+        Files.readString(Path.of("src/docs/guides/groups.md")).split("```(bash)?", -1)[1];
     Files.writeString(
         folder.resolve(".curlrc"),
         "noproxy = \"*\"\nheader = \"Authorization: " + Admin.authorization() + "\"\n");

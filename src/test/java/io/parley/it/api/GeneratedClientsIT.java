@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Generates clients from the API description, and runs the examples of their manual. */
 @Tag(Tier.FULL)
 class GeneratedClientsIT extends ApiTest {
-  private static final Path MANUAL = Path.of("src/docs/generated-clients.md");
+  private static final Path MANUAL = Path.of("src/docs/guides/generated-clients.md");
   private static final Path DESCRIPTION =
       Path.of("src/main/resources/META-INF/openapi.yaml").toAbsolutePath();
   private static final Path GENERATOR =

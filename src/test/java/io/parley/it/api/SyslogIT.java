@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 @Tag(Tier.DEFAULT)
 class SyslogIT extends ApiTest {
-  private static final Path PAGE = Path.of("src/docs/syslog.md");
+  private static final Path PAGE = Path.of("src/docs/guides/syslog.md");
   private static final String SYSLOG_NG = "/usr/sbin/syslog-ng";
   private static final String PASSWORD = "the password of syslog";
 

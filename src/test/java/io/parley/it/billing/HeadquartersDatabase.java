@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.opentest4j.TestAbortedException;
 
-/** The database of headquarters, backed up and restored as server-config/backup.md says. */
+/** The database of headquarters, backed up and restored as src/docs/guides/backup.md says. */
 @NullMarked
 interface HeadquartersDatabase {
   /** Creates the database if necessary, and returns the setup of a server that uses it. */

@@ -86,7 +86,7 @@ class RestoreIT extends ClusterTest {
 
   private static void restore(Server server, Path backup) throws Exception {
     String commands =
-        Files.readAllLines(Path.of("server-config/backup.md")).stream()
+        Files.readAllLines(Path.of("src/docs/guides/backup.md")).stream()
             .dropWhile(line -> !line.contains("mkdir replaced"))
             .takeWhile(line -> !line.isBlank())
             .collect(Collectors.joining("\n"));

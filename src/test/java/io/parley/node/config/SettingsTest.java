@@ -32,7 +32,7 @@ class SettingsTest {
 
   @Test
   void theirPageListsEachAsItIs() throws IOException {
-    Path page = Path.of("server-config/settings.md");
+    Path page = Path.of("src/docs/reference/settings.md");
     List<String> lines = Files.readAllLines(page);
     for (Setting<?> setting : Settings.ALL) {
       String defaultValue =
