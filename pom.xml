@@ -65,7 +65,6 @@
     <keycloak.version>26.7.3</keycloak.version>
     <uplot.version>1.6.30</uplot.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
-    <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -594,14 +593,6 @@
       <version>28.0.1.Final</version>
       <scope>test</scope>
     </dependency>
-
-    <!-- What the benchmarks need. -->
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -742,13 +733,6 @@
               </compileSourceRoots>
               <outputDirectory>${benchmark.classes}</outputDirectory>
               <generatedTestSourcesDirectory>${project.build.directory}/generated-sources/jmh</generatedTestSourcesDirectory>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
           </execution>
           <!-- An application that uses the client, in a folder of its own. -->
@@ -1940,9 +1924,9 @@
         <benchmark.classes>${project.build.testOutputDirectory}</benchmark.classes>
         <!-- Which benchmarks to run, separated by commas; all of them when it is empty. -->
         <parley.bench/>
-        <!-- For retention and expiry: entries kept, appends at the first and the second reading, registers. -->
-        <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
-        <!-- For metering, questions, upgrade, views and statements: the number of events. -->
+        <!-- For retention and archive: entries kept, and appends at the first and the second reading. -->
+        <parley.bench.sizes>100000,400000,2000000</parley.bench.sizes>
+        <!-- For metering, questions and upgrade: the number of events. -->
         <parley.bench.events>1000000</parley.bench.events>
         <parley.bench.databases>H2,PostgreSQL</parley.bench.databases>
         <!-- For metering and upgrade; see src/docs/internals/benchmarks.md. -->

@@ -19,9 +19,6 @@ measure() { # connections seconds script url
   awk '/^ *50%/ { median = $2 } /Requests\/sec/ { rate = $2 } END { printf "%.0f/s; %s\n", rate, median }' "$scratch/out"
 }
 
-# How many calls in a report of wrk succeeded.
-taken() { awk '/requests in/ { all = $1 } /Non-2xx/ { refused = $NF } END { print all - refused " of " all }' "$1"; }
-
 # Writes a script that appends 200 bytes as the administrator of a cluster, and lets its first node check the password once.
 write_append() { # script folder node
   authorization="Basic $(printf 'admin:%s' "$(cat "$2/admin-password")" | base64 -w0)"
@@ -34,10 +31,9 @@ END
   curl -sf -m 60 -o /dev/null -H "Authorization: $authorization" "$3/api/v1/replica"
 }
 
-# Sets "authorization", and writes read.lua and append.lua for the running nodes.
+# Sets "authorization", and writes append.lua for the running nodes.
 write_scripts() {
   write_append "$scratch/append.lua" "$cluster" "$node"
-  head -n 1 "$scratch/append.lua" > "$scratch/read.lua"
 }
 
 # Makes the appends of append.lua wait for a majority.

@@ -7,8 +7,6 @@ import static io.parley.bench.RetentionBenchmark.megabytes;
 
 import io.parley.archive.ObjectStore;
 import io.parley.archive.store.FolderStore;
-import io.parley.archive.store.S3Store;
-import io.parley.archive.store.SeaweedFs;
 import io.parley.crdt.VersionVector;
 import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
@@ -21,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Whether a database stops growing while all entries are kept in an archive, and how fast they are
@@ -50,15 +47,6 @@ final class ArchiveBenchmark {
               new FolderStore(Files.createTempDirectory(folder, "archive"))));
     }
     return rows;
-  }
-
-  static List<Row> inS3(Path folder) throws Exception {
-    try (SeaweedFs server = SeaweedFs.create(folder);
-        S3Store objects = new S3Store(server.options("bench"))) {
-      return compare("H2, SeaweedFS", folder, false, objects);
-    } catch (TestAbortedException e) {
-      return List.of(Row.toCompare("SeaweedFS", "skipped: " + e.getMessage(), "", ""));
-    }
   }
 
   private static List<Row> compare(String name, Path folder, boolean postgres, ObjectStore objects)

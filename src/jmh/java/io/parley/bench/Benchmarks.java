@@ -1,6 +1,5 @@
 package io.parley.bench;
 
-import io.parley.bench.metering.Customers;
 import io.parley.bench.metering.Metering;
 import io.parley.bench.metering.Questions;
 import io.parley.bench.metering.Upgrade;
@@ -26,41 +25,16 @@ import java.util.stream.Stream;
 public final class Benchmarks {
   private static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
-  /** Keep a reference: a garbage-collected logger loses its level. */
-  private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
-
   private static final Map<String, Measurement> ALL = new LinkedHashMap<>();
 
   static {
-    ALL.put("merge", MergeBenchmark::measure);
-    ALL.put("digest", DigestBenchmark::measure);
-    ALL.put("heap", new ReplicaHeap());
-    ALL.put("merkle", MerkleBenchmark::measure);
     ALL.put("append", new DurableAppend());
     ALL.put("commit", new CommitBytes());
-    ALL.put("origins", new ManyOrigins());
-    ALL.put("streams", StreamsBenchmark::measure);
     ALL.put("retention", RetentionBenchmark::appends);
-    ALL.put("expiry", RetentionBenchmark::registers);
     ALL.put("archive", ArchiveBenchmark::inFolder);
-    ALL.put("s3", ArchiveBenchmark::inS3);
-    ALL.put("visibility", new Visibility());
-    ALL.put("sustained", new Sustained());
-    // Created late: it holds 256 MiB, and the members' processes load this class too.
-    ALL.put("checkpoint", folder -> new StateStorage().and(new CheckpointOpening()).run(folder));
-    ALL.put("proof", ProofBenchmark::measure);
-    ALL.put("signing", new SigningCost());
-    ALL.put("receipt", new ReceiptCost());
-    ALL.put("audit", new AuditRate());
-    ALL.put("login", LoginBenchmark::measure);
-    ALL.put("bootstrap", new Bootstrap());
-    ALL.put("export", ExportBenchmark::measure);
     ALL.put("metering", Metering::measure);
     ALL.put("questions", Questions::measure);
-    ALL.put("customers", Customers::measure);
     ALL.put("upgrade", Upgrade::measure);
-    ALL.put("views", ViewBenchmark::measure);
-    ALL.put("statements", StatementBenchmark::measure);
     ALL.put("sinks", SinkBenchmark::measure);
     ALL.put("sites", SiteBacklog::measure);
     ALL.put("sites-scale", SiteScale::measure);
@@ -92,10 +66,8 @@ public final class Benchmarks {
   }
 
   /** Hides log lines below warnings, which would bury the table. */
-  static void quieten() {
+  private static void quieten() {
     Logger.getLogger("").setLevel(Level.WARNING);
-    // The other members log a warning whenever one leaves.
-    HAZELCAST.setLevel(Level.SEVERE);
   }
 
   private static List<Row> run(String name, Measurement measurement, Path folder)

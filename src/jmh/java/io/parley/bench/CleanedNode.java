@@ -103,7 +103,7 @@ final class CleanedNode implements AutoCloseable {
           new JpaStore(
               factory, new H2Transactions(local, EmbeddedDatabase.of(pool).orElseThrow(), false));
     }
-    Replica replica = GrownLog.open("n1", store);
+    Replica replica = Replica.open("n1", store, 1, Duration.ofSeconds(60), new Random(1));
     Gossip gossip =
         new Gossip(replica, new DurableAppend.Alone(), new Random(1), GossipSettings.DEFAULT);
     NodeClock clock = NodeClock.system();
@@ -198,19 +198,6 @@ final class CleanedNode implements AutoCloseable {
         task.get();
       }
     }
-  }
-
-  /** Waits until a table has at most so many rows, or stops shrinking. Returns its rows. */
-  long awaitRows(String table, long most) throws InterruptedException {
-    String query = "select count(*) from " + table;
-    ReplicaState seen = writer.state();
-    long rows = number(query);
-    for (int idle = 0; rows > most && idle < 40; rows = number(query)) {
-      Thread.sleep(500);
-      idle = seen.equals(writer.state()) ? idle + 1 : 0;
-      seen = writer.state();
-    }
-    return rows;
   }
 
   /**

@@ -3,10 +3,8 @@ package io.parley.bench;
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalTransactions;
-import io.parley.persistence.chunk.JpaChunkStore;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
-import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.Deferred;
 import jakarta.persistence.EntityManagerFactory;
@@ -52,15 +50,6 @@ final class Database implements AutoCloseable {
     deferred = store.reads().deferred();
     var unused = upkeep.scheduleWithFixedDelay(store::relieve, 1, 1, TimeUnit.SECONDS);
     return store;
-  }
-
-  /** Returns the chunk store. Use at most one per database. */
-  JpaChunkStore chunks() {
-    return new JpaChunkStore(factory(), transactions());
-  }
-
-  JpaHeadStore heads(JpaStore store) {
-    return new JpaHeadStore(store.reads(), transactions(), transactions()::force, store.health());
   }
 
   private H2Transactions transactions() {

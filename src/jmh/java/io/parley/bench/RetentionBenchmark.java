@@ -10,21 +10,18 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Whether a database stops growing under retention and expiry, and what that costs. */
+/** Whether a database stops growing under retention, and what that costs. */
 final class RetentionBenchmark {
   private static final int PAYLOAD_BYTES = 200;
   private static final List<String> DATABASES = List.of("H2", "PostgreSQL");
 
   private static final long[] SIZES =
-      Stream.of(
-              System.getProperty("parley.bench.sizes", "100000,400000,2000000,1000000")
-                  .split(",", -1))
+      Stream.of(System.getProperty("parley.bench.sizes", "100000,400000,2000000").split(",", -1))
           .mapToLong(Long::parseLong)
           .toArray();
   static final long KEPT = SIZES[0];
   static final long FEW = SIZES[1];
   static final long MANY = SIZES[2];
-  private static final long REGISTERS = SIZES[3];
 
   /**
    * @param early the database's bytes after {@link #FEW} appends
@@ -116,32 +113,6 @@ final class RetentionBenchmark {
           random.nextBytes(payload);
           return batch -> batch.append("application/octet-stream", payload);
         });
-  }
-
-  static List<Row> registers(Path folder) throws Exception {
-    List<Row> rows = new ArrayList<>();
-    for (String database : DATABASES) {
-      try (CleanedNode node = new CleanedNode(folder, !database.equals("H2"))) {
-        long began = System.nanoTime();
-        node.write(
-            REGISTERS,
-            100,
-            i ->
-                batch ->
-                    batch.put("session." + i, "text/plain", new byte[32], batch.now() + 1_000_000));
-        long written = System.nanoTime();
-        long left = node.awaitRows("parley_cell", 0);
-        rows.add(
-            Row.atMost(
-                database + ": rows that expired registers leave, beside those written",
-                "%d after %s s".formatted(left, Row.number((System.nanoTime() - written) / 1e9)),
-                "%s in %s s"
-                    .formatted(Row.number((double) REGISTERS), Row.number((written - began) / 1e9)),
-                left / (double) REGISTERS,
-                0));
-      }
-    }
-    return rows;
   }
 
   static String megabytes(long bytes) {

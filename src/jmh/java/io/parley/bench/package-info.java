@@ -1,7 +1,6 @@
 /**
  * Benchmarks. Each figure is a ratio to a baseline from the same run. The two alternate, so a busy
- * moment affects both. JMH measures functions. Databases and clusters have their own harnesses. All
- * results go into one table.
+ * moment affects both. All results go into one table.
  *
  * <p>Run them with {@code mvn -Pbench package}. This package is not in the WAR and may use any
  * other.

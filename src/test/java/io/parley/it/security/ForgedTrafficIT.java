@@ -19,10 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * I9, I12: a compromised node sends forgeries as fast as it can. {@code src/jmh/forged.sh} measures
- * what that costs: the servers of the tests decrypt with unoptimised code.
- */
+/** I9, I12: a compromised node sends forgeries as fast as it can. */
 @Tag(Tier.FULL)
 class ForgedTrafficIT extends ClusterTest {
   /** The minimum duration. The flood continues until {@link #BESIDE} appends have been answered. */

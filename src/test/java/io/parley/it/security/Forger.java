@@ -11,33 +11,18 @@ import io.parley.gossip.PageMessage;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import io.parley.hazelcast.HazelcastTransport;
-import io.parley.identity.MemberIdentity;
-import io.parley.identity.SecretFile;
 import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.LogHead;
 import io.parley.replica.Stamp;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * A member that floods nodes with lies about other nodes. It uses no other class of the tests, so
- * {@code src/jmh/forged.sh} can run it from this file.
- */
+/** A member that floods nodes with lies about other nodes. */
 final class Forger {
   static final Origin LIAR = new Origin("liar", 1);
 
@@ -94,40 +79,6 @@ final class Forger {
       if (early > 1_000_000) {
         LockSupport.parkNanos(early);
       }
-    }
-  }
-
-  /**
-   * Joins a cluster on loopback. For each line of its input it floods for that many seconds, and
-   * prints the rate.
-   *
-   * @param args the secret's file, its own port, a member's address; then for each target its node,
-   *     the victim's origin and the victim's version
-   */
-  public static void main(String[] args) throws IOException {
-    List<Target> targets = new ArrayList<>();
-    for (int i = 3; i < args.length; i += 3) {
-      targets.add(Target.toldOf(args[i], Origin.parse(args[i + 1]), Long.parseLong(args[i + 2])));
-    }
-    HazelcastSettings settings =
-        settings(LIAR.node(), Integer.parseInt(args[1]), List.of(args[2]), ProtocolVersions.ALL);
-    MemberIdentity identity =
-        MemberIdentity.ofSecrets(
-            LIAR.node(), new SecretFile(Path.of(args[0])), InstantSource.system());
-    ExecutorService executor = Executors.newCachedThreadPool();
-    try (HazelcastTransport liar = new HazelcastTransport(settings, identity, executor);
-        var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      liar.start();
-      liar.listen();
-      for (String line = input.readLine(); line != null; line = input.readLine()) {
-        long seconds = Long.parseLong(line);
-        long before = liar.statistics().messagesSent();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        flood(liar, targets, () -> System.nanoTime() - end < 0);
-        System.out.println((liar.statistics().messagesSent() - before) / seconds);
-      }
-    } finally {
-      executor.shutdownNow();
     }
   }
 

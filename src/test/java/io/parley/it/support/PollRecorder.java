@@ -20,10 +20,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/**
- * Counts the entries that a processor downloads, including any that its handler never sees. It
- * needs only the JDK, because {@code src/jmh/processors.sh} compiles it too.
- */
+/** Counts the entries that a processor downloads, including any that its handler never sees. */
 public final class PollRecorder extends HttpClient {
   private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)");
 
