@@ -1434,7 +1434,8 @@
                   <filterchain><expandproperties/></filterchain>
                 </copy>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/concurrent/LruMap.class,io/parley/load/**,io/parley/segment/**,io/parley/site/Original.class,io/parley/statement/**,io/parley/text/**,io/parley/verify/**,io/parley/view/**"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/app/load/**,io/parley/app/site/SiteCopy.class,io/parley/app/statement/**,io/parley/app/view/**,io/parley/archive/**,io/parley/cli/**,io/parley/concurrent/LruMap.class,io/parley/entry/**,io/parley/json/**,io/parley/segment/**,io/parley/text/**,io/parley/verify/**"
+                           excludes="io/parley/app/*/http/**,io/parley/app/*/service/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>

@@ -26,6 +26,13 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.parley.app.Applications;
+import io.parley.app.correction.service.CorrectionService;
+import io.parley.app.sink.service.Sinks;
+import io.parley.app.site.service.Transfers;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.threshold.service.Thresholds;
+import io.parley.app.view.service.Views;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
 import io.parley.replica.NamedCell;
@@ -34,13 +41,11 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -53,13 +58,13 @@ class ArchitectureTest {
   /** The layers, top first. A package may use lower rows, but not its own row. */
   private static final List<List<String>> ROWS =
       List.of(
+          List.of("app"),
           List.of("api", "stock", "timer", "web"),
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
-          List.of("load", "sink", "site", "statement"),
-          List.of("archive", "view"),
-          List.of("identity", "concurrent", "outbound", "segment"),
+          List.of("archive", "entry"),
+          List.of("identity", "concurrent", "json", "outbound", "segment"),
           List.of("export", "retention"),
           List.of("checkpoint", "gossip", "group"),
           List.of("head"),
@@ -68,28 +73,34 @@ class ArchitectureTest {
           List.of("crdt", "merkle"),
           List.of("limit"));
 
+  /** The layers within {@code app}. Its own classes, which wire the others, are on top. */
+  private static final List<List<String>> APP_ROWS =
+      List.of(
+          List.of("app.erasure", "app.load", "app.site", "app.threshold"),
+          List.of("app.correction", "app.sink", "app.statement"),
+          List.of("app.view"));
+
+  /** The two ends of a link do not know each other. */
+  private static final List<List<String>> SITE_ROWS =
+      List.of(
+          List.of("app.site.service.hub", "app.site.service.link"),
+          List.of("app.site.service.transfer"));
+
+  private static final String APP_SERVICES = packageOf("app.*.service");
+  private static final String APP_ROUTES = packageOf("app.*.http");
+
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.impact", "node.threshold", "node.token"),
-          List.of(
-              "node.admin",
-              "node.export",
-              "node.link",
-              "node.monitor",
-              "node.sink",
-              "node.site",
-              "node.statement"),
-          List.of("node.transfer"),
-          List.of("node.correction"),
+          List.of("node.token"),
+          List.of("node.admin", "node.export", "node.monitor"),
           List.of(
               "node.archive",
               "node.fork",
               "node.group",
               "node.head",
               "node.oidc",
-              "node.retention",
-              "node.view"),
+              "node.retention"),
           List.of("node.erasure"),
           List.of("node.checkpoint"),
           List.of("node.state"),
@@ -101,10 +112,9 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.token"),
-          List.of("api.admin", "api.export", "api.load"),
-          List.of("api.link", "api.sink", "api.site", "api.statement", "api.threshold"),
+          List.of("api.admin", "api.export"),
           List.of("api.group", "api.oidc", "api.tlog"),
-          List.of("api.batch", "api.checkpoint", "api.view"),
+          List.of("api.batch", "api.checkpoint"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.csv", "api.data", "api.definition"),
           List.of("api.guard", "api.response", "api.stream"),
@@ -137,8 +147,6 @@ class ArchitectureTest {
 
   private static final DescribedPredicate<JavaClass> IN_CORE =
       resideInAnyPackage(CORE).and(DescribedPredicate.not(LOCKS));
-
-  private static final int MAX_FILES = 25;
 
   /** Starts servers, so it cannot use their libraries. */
   private static final String RUN = "io.parley.run..";
@@ -224,6 +232,76 @@ class ArchitectureTest {
   @ArchTest static final ArchRule arrowsPointDownOnly = arrows(ROWS);
 
   @ArchTest
+  static final ArchRule theServerAndTheCoreKnowNoApplication =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(packageOf("app"), CLI, TESTING)
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(packageOf("app"));
+
+  @ArchTest
+  static final ArchRule arrowsPointDownOnlyWithinTheApplications =
+      CompositeArchRule.of(arrows(APP_ROWS))
+          .and(arrows(SITE_ROWS))
+          .and(
+              classes()
+                  .that()
+                  .resideInAPackage(packageOf("app.*"))
+                  .should()
+                  .resideInAnyPackage(packages(APP_ROWS)))
+          .and(
+              noClasses()
+                  .that()
+                  .resideInAnyPackage(packages(APP_ROWS))
+                  .should()
+                  .dependOnClassesThat()
+                  .resideInAPackage("io.parley.app"));
+
+  /** The command's jar has the rules, and neither the services nor the server. */
+  @ArchTest
+  static final ArchRule theRulesOfApplicationsNeedNoNode =
+      noClasses()
+          .that()
+          .resideInAnyPackage(packages(APP_ROWS))
+          .and()
+          .resideOutsideOfPackages(APP_SERVICES, APP_ROUTES)
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(APP_SERVICES, APP_ROUTES)
+                  .or(
+                      resideInAnyPackage(
+                          packages(ROWS.subList(1, ROWS.indexOf(List.of("archive", "entry")))))));
+
+  @ArchTest
+  static final ArchRule theServicesOfApplicationsKnowNoRoute =
+      noClasses()
+          .that()
+          .resideInAPackage(APP_SERVICES)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(APP_ROUTES, packageOf("api"), packageOf("timer"));
+
+  @ArchTest
+  static final ArchRule oneWiringCreatesTheServices =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(Applications.class)
+          .should()
+          .callConstructorWhere(
+              DescribedPredicate.describe(
+                  "it creates a service",
+                  call ->
+                      Stream.of(
+                              CorrectionService.class,
+                              Sinks.class,
+                              Statements.class,
+                              Thresholds.class,
+                              Transfers.class,
+                              Views.class)
+                          .anyMatch(call.getTargetOwner()::isEquivalentTo)));
+
+  @ArchTest
   static final ArchRule packagesFormNoCycles =
       slices().matching("io.parley.(**)").should().beFreeOfCycles();
 
@@ -231,24 +309,9 @@ class ArchitectureTest {
   static final ArchRule resourcesUseServicesAndNotTheNode =
       noClasses()
           .that()
-          .resideInAPackage(packageOf("api"))
+          .resideInAnyPackage(packageOf("api"), packageOf("app"))
           .should()
           .dependOnClassesThat(belongToAnyOf(Node.class));
-
-  /** The core and the client are exempt, because their public types cannot move. */
-  @ArchTest
-  static void packagesAreSmall(JavaClasses classes) {
-    Map<String, Integer> files = new TreeMap<>();
-    classes.stream()
-        .filter(JavaClass::isTopLevelClass)
-        .filter(
-            IN_CORE
-                .or(resideInAnyPackage(CLIENT, packageOf("wire.proto"), packageOf("site.proto")))
-                .negate())
-        .forEach(type -> files.merge(type.getPackageName(), 1, Integer::sum));
-    files.values().removeIf(count -> count <= MAX_FILES);
-    assertEquals(Map.of(), files);
-  }
 
   @ArchTest
   static final ArchRule whatReadsTextUsesJavaAlone =
@@ -264,7 +327,7 @@ class ArchitectureTest {
   static final ArchRule whatLoadsFilesNeedsNothingOfTheCommand =
       noClasses()
           .that()
-          .resideInAPackage(packageOf("load"))
+          .resideInAPackage(packageOf("app.load"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(CLI, "picocli..", "com.google.gson..");

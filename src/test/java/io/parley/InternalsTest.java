@@ -51,15 +51,14 @@ class InternalsTest {
   @ArchTest
   static final ArchRule librariesAreConfined =
       CompositeArchRule.of(confined("com.hazelcast", "hazelcast"))
+          .and(confined("com.google.protobuf", "wire", "hazelcast", "app.site"))
           .and(
-              confined(
-                  "com.google.protobuf",
-                  "wire",
-                  "hazelcast",
-                  "site",
-                  "node.transfer",
-                  "node.site",
-                  "node.link"))
+              noClasses()
+                  .that()
+                  .resideInAPackage("..http")
+                  .should()
+                  .dependOnClassesThat()
+                  .resideInAPackage("com.google.protobuf.."))
           .and(confined("com.google.gson", "cli"))
           .and(confined("picocli", "cli"))
           .and(confined("io.parley.cli", "cli"))

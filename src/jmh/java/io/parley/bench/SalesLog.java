@@ -2,6 +2,12 @@ package io.parley.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.app.site.Position;
+import io.parley.app.site.Proofs;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.Mark;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.proto.SiteKey;
 import io.parley.crdt.Origin;
 import io.parley.head.Head;
 import io.parley.head.HeadSignature;
@@ -13,12 +19,6 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
-import io.parley.site.Position;
-import io.parley.site.Proofs;
-import io.parley.site.Wire;
-import io.parley.site.proto.Mark;
-import io.parley.site.proto.Page;
-import io.parley.site.proto.SiteKey;
 import io.parley.tlog.Tile;
 import io.parley.tlog.TreeHead;
 import io.parley.tlog.VerifierKey;

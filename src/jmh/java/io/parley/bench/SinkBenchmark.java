@@ -5,19 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.api.log.EntryJson;
-import io.parley.api.sink.WebhookBodies;
+import io.parley.app.Applications;
+import io.parley.app.sink.http.WebhookBodies;
+import io.parley.app.sink.service.SinkPorts;
+import io.parley.app.sink.service.Sinks;
+import io.parley.app.sink.service.Targets;
+import io.parley.app.sink.webhook.HttpPoster;
 import io.parley.crdt.VersionVector;
 import io.parley.identity.PrivateFile;
 import io.parley.node.DataServices;
+import io.parley.node.Platform;
 import io.parley.node.config.Settings;
-import io.parley.node.sink.Sinks;
-import io.parley.node.sink.Targets;
-import io.parley.node.view.DefinitionService;
-import io.parley.node.view.View;
-import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
 import io.parley.persistence.Address;
-import io.parley.persistence.view.Rewrites;
+import io.parley.persistence.log.JpaLogTiles;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -25,7 +26,6 @@ import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
-import io.parley.sink.webhook.HttpPoster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -89,33 +90,35 @@ final class SinkBenchmark {
     LongSupplier now = () -> System.currentTimeMillis() * 1000;
     data =
         DataServices.of(settings, node.writer, node.store, node.index, node.store.answers(), now);
-    Views views =
-        new Views(
-            new DefinitionService(data.cells(), node.store, node.index::generation),
-            node.writer,
+    Targets targets =
+        new Targets(
+            settings,
+            new WebhookBodies(),
+            () -> poster,
+            name -> Objects.requireNonNull(warehouse),
+            now);
+    SinkPorts ports =
+        new SinkPorts() {
+          @Override
+          public Targets targets() {
+            return targets;
+          }
+
+          @Override
+          public Executor threads() {
+            return node.executor;
+          }
+        };
+    var storage =
+        new Platform.Storage(
             node.store,
-            data.wholeLog(),
-            node.store.segments(),
-            new Rewrites(node.store.reads()));
-    node.onCommit = views::committed;
-    sinks =
-        new Sinks(
-            new Sinks.Parts(
-                views,
-                View::read,
-                node.writer,
-                node.store,
-                data.groups(),
-                data.polls(),
-                data.groupLag(),
-                now),
-            new Targets(
-                settings,
-                new WebhookBodies(),
-                () -> poster,
-                name -> Objects.requireNonNull(warehouse),
-                now),
-            node.executor);
+            new JpaLogTiles(node.store.reads(), node.store.origins()),
+            node.store.segments());
+    var apps =
+        new Applications(
+            Platform.withoutThreads(data, node.writer, storage, () -> 1, now), ports, null);
+    node.onCommit = apps::committed;
+    sinks = apps.sinks();
     node.everySecond(sinks::supervise);
   }
 

@@ -2,8 +2,8 @@ package io.parley.bench;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.parley.site.Secret;
-import io.parley.site.Wire;
+import io.parley.app.site.Secret;
+import io.parley.app.site.Wire;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;

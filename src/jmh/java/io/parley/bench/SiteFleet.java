@@ -1,6 +1,6 @@
 package io.parley.bench;
 
-import io.parley.site.Secret;
+import io.parley.app.site.Secret;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

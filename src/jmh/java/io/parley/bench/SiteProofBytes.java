@@ -1,11 +1,12 @@
 package io.parley.bench;
 
+import io.parley.app.site.Proofs;
+import io.parley.app.site.SiteCopy;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.Item;
+import io.parley.app.site.proto.Page;
+import io.parley.entry.Original;
 import io.parley.replica.Entry;
-import io.parley.site.Original;
-import io.parley.site.Proofs;
-import io.parley.site.Wire;
-import io.parley.site.proto.Item;
-import io.parley.site.proto.Page;
 import java.util.List;
 
 /** Counts the bytes that a site's proof adds to an entry, in a page and in its stored copy. */
@@ -51,8 +52,7 @@ final class SiteProofBytes {
       originals += bodyBytes(entry);
       copies +=
           bodyBytes(
-              original
-                  .copy("berlin", 0)
+              SiteCopy.of(original, "berlin", 0)
                   .at(entry.stamp(), entry.sequence(), new byte[Entry.SALT_BYTES]));
     }
     return row(

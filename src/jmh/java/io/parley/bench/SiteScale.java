@@ -2,7 +2,7 @@ package io.parley.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.site.Secret;
+import io.parley.app.site.Secret;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;

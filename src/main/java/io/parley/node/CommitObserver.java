@@ -30,11 +30,9 @@ final class CommitObserver implements WriterObserver {
     // First, because the sweep must not miss a commit.
     node.checkpoints.committed(changes);
     clusterUsers.committed(changes);
-    node.views.committed(changes);
-    node.links.transfers.committed(changes);
+    node.platform.committed(changes);
+    node.applications.committed(changes);
     node.erasures.committed(changes);
-    node.data.log().counts().committed(changes);
-    node.data.retention().dropped().committed(changes);
     node.metrics.committed(writes, commitNanos);
     // Some writes share a cell, and some requests have many writes.
     node.monitor.history().committed(Math.max(writes, changes.own()), commitNanos);

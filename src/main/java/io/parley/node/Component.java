@@ -1,15 +1,25 @@
 package io.parley.node;
 
+import io.parley.crdt.Origin;
+import io.parley.node.erasure.ErasureStep;
+import io.parley.replica.Changes;
+import io.parley.replica.WriteBatch;
+import io.parley.retention.internal.StatementHolds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one part of a node does in the node's life cycle. A step that is not set does nothing. Set
  * the steps before handing it to {@link Components}.
  */
-final class Component {
+public final class Component {
   final String name;
   Consumer<Metrics> metrics = unused -> {};
   Runnable start = () -> {};
@@ -17,40 +27,89 @@ final class Component {
   Supplier<List<String>> problems = List::of;
   Supplier<List<String>> warnings = List::of;
   Consumer<Duration> stop = unused -> {};
+  @Nullable BooleanSupplier work;
+  @Nullable Consumer<Changes> committed;
+  Consumer<WriteBatch> imported = unused -> {};
+  BiFunction<Origin, Long, Optional<String>> senders = (origin, size) -> Optional.empty();
+  @Nullable StatementHolds holds;
+  final List<ErasureStep> erasureSteps = new ArrayList<>();
 
   /**
    * @param name for the server log, such as "the archive"
    */
-  Component(String name) {
+  public Component(String name) {
     this.name = name;
   }
 
   /** Registers its metrics. */
-  Component metrics(Consumer<Metrics> step) {
+  public Component metrics(Consumer<Metrics> step) {
     metrics = step;
     return this;
   }
 
   /** Runs once, before the node joins the cluster. An exception fails the deployment. */
-  Component start(Runnable step) {
+  public Component start(Runnable step) {
     start = step;
     return this;
   }
 
   /** Runs once a second, and must not wait. */
-  Component tick(Runnable step) {
+  public Component tick(Runnable step) {
     tick = step;
     return this;
   }
 
+  /**
+   * Does what a tick would start, but in the caller's thread, and says whether more is due at once.
+   * A node without threads runs it in place of the tick.
+   */
+  public Component work(BooleanSupplier step) {
+    work = step;
+    return this;
+  }
+
+  /** Runs on the writer after each commit, and must not wait. */
+  public Component committed(Consumer<Changes> step) {
+    committed = step;
+    return this;
+  }
+
+  /** Runs in each commit that merges writes from a file. */
+  public Component imported(Consumer<WriteBatch> step) {
+    imported = step;
+    return this;
+  }
+
+  /**
+   * Names another cluster that has sent a log beyond a size, so that an import cannot double it.
+   */
+  public Component senders(BiFunction<Origin, Long, Optional<String>> step) {
+    senders = step;
+    return this;
+  }
+
+  /** Makes retention wait. Only one component may set it. */
+  public Component holds(StatementHolds step) {
+    holds = step;
+    return this;
+  }
+
+  /**
+   * Adds a step that each erasure must pass. A component that keeps copies of entries needs one.
+   */
+  public Component erasure(ErasureStep step) {
+    erasureSteps.add(step);
+    return this;
+  }
+
   /** Says why the node is not ready. Any thread may ask. */
-  Component problems(Supplier<List<String>> step) {
+  public Component problems(Supplier<List<String>> step) {
     problems = step;
     return this;
   }
 
   /** Says what is wrong although the node stays ready. Any thread may ask. */
-  Component warnings(Supplier<List<String>> step) {
+  public Component warnings(Supplier<List<String>> step) {
     warnings = step;
     return this;
   }
@@ -59,7 +118,7 @@ final class Component {
    * Ends its work, and waits for that no longer than the given time. It must use only classes that
    * are loaded already, because Payara loads none during undeployment.
    */
-  Component stop(Consumer<Duration> step) {
+  public Component stop(Consumer<Duration> step) {
     stop = step;
     return this;
   }

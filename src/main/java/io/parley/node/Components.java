@@ -1,19 +1,41 @@
 package io.parley.node;
 
+import io.parley.crdt.Origin;
+import io.parley.node.erasure.ErasureStep;
+import io.parley.replica.Changes;
+import io.parley.replica.WriteBatch;
+import io.parley.retention.internal.StatementHolds;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Takes a node's components through its life cycle. They stop in the reverse order of the list, and
  * take every other step in its order. Thread-safe.
  */
-final class Components {
+public final class Components {
   private static final System.Logger LOG = System.getLogger(Components.class.getName());
 
   private final List<Component> all;
+  private final List<Consumer<Changes>> commitListeners;
 
-  Components(Component... all) {
-    this.all = List.of(all);
+  public Components(Component... all) {
+    this(List.of(all));
+  }
+
+  public Components(List<Component> all) {
+    this.all = List.copyOf(all);
+    this.commitListeners = all.stream().flatMap(one -> Stream.ofNullable(one.committed)).toList();
+  }
+
+  /** These, followed by others. */
+  Components and(Components later) {
+    return new Components(Stream.concat(all.stream(), later.all.stream()).toList());
   }
 
   /**
@@ -25,8 +47,47 @@ final class Components {
     all.forEach(one -> one.start.run());
   }
 
-  void tick() {
+  public void tick() {
     all.forEach(one -> one.tick.run());
+  }
+
+  /**
+   * The {@linkplain Component#work work} of each component that has any, by its name and in order.
+   */
+  public Map<String, BooleanSupplier> work() {
+    Map<String, BooleanSupplier> work = new LinkedHashMap<>();
+    for (Component one : all) {
+      if (one.work != null) {
+        work.put(one.name, one.work);
+      }
+    }
+    return work;
+  }
+
+  public void committed(Changes changes) {
+    commitListeners.forEach(one -> one.accept(changes));
+  }
+
+  void imported(WriteBatch batch) {
+    all.forEach(one -> one.imported.accept(batch));
+  }
+
+  Optional<String> senderBeyond(Origin origin, long size) {
+    return all.stream().flatMap(one -> one.senders.apply(origin, size).stream()).findFirst();
+  }
+
+  public StatementHolds holds() {
+    return all.stream()
+        .flatMap(one -> Stream.ofNullable(one.holds))
+        .reduce(
+            (one, other) -> {
+              throw new IllegalStateException("Retention can wait for only one component");
+            })
+        .orElse(StatementHolds.NONE);
+  }
+
+  public List<ErasureStep> erasureSteps() {
+    return all.stream().flatMap(one -> one.erasureSteps.stream()).toList();
   }
 
   List<String> problems() {
@@ -43,7 +104,7 @@ final class Components {
    *
    * @param deadline how long each component may wait for its work to end
    */
-  void stop(Duration deadline) {
+  public void stop(Duration deadline) {
     // No lambda: Payara loads no classes during undeployment.
     for (int i = all.size() - 1; i >= 0; i--) {
       Component one = all.get(i);

@@ -2,13 +2,11 @@ package io.parley.node;
 
 import io.parley.archive.ArchiveReader;
 import io.parley.node.config.Settings;
-import io.parley.node.correction.CorrectionService;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
 import io.parley.node.group.Overruns;
 import io.parley.node.group.PollService;
 import io.parley.node.retention.RetentionService;
-import io.parley.node.site.Sites;
 import io.parley.node.state.ArchivedRepeats;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
@@ -41,8 +39,7 @@ public record DataServices(
     PollService polls,
     GroupLag groupLag,
     Overruns overruns,
-    RetentionService retention,
-    CorrectionService corrections) {
+    RetentionService retention) {
 
   /** Creates the services over one writer, its store, and the node's time in microseconds. */
   public static DataServices of(
@@ -69,7 +66,6 @@ public record DataServices(
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
     EventLog log = new EventLog(appends, index, keys, limits);
-    CorrectionService corrections = new CorrectionService(writer, store, whole, log, Sites.KIND);
     return new DataServices(
         settings,
         log,
@@ -84,7 +80,6 @@ public record DataServices(
         new PollService(writer, store, whole.index()),
         new GroupLag(writer, whole),
         new Overruns(store),
-        new RetentionService(writer, store, whole, corrections, time),
-        corrections);
+        new RetentionService(writer, store, whole, time));
   }
 }

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** A node's Prometheus metrics. Thread-safe. */
-final class Metrics {
+public final class Metrics {
   private static final Duration[] LATENCIES = {
     Duration.ofMillis(1),
     Duration.ofMillis(5),
@@ -242,14 +242,16 @@ final class Metrics {
     return value.name().toLowerCase(java.util.Locale.ROOT);
   }
 
-  <T> void gauge(String name, String description, Supplier<T> source, ToDoubleFunction<T> value) {
+  public <T> void gauge(
+      String name, String description, Supplier<T> source, ToDoubleFunction<T> value) {
     sources.add(source);
     Gauge.builder(name, source, s -> value.applyAsDouble(s.get()))
         .description(description)
         .register(registry);
   }
 
-  <T> void count(String name, String description, Supplier<T> source, ToDoubleFunction<T> value) {
+  public <T> void count(
+      String name, String description, Supplier<T> source, ToDoubleFunction<T> value) {
     sources.add(source);
     FunctionCounter.builder(name, source, s -> value.applyAsDouble(s.get()))
         .description(description)

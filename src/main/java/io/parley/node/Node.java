@@ -14,23 +14,15 @@ import io.parley.node.export.NodeExports;
 import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.HeadService;
-import io.parley.node.link.Link;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
-import io.parley.node.sink.RestoreWatch;
-import io.parley.node.sink.Sinks;
-import io.parley.node.site.Hub;
-import io.parley.node.site.Sites;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
-import io.parley.node.statement.Statements;
-import io.parley.node.threshold.Thresholds;
 import io.parley.node.token.Tokens;
-import io.parley.node.view.Views;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
@@ -40,7 +32,6 @@ import io.parley.replica.Entry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.Definition;
-import io.parley.sink.EntryFormat;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -76,7 +67,7 @@ public class Node implements NodeStatus {
 
   @Resource private ManagedThreadFactory threads;
 
-  @Inject private EntryFormat formats;
+  @Inject private Plugin plugin;
 
   private volatile @Nullable Workers workers;
   private volatile @Nullable RunningNode running;
@@ -85,14 +76,6 @@ public class Node implements NodeStatus {
   @Produces final Service<EventLog> log = () -> running().data.log();
   @Produces final Service<CellService> cells = () -> running().data.cells();
   @Produces final Service<CounterService> counters = () -> running().data.counters();
-  @Produces final Service<Views> views = () -> running().views;
-  @Produces final Service<Statements> statements = () -> running().statements;
-  @Produces final Service<Thresholds> thresholds = () -> running().thresholds.thresholds();
-  @Produces final Service<RestoreWatch> restores = () -> running().restores;
-  @Produces final Service<Sinks> sinks = () -> running().sinks.sinks();
-  @Produces final Service<Sites> sites = () -> running().links.transfers.sites();
-  @Produces final Service<Hub> hub = () -> running().links.transfers.hub();
-  @Produces final Service<Optional<Link>> link = () -> running().links.transfers.link();
   @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
@@ -124,7 +107,7 @@ public class Node implements NodeStatus {
    */
   public void start() {
     workers = new Workers(threads);
-    running = RunningNode.start(dataSource, factory, transaction, workers, formats);
+    running = RunningNode.start(dataSource, factory, transaction, workers, plugin);
   }
 
   /** Starts receiving messages from other nodes. Start the timers after this. */

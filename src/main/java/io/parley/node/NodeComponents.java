@@ -10,18 +10,18 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The parts of a node, each after those that must outlast it. A new feature goes at the end. The
- * node leaves the cluster before its writer stops, so that peers know at once.
+ * The parts of a node, each after those that must outlast it. The node leaves the cluster before
+ * its writer stops, so that peers know at once.
  */
 @NullMarked
 final class NodeComponents {
   private NodeComponents() {}
 
-  /** Call it once the node has its views and heads. */
+  /** Call it once the node has its platform and heads. */
   static TokenTask tokens(RunningNode node, NodeKeys keys, Users clusterUsers, Executor executor) {
     Tokens.Parts parts =
         new Tokens.Parts(
-            node.views.definitions(),
+            node.platform.definitions(),
             node.data.cells(),
             node.writer,
             keys,
@@ -33,7 +33,12 @@ final class NodeComponents {
     return new TokenTask(parts, node.access, node.clock, executor);
   }
 
+  /** The applications stop after the archive, which ends the reads that they may wait for. */
   static Components of(RunningNode node) {
+    return beforeApplications(node).and(node.applications).and(afterApplications(node));
+  }
+
+  private static Components beforeApplications(RunningNode node) {
     return new Components(
         new Component("the store")
             .metrics(all -> NodeGauges.registerDatabase(all, node.database))
@@ -81,36 +86,11 @@ final class NodeComponents {
             .metrics(all -> NodeGauges.registerBackups(all, node.backups))
             .tick(node.backups::tick)
             .warnings(node.backups::warnings)
-            .stop(node.backups::stop),
-        // These six stop after the archive, which ends the reads that they may wait for.
-        new Component("views")
-            .metrics(all -> NodeGauges.registerViews(all, node.views))
-            .tick(node.viewTask::tick)
-            .warnings(node.views::warnings)
-            .stop(node.viewTask::stop),
-        new Component("statements")
-            .metrics(all -> NodeGauges.registerStatements(all, node.views, node.statements))
-            .tick(node.statementTask::tick)
-            .warnings(node.statements::warnings)
-            .stop(node.statementTask::stop),
-        new Component("thresholds")
-            .metrics(all -> NodeGauges.registerThresholds(all, node.thresholds.notifier()))
-            .tick(node.thresholds::tick)
-            .warnings(() -> node.thresholds.notifier().status().warnings())
-            .stop(node.thresholds::stop),
-        new Component("sinks")
-            .metrics(all -> NodeGauges.registerSinks(all, node.sinks.sinks()))
-            .tick(node.sinks::tick)
-            .warnings(node.sinks.sinks()::warnings)
-            .stop(node.sinks::stop),
-        new Component("the watch for restores")
-            .tick(node.restores::tick)
-            .warnings(node.restores::warnings)
-            .stop(node.restores::stop),
-        new Component("links")
-            .tick(node.links::tick)
-            .warnings(node.links::warnings)
-            .stop(node.links::stop),
+            .stop(node.backups::stop));
+  }
+
+  private static Components afterApplications(RunningNode node) {
+    return new Components(
         new Component("erasures")
             .metrics(
                 all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))

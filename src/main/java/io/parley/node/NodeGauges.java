@@ -10,15 +10,9 @@ import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
-import io.parley.node.sink.Sinks;
 import io.parley.node.state.AppendCounts;
-import io.parley.node.statement.PeriodStatus;
-import io.parley.node.statement.Statements;
-import io.parley.node.threshold.Notifier;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
-import io.parley.node.view.ViewStatus;
-import io.parley.node.view.Views;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
 import java.time.Duration;
@@ -236,66 +230,6 @@ final class NodeGauges {
         "parley.database.warnings",
         "Warnings about this node's database, such as lost commits; the status has their text",
         database::warnings,
-        List::size);
-  }
-
-  /** The gauges of each view depend on the caller's rights, so a scrape adds them. */
-  static void registerViews(Metrics metrics, Views views) {
-    metrics.gauge(
-        "parley.views.failing",
-        "Views that cannot follow the log",
-        views::known,
-        all ->
-            (double)
-                all.stream()
-                    .filter(
-                        view -> view.status(stream -> false).state() == ViewStatus.State.FAILING)
-                    .count());
-  }
-
-  /** Names no view, so that the alert works whatever the scraper's rights are. */
-  static void registerStatements(Metrics metrics, Views views, Statements statements) {
-    metrics.gauge(
-        "parley.periods.overdue",
-        "Periods of all views whose next statement is overdue",
-        views::known,
-        all ->
-            (double)
-                all.stream()
-                    .flatMap(view -> statements.reviewed(view.name()).stream())
-                    .filter(PeriodStatus::overdue)
-                    .count());
-  }
-
-  static void registerThresholds(Metrics metrics, Notifier notifier) {
-    metrics.gauge(
-        "parley.thresholds",
-        "Thresholds of all views",
-        notifier::status,
-        Notifier.Status::thresholds);
-    metrics.gauge(
-        "parley.thresholds.unchecked",
-        "Thresholds that do not fit their views, or whose checks keep failing",
-        notifier::status,
-        Notifier.Status::unchecked);
-    metrics.count(
-        "parley.threshold.checks",
-        "Comparisons of a period's totals with its thresholds",
-        () -> notifier,
-        Notifier::checks);
-    metrics.count(
-        "parley.threshold.notices",
-        "Notices that this node has appended",
-        () -> notifier,
-        Notifier::written);
-  }
-
-  /** Names no sink, so that the alert works whatever the scraper's rights are. */
-  static void registerSinks(Metrics metrics, Sinks sinks) {
-    metrics.gauge(
-        "parley.sinks.failing",
-        "Sinks that cannot deliver or erase, or that this node cannot serve",
-        sinks::warnings,
         List::size);
   }
 

@@ -21,7 +21,10 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.erasure.DatabaseSteps;
+import io.parley.node.erasure.ErasureStep;
 import io.parley.node.erasure.NodeErasures;
+import io.parley.node.erasure.StableWrites;
 import io.parley.node.export.NodeExports;
 import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
@@ -30,17 +33,8 @@ import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
-import io.parley.node.sink.RestoreWatch;
-import io.parley.node.sink.SinkTask;
-import io.parley.node.sink.Sinks;
-import io.parley.node.statement.StatementTask;
-import io.parley.node.statement.Statements;
-import io.parley.node.threshold.ThresholdTask;
-import io.parley.node.threshold.Thresholds;
+import io.parley.node.state.DefinitionService;
 import io.parley.node.token.TokenTask;
-import io.parley.node.view.DefinitionService;
-import io.parley.node.view.ViewTask;
-import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
@@ -65,11 +59,11 @@ import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.IdentityPolicy;
 import io.parley.retention.Cleaner;
-import io.parley.sink.EntryFormat;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,14 +110,8 @@ final class RunningNode implements AutoCloseable {
   final NodeErasures erasures;
   final Verifier verifier;
   final NodeExports exports;
-  final Views views;
-  final ViewTask viewTask;
-  final Statements statements;
-  final StatementTask statementTask;
-  final ThresholdTask thresholds;
-  final SinkTask sinks;
-  final RestoreWatch restores;
-  final TransferTask links;
+  final Platform platform;
+  final Components applications;
   final Integrity integrity;
   private final Components components;
 
@@ -132,7 +120,7 @@ final class RunningNode implements AutoCloseable {
       EntityManagerFactory factory,
       UserTransaction transaction,
       Workers executor,
-      EntryFormat formats) {
+      Plugin plugin) {
     Settings settings = Settings.fromConfig();
     NodeClock clock = NodeClock.system();
     NodeClock.fault(clock.time())
@@ -142,15 +130,11 @@ final class RunningNode implements AutoCloseable {
             });
     NodeDatabase database =
         NodeDatabase.open(dataSource, factory, transaction, settings.get(Settings.DB_SYNC));
-    return new RunningNode(settings, clock, database, executor, formats);
+    return new RunningNode(settings, clock, database, executor, plugin);
   }
 
   private RunningNode(
-      Settings settings,
-      NodeClock clock,
-      NodeDatabase database,
-      Workers executor,
-      EntryFormat formats) {
+      Settings settings, NodeClock clock, NodeDatabase database, Workers executor, Plugin plugin) {
     this.settings = settings;
     this.clock = clock;
     this.database = database;
@@ -262,55 +246,33 @@ final class RunningNode implements AutoCloseable {
     this.data =
         DataServices.of(
             settings, writer, store, store.index(), store.answers(), clock::time, archive.reader());
-    this.views =
-        new Views(
+    this.platform =
+        new Platform(
+            data,
             new DefinitionService(data.cells(), store, store.index()::generation),
             writer,
-            store,
-            data.wholeLog(),
-            store.segments(),
-            new Rewrites(store.reads()));
-    this.tokens = NodeComponents.tokens(this, core.keys, clusterUsers, executor);
-    this.viewTask = new ViewTask(views, executor);
-    this.statements =
-        new Statements(
-            new Statements.Parts(
-                views, writer, store, data.wholeLog(), tiles, core.minNodes(), clock::time));
-    cleaning.holdFor(statements);
-    this.statementTask = new StatementTask(statements, executor);
-    this.thresholds =
-        new ThresholdTask(
-            new Thresholds.Parts(
-                views, statements, writer, store, data.log(), data.wholeLog(), clock::time),
-            executor);
-    this.sinks =
-        new SinkTask(
-            settings,
-            new Sinks.Parts(
-                views,
-                statements::read,
-                writer,
+            new Platform.Storage(
                 store,
-                data.groups(),
-                data.polls(),
-                data.groupLag(),
-                clock::time),
-            formats,
-            executor,
-            executor.getThreadFactory());
-    data.retention().expiredRows().findWith(sinks.sinks()::findRows);
-    this.restores =
-        new RestoreWatch(
-            new RestoreWatch.Parts(
-                records.restored(),
+                tiles,
+                store.segments(),
+                new Rewrites(store.reads()),
                 records,
-                views.definitions()::all,
-                sinks.sinks()::all,
-                clock::time),
+                records.restored()),
+            StableWrites.askedOf(writer, core.minNodes()),
+            core.minNodes(),
+            clock::time,
             executor);
-    statements.holdAfter(restores::latest);
-    this.links = new TransferTask(this, store, tiles, core.minNodes(), executor);
-    statements.awaitSites(links.transfers.sites());
+    this.tokens = NodeComponents.tokens(this, core.keys, clusterUsers, executor);
+    this.applications =
+        plugin.install(
+            platform,
+            new Plugin.Server(
+                executor.getThreadFactory(),
+                logReader,
+                cellReader,
+                heads::state,
+                this::hasFinishedErasures));
+    cleaning.holdFor(applications.holds());
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -323,24 +285,18 @@ final class RunningNode implements AutoCloseable {
             new Random(entropy.nextLong()),
             clock,
             executor);
-    this.erasures =
-        new NodeErasures(
-            new NodeErasures.Parts(
-                writer,
+    StoredMarks marks = new StoredMarks(store.reads(), database.notes());
+    List<ErasureStep> steps =
+        new ArrayList<>(
+            DatabaseSteps.of(
                 store,
-                data.wholeLog(),
-                views::hasApplied,
-                data.retention()::eraseLateCopies,
-                thresholds.thresholds()::erase,
                 checkpoints.storage(),
                 database.wipe(),
-                new StoredMarks(store.reads(), database.notes()),
-                database.lease().isPresent(),
-                core.minNodes(),
-                clock::time),
-            List.of(archive.erasureStep(), sinks.erasureStep(), links.erasureStep()),
-            settings.get(LimitSettings.ERASURE_DEADLINE),
-            executor);
+                marks,
+                database.lease().isPresent()));
+    steps.add(archive.erasureStep());
+    steps.addAll(applications.erasureSteps());
+    this.erasures = platform.erasures(steps, marks);
     this.partitionStates =
         new PartitionStates(
             settings,
@@ -362,8 +318,8 @@ final class RunningNode implements AutoCloseable {
                 cleaner::tick,
                 () -> !integrity.damage().isEmpty(),
                 archive.reader()::reaches,
-                restores::imported));
-    exports.askLinks(links.transfers::senderBeyond);
+                applications::imported,
+                applications::senderBeyond));
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
@@ -400,6 +356,10 @@ final class RunningNode implements AutoCloseable {
 
   private ErasureReport erasureReport() {
     return erasures.report();
+  }
+
+  private boolean hasFinishedErasures() {
+    return erasures.status().finished();
   }
 
   private boolean hasDamagedRows() {

@@ -1,6 +1,5 @@
 package io.parley.segment;
 
-import io.parley.site.proto.Page;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -161,14 +161,14 @@ class OpenApiTest {
     List<Class<?>> resources = new ArrayList<>();
     java.nio.file.Path classes =
         java.nio.file.Path.of(IndexResource.class.getResource("IndexResource.class").toURI())
+            .getParent()
             .getParent();
     try (Stream<java.nio.file.Path> files = Files.walk(classes)) {
       for (java.nio.file.Path file : files.toList()) {
         String name = classes.relativize(file).toString().replace(File.separatorChar, '.');
-        if (name.endsWith(".class")) {
+        if (name.matches("(api|app)\\..*\\.class")) {
           Class<?> type =
-              Class.forName(
-                  "io.parley.api." + name.substring(0, name.length() - ".class".length()));
+              Class.forName("io.parley." + name.substring(0, name.length() - ".class".length()));
           if (type.isAnnotationPresent(Path.class)) {
             resources.add(type);
           }

@@ -1,6 +1,6 @@
 package io.parley.cli;
 
-import io.parley.node.statement.SampleCredit;
+import io.parley.app.statement.service.SampleCredit;
 import io.parley.replica.Entry;
 import java.io.IOException;
 import java.nio.file.Files;

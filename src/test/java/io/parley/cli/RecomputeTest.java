@@ -3,13 +3,13 @@ package io.parley.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.view.SampleCopy;
 import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
-import io.parley.statement.Heading;
-import io.parley.view.SampleCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

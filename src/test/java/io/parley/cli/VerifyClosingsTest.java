@@ -2,8 +2,8 @@ package io.parley.cli;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.parley.node.statement.SampleClosing;
-import io.parley.node.statement.SampleCredit;
+import io.parley.app.statement.service.SampleClosing;
+import io.parley.app.statement.service.SampleCredit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,16 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import io.parley.Trials;
+import io.parley.app.statement.Heading;
+import io.parley.app.view.SampleCopy;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.FileCheck;
 import io.parley.cli.support.Json;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
-import io.parley.statement.Heading;
 import io.parley.tlog.Policy;
 import io.parley.tlog.VerificationException;
-import io.parley.view.SampleCopy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

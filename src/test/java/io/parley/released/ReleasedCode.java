@@ -1,10 +1,14 @@
 package io.parley.released;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.function.BiFunction;
+import javassist.bytecode.ClassFile;
 
 /** Runs a test's function on the server's classes of a release, which its library jars have. */
 public final class ReleasedCode extends ClassLoader implements AutoCloseable {
@@ -25,7 +29,16 @@ public final class ReleasedCode extends ClassLoader implements AutoCloseable {
       throws IOException, ReflectiveOperationException {
     String name = function.getClass().getName();
     try (InputStream in = getParent().getResourceAsStream(fileOf(name))) {
-      return (BiFunction<A, B, R>) define(name, in).getConstructor().newInstance();
+      ClassFile file = new ClassFile(new DataInputStream(in));
+      for (String used : file.getConstPool().getClassNames()) {
+        // Up to 1.0.0, the applications were top packages.
+        if (used.startsWith("io/parley/app/") && jars.findResource(used + ".class") == null) {
+          file.renameClass(used, used.replace("/app/", "/"));
+        }
+      }
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      file.write(new DataOutputStream(bytes));
+      return (BiFunction<A, B, R>) define(name, bytes.toByteArray()).getConstructor().newInstance();
     }
   }
 
@@ -42,14 +55,13 @@ public final class ReleasedCode extends ClassLoader implements AutoCloseable {
       if (in == null) {
         throw new ClassNotFoundException(name);
       }
-      return define(name, in);
+      return define(name, in.readAllBytes());
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }
   }
 
-  private Class<?> define(String name, InputStream in) throws IOException {
-    byte[] bytes = in.readAllBytes();
+  private Class<?> define(String name, byte[] bytes) {
     return defineClass(name, bytes, 0, bytes.length);
   }
 

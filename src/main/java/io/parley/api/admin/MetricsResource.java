@@ -5,23 +5,14 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Rights;
 import io.parley.api.group.GroupMetrics;
+import io.parley.api.guard.ApiPlugin;
 import io.parley.api.route.RequestContext;
-import io.parley.api.sink.SinkMetrics;
-import io.parley.api.site.SiteMetrics;
-import io.parley.api.statement.StatementMetrics;
-import io.parley.api.view.ViewMetrics;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
-import io.parley.node.link.Link;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
-import io.parley.node.sink.Sinks;
-import io.parley.node.site.Sites;
 import io.parley.node.state.StreamService;
-import io.parley.node.statement.Statements;
-import io.parley.node.view.Views;
-import io.parley.replica.EntryFilter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,7 +23,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.Optional;
 import java.util.Set;
 
 /** All metrics, for Prometheus. */
@@ -51,11 +41,7 @@ public class MetricsResource {
   @Inject private Service<DataServices> data;
   @Inject private Service<CleanerTask> cleaner;
   @Inject private Service<WipeStatus> wipe;
-  @Inject private Service<Views> views;
-  @Inject private Service<Statements> statements;
-  @Inject private Service<Sinks> sinks;
-  @Inject private Service<Sites> sites;
-  @Inject private Service<Optional<Link>> link;
+  @Inject private ApiPlugin plugin;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -93,14 +79,10 @@ public class MetricsResource {
     RetentionMetrics retention = new RetentionMetrics(registry);
     retention.addStatus(cleaner.get().status(), rights, node.time());
     retention.addCounts(data.get().retention().dropped(), node.state());
-    EntryFilter readable = rights.narrow(EntryFilter.ALL);
-    ViewMetrics.register(registry, views.get(), statements.get(), readable);
-    StatementMetrics.register(registry, views.get(), statements.get(), readable);
+    plugin.addMetrics(registry, rights, node.ready());
     // These are read from the database, and a scrape must not wait for one that is down.
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);
-      SinkMetrics.register(registry, sinks.get(), rights);
-      SiteMetrics.register(registry, sites.get(), link.get(), rights, node.time());
       retention.addWipe(wipe.get());
     }
     return registry.scrape(SCRAPE_FORMAT);

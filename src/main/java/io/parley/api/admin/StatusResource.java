@@ -1,20 +1,18 @@
 package io.parley.api.admin;
 
 import io.parley.access.Rights;
+import io.parley.api.guard.ApiPlugin;
 import io.parley.api.log.RetentionJson;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
-import io.parley.api.site.SiteErasures;
 import io.parley.api.text.Json;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.archive.NodeArchive;
 import io.parley.node.erasure.NodeErasures;
-import io.parley.node.link.Link;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.monitor.Release;
-import io.parley.node.site.Sites;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -26,7 +24,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
 
 /** This node's status, with the reasons if it is not ready. */
 @Path("status")
@@ -38,8 +35,7 @@ public class StatusResource {
   @Inject private Service<NodeArchive> archive;
   @Inject private Service<NodeErasures> erasures;
   @Inject private Service<DiskUsage> disk;
-  @Inject private Service<Sites> sites;
-  @Inject private Service<Optional<Link>> link;
+  @Inject private ApiPlugin plugin;
 
   /** Returns the facts that decide readiness. */
   @GET
@@ -47,10 +43,7 @@ public class StatusResource {
     Rights rights = RequestContext.of(request).caller().rights();
     List<String> problems = monitor.get().problems();
     JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
-    progress.addAll(SiteErasures.of(sites.get(), rights, problems.isEmpty()));
-    if (link.get().isPresent()) {
-      progress.add("linked", true);
-    }
+    progress.addAll(plugin.erasureStatus(rights, problems.isEmpty()));
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())

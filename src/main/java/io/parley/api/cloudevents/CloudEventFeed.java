@@ -10,10 +10,10 @@ import io.parley.api.text.Json;
 import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonString;
 import io.parley.api.text.Times;
+import io.parley.entry.FirstWrite;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
-import io.parley.view.EntryReader;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.Response;
@@ -65,7 +65,7 @@ public final class CloudEventFeed {
 
   static byte[] event(Entry entry, boolean conflict) {
     byte[] event = stored(entry).orElseGet(() -> wrapped(entry));
-    String site = EntryReader.site(entry);
+    String site = FirstWrite.site(entry);
     event = site == null ? event : with(event, SITE, JsonString.of(site));
     return conflict ? with(event, CONFLICT, Json.bytes(JsonValue.TRUE)) : event;
   }

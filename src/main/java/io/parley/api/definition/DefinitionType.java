@@ -1,6 +1,6 @@
 package io.parley.api.definition;
 
-import io.parley.node.view.DefinitionService;
+import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObject;

@@ -1,5 +1,6 @@
 package io.parley.api.export;
 
+import io.parley.api.guard.ApiPlugin;
 import io.parley.api.http.LimitedBody;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.ServletResponses;
@@ -17,8 +18,6 @@ import io.parley.export.ImportResult;
 import io.parley.export.Importer;
 import io.parley.node.Service;
 import io.parley.node.export.NodeExports;
-import io.parley.node.sink.RestoreWatch;
-import io.parley.node.statement.Statements;
 import io.parley.node.writer.Bulkhead;
 import io.parley.replica.internal.Patterns;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,10 +34,8 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Verifies and merges an export. */
 @Path("replica/import")
@@ -47,8 +44,7 @@ public class ImportResource {
   private final Bulkhead places = new Bulkhead("imports", 1);
 
   @Inject private Service<NodeExports> node;
-  @Inject private Service<Statements> statements;
-  @Inject private Service<RestoreWatch> restores;
+  @Inject private ApiPlugin plugin;
   @Inject private LongTransfers transfers;
 
   /** Merges the body while it arrives. */
@@ -114,11 +110,6 @@ public class ImportResource {
                 .add("skippedPolicy", result.skippedPolicies().contains(stream)));
   }
 
-  private List<String> warnings() {
-    return Stream.concat(statements.get().held().stream(), restores.get().review().stream())
-        .toList();
-  }
-
   private Response json(ImportResult result) {
     ExportSummary file = result.file();
     return Responses.json(
@@ -132,7 +123,7 @@ public class ImportResource {
             .add("removed", result.removed())
             .add("lockedStreams", locked(result, false))
             .add("lockedPatterns", locked(result, true))
-            .add("warnings", Json.strings(warnings()))
+            .add("warnings", Json.strings(plugin.importWarnings()))
             .add("unsignedEntries", result.unsignedEntries())
             .add("archivedEntries", file.archivedEntries())
             .add("missingStates", file.missingStates())

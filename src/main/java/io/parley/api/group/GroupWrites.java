@@ -13,7 +13,6 @@ import io.parley.group.internal.EntryTimes;
 import io.parley.node.erasure.ErasedErrors;
 import io.parley.node.group.GroupService;
 import io.parley.node.group.Skipped;
-import io.parley.node.sink.Rewinds;
 import io.parley.node.writer.Write;
 import io.parley.replica.EntryRef;
 import io.parley.replica.GroupCell;
@@ -132,7 +131,11 @@ public final class GroupWrites {
           batch.together(
               () -> {
                 Groups.rewind(batch, group.name(), time, discardState, times);
-                Rewinds.record(batch, ended, cursor, Math.max(0, time), skipped, overrun);
+                request
+                    .data()
+                    .groups()
+                    .rewindListener()
+                    .rewound(batch, ended, cursor, Math.max(0, time), skipped, overrun);
               });
           JsonObjectBuilder json = GroupJson.summary(Group.get(batch, group.name()));
           return skipped.entries() == 0 ? json : json.add("skipped", GroupJson.skipped(skipped));

@@ -17,9 +17,7 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ParleyException;
-import io.parley.node.statement.Statements;
 import io.parley.persistence.admin.StoredEvent;
-import io.parley.site.Secret;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -48,7 +46,7 @@ public class AccessControl {
   @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
   @Inject private Service<Access> access;
-  @Inject private Service<Statements> statements;
+  @Inject private ApiPlugin plugin;
   @Inject private SiteLogin sites;
   @Inject private Service<AuditTrail> audit;
 
@@ -127,7 +125,7 @@ public class AccessControl {
       return Optional.empty();
     } else if (login instanceof Login.Refused refused) {
       return ofSite
-          ? unauthenticated(refused.why(), List.of(Secret.SCHEME))
+          ? unauthenticated(refused.why(), List.of(sites.scheme()))
           : unauthenticated(refused.why());
     } else if (login instanceof Login.TooMany many) {
       return Optional.of(
@@ -144,7 +142,7 @@ public class AccessControl {
   /** Monitoring must work while the database does not, so it shows such callers no statements. */
   private Caller withStatements(Caller caller, Route route) {
     return caller.rights().dependsOnViews() && route.role() != Role.MONITOR
-        ? statements.get().admit(caller)
+        ? plugin.admit(caller)
         : caller;
   }
 

@@ -1,85 +1,21 @@
 package io.parley.api.guard;
 
-import io.parley.access.Caller;
 import io.parley.access.Login;
-import io.parley.access.Rights;
-import io.parley.access.Role;
 import io.parley.api.route.RequestContext;
-import io.parley.node.Service;
-import io.parley.node.error.ReplicationException;
-import io.parley.node.site.Hub;
-import io.parley.replica.StoreException;
-import io.parley.site.LinkException;
-import io.parley.site.Original;
-import io.parley.site.Secret;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 
-/** Identifies a site. It is no user, and can call only the routes of the link. */
-@ApplicationScoped
-public class SiteLogin {
-  private static final Rights NOTHING = new Rights(List.of(), List.of(), List.of(), List.of());
+/** Port: identifies a site. It is no user, and can call only the routes of the link. */
+public interface SiteLogin {
+  /** Of the {@code Authorization} header. */
+  String scheme();
 
-  private static final int STOP_SECONDS = 2;
-
-  @Inject private Service<Hub> hub;
-
-  private final AtomicInteger open = new AtomicInteger();
-
-  /** The token or credential in the lines of an {@code Authorization} header. */
-  public static Optional<Secret> secret(List<String> authorization) {
-    String prefix = Secret.SCHEME + " ";
-    return Optional.of(authorization)
-        .filter(lines -> lines.size() == 1)
-        .map(lines -> lines.get(0).strip())
-        .filter(line -> line.regionMatches(true, 0, prefix, 0, prefix.length()))
-        .flatMap(line -> Secret.parse(line.substring(prefix.length()).strip()));
-  }
-
-  Login check(RequestContext context, List<String> authorization) {
-    Secret secret = secret(authorization).orElse(null);
-    if (secret == null) {
-      return new Login.Refused(
-          "Authorization: want %s and a site's secret".formatted(Secret.SCHEME));
-    }
-    try {
-      boolean enrolling = context.path().endsWith("/enrol");
-      String name = Original.writer(hub.get().authenticate(secret, enrolling).name());
-      open.incrementAndGet();
-      context.onEnd(open::decrementAndGet);
-      // The hub checks the secret again before each write, and while a poll waits.
-      return new Login.Accepted(new Caller(name, Set.of(Role.WRITER), NOTHING, () -> true));
-    } catch (LinkException e) {
-      return new Login.Refused(String.valueOf(e.getMessage()));
-    } catch (StoreException e) {
-      return new Login.Busy("store: it cannot be read now; try again");
-    }
-  }
+  Login check(RequestContext context, List<String> authorization);
 
   /** Creates the bean, which a server that is stopping may no longer do. */
-  void start() {}
+  void start();
 
   /**
    * Responds to the polls that wait, because the server cannot once it has stopped the web tier.
    */
-  void stop() {
-    if (open.get() == 0) {
-      return;
-    }
-    try {
-      hub.get().stop();
-    } catch (ReplicationException e) {
-      // The node has stopped, and has ended them.
-    }
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
-    while (open.get() > 0 && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(1_000_000);
-    }
-  }
+  void stop();
 }

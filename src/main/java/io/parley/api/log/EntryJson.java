@@ -7,6 +7,9 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.entry.CorrectionBody;
+import io.parley.entry.FirstWrite;
+import io.parley.entry.Original;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Absence;
@@ -16,9 +19,6 @@ import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.Provenance;
-import io.parley.site.Original;
-import io.parley.view.CorrectionBody;
-import io.parley.view.EntryReader;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -55,15 +55,13 @@ public final class EntryJson {
         : Json.bytes(fields);
   }
 
-  /** An item of a view. For a correction, it has the replacement in place of the payload. */
-  public static byte[] ofEvent(Entry entry, JsonObjectBuilder json) {
-    return ofEvent(entry, json, UnaryOperator.identity());
-  }
-
-  /** The same, with only those fields before the payload that {@code shown} keeps. */
+  /**
+   * An entry with the payload of {@code event}, such as a correction with its replacement.
+   *
+   * @param shown chooses among the fields before the payload
+   */
   public static byte[] ofEvent(
-      Entry entry, JsonObjectBuilder json, UnaryOperator<JsonObjectBuilder> shown) {
-    Entry event = EntryReader.event(entry).orElse(entry);
+      Entry entry, Entry event, JsonObjectBuilder json, UnaryOperator<JsonObjectBuilder> shown) {
     JsonObjectBuilder fields =
         shown.apply(
             withoutPayload(entry, false, json)
@@ -78,7 +76,7 @@ public final class EntryJson {
     return Json.object()
         .add("reason", body.reason())
         .add("by", body.by())
-        .add("time", Times.rfc3339(EntryReader.appended(entry)))
+        .add("time", Times.rfc3339(FirstWrite.time(entry)))
         .add("corrects", body.corrects().json())
         .add("void", body.replacement() == null);
   }

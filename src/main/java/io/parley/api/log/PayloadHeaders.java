@@ -1,10 +1,10 @@
 package io.parley.api.log;
 
 import io.parley.api.http.Paths;
+import io.parley.entry.FirstWrite;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
-import io.parley.view.EntryReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public final class PayloadHeaders {
     put(headers, "Parley-Key", attributes.key());
     put(headers, "Parley-Writer", attributes.writer());
     put(headers, "Parley-Copy-Of", attributes.copyOf());
-    put(headers, "Parley-From-Site", EntryReader.site(entry));
+    put(headers, "Parley-From-Site", FirstWrite.site(entry));
     Identity identity = attributes.identity();
     if (identity != null) {
       put(headers, "Parley-Id", identity.id());

@@ -147,7 +147,7 @@ public final class RetentionJson {
                         .add("detail", hold.detail())));
   }
 
-  static JsonObjectBuilder result(Erasures.Result result) {
+  public static JsonObjectBuilder result(Erasures.Result result) {
     return EntryJson.absence(result.absence())
         .add("entries", result.entries())
         .add("more", result.more())

@@ -17,11 +17,11 @@ import io.parley.node.error.StateMissingException;
 import io.parley.node.error.TooLargeException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
+import io.parley.outbound.ExchangeException;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import io.parley.retention.ErasureForbiddenException;
-import io.parley.site.LinkException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
@@ -81,7 +81,7 @@ public final class Problems {
     if (cause instanceof GroupRefusedException refused) {
       return Problem.of(kind(refused.reason()), String.valueOf(refused.getMessage()));
     }
-    if (cause instanceof LinkException refused) {
+    if (cause instanceof ExchangeException refused) {
       return Problem.of(ProblemKind.named(refused.type()), String.valueOf(refused.getMessage()));
     }
     if (cause instanceof ArchiveException) {

@@ -1,6 +1,6 @@
 package io.parley.api.text;
 
-import io.parley.view.payload.JsonLibrary;
+import io.parley.json.JsonLibrary;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;

@@ -3,6 +3,7 @@ package io.parley.api.tlog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.access.Rights;
+import io.parley.api.guard.ApiPlugin;
 import io.parley.api.http.ContentCodings;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.QueryFlag;
@@ -15,9 +16,7 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.head.HeadService;
-import io.parley.node.site.Sites;
 import io.parley.persistence.query.LogReader;
-import io.parley.replica.StreamPattern;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,7 +45,7 @@ public class TlogResource {
   @Inject private Service<HeadService> heads;
   @Inject private Service<LogReader> logReader;
   @Inject private Service<DataServices> data;
-  @Inject private Service<Sites> sites;
+  @Inject private ApiPlugin plugin;
   @Inject private PageBudget budget;
   @Inject private Downloads downloads;
 
@@ -74,8 +73,7 @@ public class TlogResource {
     String policy = PolicyText.of(heads.get(), quorum);
     if (QueryFlag.of("sites", withSites)) {
       RequestContext.of(request).caller().rights().requireReadEverything("A policy with all sites");
-      List<String> names = sites.get().sendingTo(List.of(new StreamPattern("**")));
-      policy += PolicyText.ofSites(sites.get().keysOf(names));
+      policy += plugin.policyOfSenders();
     }
     return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
   }

@@ -5,6 +5,7 @@ import static jakarta.servlet.http.HttpServletResponse.SC_FORBIDDEN;
 
 import io.parley.access.Caller;
 import io.parley.access.ForbiddenException;
+import io.parley.api.guard.ApiPlugin;
 import io.parley.api.guard.TrustedProxies;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.RequestBody;
@@ -12,15 +13,11 @@ import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
-import io.parley.api.view.ViewType;
 import io.parley.node.Service;
 import io.parley.node.admin.AuditTrail;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
-import io.parley.node.statement.Statements;
 import io.parley.node.token.Tokens;
-import io.parley.node.view.Views;
-import io.parley.replica.EntryFilter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -47,8 +44,7 @@ public class TokenResource {
   private static final int MAX_BODY_BYTES = 16_384;
 
   @Inject private Service<Tokens> tokens;
-  @Inject private Service<Views> views;
-  @Inject private Service<Statements> statements;
+  @Inject private ApiPlugin plugin;
   @Inject private Service<Settings> settings;
   @Inject private Service<AuditTrail> audit;
   @Inject private DataWrites writes;
@@ -74,17 +70,14 @@ public class TokenResource {
       // A trusted proxy has terminated TLS.
       application.scheme("https");
     }
-    ViewType visible =
-        new ViewType(
-            views.get(),
-            statements.get(),
-            EntryFilter.ALL.inStreams(caller.rights().readStreams()));
     JsonObject issued;
     try {
       issued =
           requests(request)
               .issue(
-                  fields, view -> visible.requireLinkable(visible.get(view)), application.build());
+                  fields,
+                  view -> plugin.requireLinkable(view, caller.rights()),
+                  application.build());
     } catch (ForbiddenException e) {
       // The guard audits only the refusals of restricted callers.
       if (!caller.rights().isRestricted()) {

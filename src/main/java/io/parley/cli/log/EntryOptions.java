@@ -1,6 +1,6 @@
 package io.parley.cli.log;
 
-import io.parley.load.option.JsonText;
+import io.parley.app.load.option.JsonText;
 import jakarta.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

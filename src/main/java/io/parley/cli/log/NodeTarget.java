@@ -1,13 +1,13 @@
 package io.parley.cli.log;
 
+import io.parley.app.load.Target;
+import io.parley.app.site.proto.Failure;
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
-import io.parley.load.Target;
-import io.parley.site.proto.Failure;
-import io.parley.view.payload.JsonLibrary;
+import io.parley.json.JsonLibrary;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.StringReader;

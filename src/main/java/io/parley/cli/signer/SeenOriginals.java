@@ -1,7 +1,7 @@
 package io.parley.cli.signer;
 
-import io.parley.statement.IdentitySet;
-import io.parley.view.rows.Key;
+import io.parley.app.statement.IdentitySet;
+import io.parley.app.view.rows.Key;
 
 /**
  * Finds a second copy of an original. Its id may not show that, because a shop that was renamed has

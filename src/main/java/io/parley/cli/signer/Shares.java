@@ -1,9 +1,9 @@
 package io.parley.cli.signer;
 
+import io.parley.app.view.Measure;
+import io.parley.app.view.index.Cell;
+import io.parley.app.view.index.Sums;
 import io.parley.tlog.VerificationException;
-import io.parley.view.Measure;
-import io.parley.view.index.Cell;
-import io.parley.view.index.Sums;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,16 @@
 package io.parley.cli.signer;
 
+import io.parley.app.site.SiteCopy;
+import io.parley.app.view.Correction;
+import io.parley.entry.Original;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.Originals;
-import io.parley.site.Original;
 import io.parley.tlog.Policy;
 import io.parley.tlog.SignedNote;
 import io.parley.tlog.VerificationException;
-import io.parley.view.Correction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,7 @@ public final class SiteProofs {
     if (original.entry().attributes().from() != null && !site.equals(Provenance.HQ)) {
       throw new VerificationException("is an entry that site %s has only received".formatted(site));
     }
-    NewEntry expected = original.copy(site, from.skew());
+    NewEntry expected = SiteCopy.of(original, site, from.skew());
     EntryAttributes want = expected.attributes();
     EntryAttributes got = copy.attributes();
     requireSame("key", site, Objects.equals(got.key(), want.key()));

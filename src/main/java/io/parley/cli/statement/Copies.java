@@ -1,7 +1,7 @@
 package io.parley.cli.statement;
 
-import io.parley.view.index.Revision;
-import io.parley.view.index.ViewRow;
+import io.parley.app.view.index.Revision;
+import io.parley.app.view.index.ViewRow;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

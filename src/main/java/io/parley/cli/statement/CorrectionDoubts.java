@@ -1,13 +1,13 @@
 package io.parley.cli.statement;
 
-import io.parley.statement.Billing;
-import io.parley.statement.Heading;
-import io.parley.statement.Summary;
-import io.parley.view.Correction;
-import io.parley.view.Fate;
-import io.parley.view.Fates;
-import io.parley.view.index.Revision;
-import io.parley.view.index.ViewRow;
+import io.parley.app.statement.Billing;
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.Correction;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.index.Revision;
+import io.parley.app.view.index.ViewRow;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,16 +1,16 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.Correction;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
 import io.parley.cli.statement.LoggedRows.Cut;
 import io.parley.cli.support.Units;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
-import io.parley.statement.Heading;
-import io.parley.statement.Statement;
-import io.parley.statement.Summary;
-import io.parley.view.Correction;
-import io.parley.view.index.ViewRow;
-import io.parley.view.rows.Key;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.parley.cli.statement;
 
 import static io.parley.cli.statement.StatementFile.require;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.IdentitySet;
+import io.parley.app.view.Correction;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
+import io.parley.entry.FirstWrite;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
-import io.parley.statement.Heading;
-import io.parley.statement.IdentitySet;
-import io.parley.view.Correction;
-import io.parley.view.EntryReader;
-import io.parley.view.index.ViewRow;
-import io.parley.view.rows.Key;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class DistinctEvents {
     }
     // A dishonest statement may bill a correction under rules that know of none.
     Key event = row.event();
-    long appended = EntryReader.appended(entry);
+    long appended = FirstWrite.time(entry);
     for (Correction one : corrections.getOrDefault(event, List.of())) {
       require(
           one.appended() != appended

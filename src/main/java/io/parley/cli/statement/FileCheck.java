@@ -2,11 +2,11 @@ package io.parley.cli.statement;
 
 import static io.parley.cli.statement.StatementFile.require;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.view.Measure;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
-import io.parley.statement.Heading;
 import io.parley.tlog.Policy;
-import io.parley.view.Measure;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;

@@ -1,11 +1,11 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.Measure;
+import io.parley.app.view.index.Sums;
 import io.parley.cli.support.Units;
-import io.parley.statement.Heading;
-import io.parley.statement.Line;
-import io.parley.statement.Summary;
-import io.parley.view.Measure;
-import io.parley.view.index.Sums;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.IdentitySet;
+import io.parley.app.view.Correction;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Revision;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
 import io.parley.cli.signer.Signer;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
-import io.parley.statement.IdentitySet;
-import io.parley.view.Correction;
-import io.parley.view.EntryReader;
-import io.parley.view.Reading;
-import io.parley.view.ViewDefinition;
-import io.parley.view.index.Revision;
-import io.parley.view.index.ViewRow;
-import io.parley.view.rows.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,15 +1,15 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.IdentityBlock;
+import io.parley.app.statement.Records;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
-import io.parley.statement.Chain;
-import io.parley.statement.IdentityBlock;
-import io.parley.statement.Records;
-import io.parley.statement.Statement;
-import io.parley.statement.Summary;
 import io.parley.tlog.VerificationException;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Line;
+import io.parley.app.view.Measure;
+import io.parley.app.view.index.Sums;
 import io.parley.cli.support.Units;
-import io.parley.statement.Line;
-import io.parley.view.Measure;
-import io.parley.view.index.Sums;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

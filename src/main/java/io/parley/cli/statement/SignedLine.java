@@ -2,15 +2,15 @@ package io.parley.cli.statement;
 
 import static io.parley.cli.statement.StatementFile.require;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Records;
+import io.parley.app.view.Measure;
 import io.parley.cli.statement.Receipts.Proved;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.StatementStreams;
-import io.parley.statement.Heading;
-import io.parley.statement.Line;
-import io.parley.statement.Records;
 import io.parley.tlog.VerificationException;
-import io.parley.view.Measure;
 import jakarta.json.JsonObject;
 import java.util.Map;
 import java.util.Objects;

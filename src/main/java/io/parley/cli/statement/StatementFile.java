@@ -3,10 +3,10 @@ package io.parley.cli.statement;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.statement.Heading;
+import io.parley.app.statement.Heading;
+import io.parley.json.JsonLibrary;
 import io.parley.text.Utf8;
 import io.parley.tlog.VerificationException;
-import io.parley.view.payload.JsonLibrary;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;

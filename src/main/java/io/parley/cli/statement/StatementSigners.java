@@ -1,12 +1,12 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Summary;
+import io.parley.app.view.index.ViewRow;
 import io.parley.cli.signer.SeenOriginals;
 import io.parley.cli.signer.Signer;
 import io.parley.cli.signer.SignerCounts;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
-import io.parley.statement.Summary;
-import io.parley.view.index.ViewRow;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package io.parley.cli.statement;
 
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.IdentityBlock;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Records;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.statement.Tally;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.statement.Heading;
-import io.parley.statement.IdentityBlock;
-import io.parley.statement.Line;
-import io.parley.statement.Records;
-import io.parley.statement.Statement;
-import io.parley.statement.Summary;
-import io.parley.statement.Tally;
-import io.parley.view.index.ViewRow;
-import io.parley.view.rows.Key;
 import jakarta.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;

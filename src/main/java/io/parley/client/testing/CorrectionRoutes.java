@@ -1,9 +1,9 @@
 package io.parley.client.testing;
 
-import io.parley.api.correction.CorrectionList;
-import io.parley.api.correction.CorrectionWrites;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.text.Json;
+import io.parley.app.correction.http.CorrectionList;
+import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.node.config.LimitSettings;
 import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObject;
@@ -33,6 +33,7 @@ final class CorrectionRoutes {
     CorrectionWrites writes =
         new CorrectionWrites(
             node.data(),
+            node.corrections(),
             Routes.CALLER,
             call.segment(1),
             call.header("Content-Type"),

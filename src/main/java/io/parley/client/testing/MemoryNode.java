@@ -1,5 +1,11 @@
 package io.parley.client.testing;
 
+import io.parley.app.Applications;
+import io.parley.app.correction.service.CorrectionService;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.threshold.service.Thresholds;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
@@ -8,21 +14,17 @@ import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
+import io.parley.node.Platform;
 import io.parley.node.checkpoint.CheckpointService;
 import io.parley.node.checkpoint.KeptStates;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.erasure.NodeErasures;
 import io.parley.node.state.EventLog;
-import io.parley.node.statement.Statements;
-import io.parley.node.threshold.Notifier;
-import io.parley.node.threshold.Thresholds;
-import io.parley.node.view.DefinitionService;
-import io.parley.node.view.View;
-import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
+import io.parley.persistence.wipe.Marks;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
@@ -32,6 +34,7 @@ import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
 import io.parley.segment.MemoryPages;
 import io.parley.segment.Segments;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,10 +61,8 @@ final class MemoryNode implements NodeStatus {
   private final LocalNode local;
   private final Writes writer;
   private final DataServices data;
-  private final Views views;
-  private final Statements statements;
-  private final Thresholds thresholds;
-  private final Notifier notifier;
+  private final Applications applications;
+  private final NodeErasures erasures;
   private boolean needsCleaner;
 
   MemoryNode(String id, LocalNetwork network) {
@@ -82,29 +83,19 @@ final class MemoryNode implements NodeStatus {
     this.local = network.join(id, store);
     this.writer = new DirectWrites(local, network);
     this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
-    DefinitionService definitions =
-        new DefinitionService(data.cells(), store, store.index()::generation);
-    this.views =
-        new Views(
-            definitions, writer, store, data.wholeLog(), new Segments(new MemoryPages()), () -> 0);
-    // The views have read nothing yet, so they do not need the commits of joining.
-    store.afterCommit(committed.andThen(views::committed));
-    this.statements =
-        new Statements(
-            new Statements.Parts(
-                views,
-                writer,
-                store,
-                data.wholeLog(),
-                new MemoryTiles(store),
-                () -> 1,
-                network::time));
-    local.holdFor(statements);
-    this.thresholds =
-        new Thresholds(
-            new Thresholds.Parts(
-                views, statements, writer, store, data.log(), data.wholeLog(), network::time));
-    this.notifier = new Notifier(thresholds);
+    Platform platform =
+        Platform.withoutThreads(
+            data,
+            writer,
+            new Platform.Storage(store, new MemoryTiles(store), new Segments(new MemoryPages())),
+            () -> 1,
+            network::time);
+    this.applications = new Applications(platform);
+    this.erasures =
+        platform.erasures(applications.components().erasureSteps(), Marks.in(new HashMap<>()));
+    // They have read nothing yet, so they do not need the commits of joining.
+    store.afterCommit(committed.andThen(applications::committed).andThen(erasures::committed));
+    local.holdFor(applications.components().holds());
   }
 
   private static boolean causesCleaning(NamedCell cell) {
@@ -153,42 +144,44 @@ final class MemoryNode implements NodeStatus {
   }
 
   Views views() {
-    return views;
+    return applications.views();
+  }
+
+  CorrectionService corrections() {
+    return applications.corrections();
   }
 
   /** Does all the work that a server's views would do in the background. */
   void advanceViews() {
     boolean more = true;
     while (more) {
-      more = views.advance();
+      more = views().advance();
     }
   }
 
-  /** Erases the equal copies that have arrived since an entry's erasure, as a server would. */
-  void eraseLateCopies() {
-    VersionVector stable = new Reports(writer.status(), () -> 1).stable();
-    data.retention().erasures().forEach(one -> data.retention().eraseLateCopies(one, stable));
-    data.retention().erasures().forEach(one -> thresholds.erase(one, stable));
+  /** Takes the erasures through their steps, as a server would. */
+  void advanceErasures() {
+    erasures.advance();
   }
 
   Statements statements() {
-    return statements;
+    return applications.statements();
   }
 
   Thresholds thresholds() {
-    return thresholds;
+    return applications.thresholds();
   }
 
   boolean hasPeriods() {
-    return views.known().stream().anyMatch(View::hasPeriods);
+    return views().known().stream().anyMatch(View::hasPeriods);
   }
 
   /** As {@link #advanceViews}, for the views with their statements and thresholds. */
   void advanceStatements() {
     do {
       advanceViews();
-    } while (statements.advance());
-    notifier.advance();
+    } while (statements().advance());
+    applications.notifier().advance();
   }
 
   DataServices data() {

@@ -190,7 +190,7 @@ final class MemoryNodes {
   private void clean() {
     network.clean();
     List<VersionVector> before = versions();
-    byHost.values().forEach(MemoryNode::eraseLateCopies);
+    byHost.values().forEach(MemoryNode::advanceErasures);
     if (!versions().equals(before)) {
       network.settle();
     }

@@ -1,9 +1,9 @@
 package io.parley.client.testing;
 
 import io.parley.api.http.JsonFields;
-import io.parley.api.log.ErasureWrites;
 import io.parley.api.log.RetentionWrites;
 import io.parley.api.response.DataWrite;
+import io.parley.app.erasure.http.ErasureWrites;
 
 /** Policies and erasures. */
 final class RetentionRoutes {

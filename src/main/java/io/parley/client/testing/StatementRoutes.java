@@ -2,10 +2,10 @@ package io.parley.client.testing;
 
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.http.AcceptHeader;
-import io.parley.api.statement.CustomerFile;
-import io.parley.api.statement.StatementCsv;
-import io.parley.api.statement.StatementQuery;
-import io.parley.node.statement.Statements;
+import io.parley.app.statement.http.CustomerFile;
+import io.parley.app.statement.http.StatementCsv;
+import io.parley.app.statement.http.StatementQuery;
+import io.parley.app.statement.service.Statements;
 import io.parley.replica.EntryFilter;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.parley.access.Users;
 import io.parley.api.http.JsonFields;
 import io.parley.api.text.Json;
 import io.parley.api.token.TokenRequests;
-import io.parley.api.view.ViewType;
+import io.parley.app.view.http.ViewType;
 import io.parley.head.NodeKeys;
 import io.parley.node.token.Tokens;
 import io.parley.replica.EntryFilter;

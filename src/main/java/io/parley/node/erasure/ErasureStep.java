@@ -17,6 +17,19 @@ public abstract class ErasureStep {
   /** Bounds the work that every tick repeats while a node is down. */
   private static final int MAX_OPEN = 64;
 
+  /** Orders the steps. Live copies go first, because each leaves bytes in the files. */
+  public enum Stage {
+    /** Entries and replicated records. */
+    LOG,
+    /** What the node has made of them, such as the rows of views. */
+    DERIVED,
+    /** What deleted data leaves in the node's database. */
+    DATABASE,
+    /** Copies outside that database, such as the archive. */
+    OUTSIDE
+  }
+
+  final Stage stage;
   final String kind;
   final String detail;
   final boolean followsEarlierSteps;
@@ -25,7 +38,8 @@ public abstract class ErasureStep {
    * @param kind its name in the API, in lower case
    * @param detail a sentence that says what remains, and what an administrator must do
    */
-  ErasureStep(String kind, String detail, boolean followsEarlierSteps) {
+  ErasureStep(Stage stage, String kind, String detail, boolean followsEarlierSteps) {
+    this.stage = stage;
     this.kind = kind;
     this.detail = detail;
     this.followsEarlierSteps = followsEarlierSteps;
@@ -43,18 +57,24 @@ public abstract class ErasureStep {
   void rewind(ErasureLedger ledger, int count) {}
 
   /** A step that waits until a condition holds for each erasure. */
-  public static ErasureStep until(String kind, String detail, Predicate<ErasureCell> isDone) {
-    return until(kind, detail, false, isDone);
+  public static ErasureStep until(
+      Stage stage, String kind, String detail, Predicate<ErasureCell> isDone) {
+    return until(stage, kind, detail, false, isDone);
   }
 
   /** As {@link #until}, for the erasures that the earlier steps are done with. */
-  static ErasureStep then(String kind, String detail, Predicate<ErasureCell> work) {
-    return until(kind, detail, true, work);
+  public static ErasureStep then(
+      Stage stage, String kind, String detail, Predicate<ErasureCell> work) {
+    return until(stage, kind, detail, true, work);
   }
 
   private static ErasureStep until(
-      String kind, String detail, boolean followsEarlierSteps, Predicate<ErasureCell> isDone) {
-    return new ErasureStep(kind, detail, followsEarlierSteps) {
+      Stage stage,
+      String kind,
+      String detail,
+      boolean followsEarlierSteps,
+      Predicate<ErasureCell> isDone) {
+    return new ErasureStep(stage, kind, detail, followsEarlierSteps) {
       @Override
       int advance(ErasureLedger ledger, int done, int ready) {
         int next = done;
@@ -67,8 +87,8 @@ public abstract class ErasureStep {
   }
 
   /** As {@link #until}, for work that should not wait until the earlier erasures are done. */
-  static ErasureStep each(String kind, String detail, Predicate<ErasureCell> work) {
-    return new ErasureStep(kind, detail, false) {
+  static ErasureStep each(Stage stage, String kind, String detail, Predicate<ErasureCell> work) {
+    return new ErasureStep(stage, kind, detail, false) {
       @Override
       int advance(ErasureLedger ledger, int done, int ready) {
         int passed = done;
@@ -87,8 +107,9 @@ public abstract class ErasureStep {
    *
    * @param begin asks for the pass; its result tells whether that has ended
    */
-  public static ErasureStep pass(String kind, String detail, Supplier<BooleanSupplier> begin) {
-    return new ErasureStep(kind, detail, true) {
+  public static ErasureStep pass(
+      Stage stage, String kind, String detail, Supplier<BooleanSupplier> begin) {
+    return new ErasureStep(stage, kind, detail, true) {
       private @Nullable BooleanSupplier ended;
       private long target;
 

@@ -40,7 +40,11 @@ final class ErrorWatch extends ErasureStep {
   private int clean;
 
   ErrorWatch(Store store, Writes writer, ErasedErrors errors) {
-    super("groups", "The errors of parked entries may still quote the entries.", false);
+    super(
+        Stage.DERIVED,
+        "groups",
+        "The errors of parked entries may still quote the entries.",
+        false);
     this.store = store;
     this.writer = writer;
     this.errors = errors;

@@ -3,30 +3,27 @@ package io.parley.node.erasure;
 import io.parley.concurrent.SerialTask;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Peer;
-import io.parley.gossip.RetentionPeers;
 import io.parley.gossip.internal.ErasureReport;
-import io.parley.node.checkpoint.StateStorage;
+import io.parley.node.erasure.ErasureStep.Stage;
 import io.parley.node.state.WholeLog;
-import io.parley.node.writer.Writer;
-import io.parley.persistence.JpaStore;
+import io.parley.node.writer.Writes;
 import io.parley.persistence.wipe.Marks;
-import io.parley.persistence.wipe.Wipe;
 import io.parley.replica.Changes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.PartitionCell;
+import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -38,25 +35,16 @@ public final class NodeErasures {
   /**
    * What it needs from the rest of the node.
    *
-   * @param views whether no view has a row that an erasure covers
    * @param repeats erases an entry's late copies and corrections, given the stable writes, and says
    *     whether it is done
-   * @param thresholds does the same for a key's thresholds and late notices
-   * @param postgres whether the database's files need {@code wipe.sql}
-   * @param minNodes the number of nodes to assume while no peer is known
    */
   public record Parts(
-      Writer writer,
-      JpaStore store,
+      Writes writer,
+      Store store,
       WholeLog log,
-      Predicate<ErasureCell> views,
       BiPredicate<ErasureCell, VersionVector> repeats,
-      BiPredicate<ErasureCell, VersionVector> thresholds,
-      StateStorage states,
-      Wipe wipe,
+      StableWrites stable,
       Marks marks,
-      boolean postgres,
-      IntSupplier minNodes,
       LongSupplier time) {}
 
   private final Parts parts;
@@ -67,7 +55,6 @@ public final class NodeErasures {
 
   private ErasureLedger ledger = ErasureLedger.EMPTY;
   private long loaded = -1;
-  private volatile VersionVector stable = VersionVector.EMPTY;
   private volatile ErasureReport report = ErasureReport.NONE;
 
   // Guarded by this.
@@ -75,17 +62,18 @@ public final class NodeErasures {
   private ErasureStatus status;
 
   /**
-   * @param elsewhere the steps for copies outside the node's database, such as the archive
+   * @param further the steps of the database, the archive and the applications
    */
   public NodeErasures(
-      Parts parts, List<ErasureStep> elsewhere, Duration deadline, Executor executor) {
+      Parts parts, List<ErasureStep> further, Duration deadline, Executor executor) {
     this.parts = parts;
     this.errors =
         new ErrorWatch(parts.store(), parts.writer(), new ErasedErrors(parts.store(), parts.log()));
-    List<ErasureStep> steps = ownSteps();
-    steps.addAll(elsewhere);
+    List<ErasureStep> steps = new ArrayList<>(ownSteps());
+    steps.addAll(further);
+    steps.sort(Comparator.comparing(step -> step.stage));
     this.tracker = new ErasureTracker(self(), steps, parts.marks(), deadline);
-    this.task = new SerialTask(executor, this::run);
+    this.task = new SerialTask(executor, this::advance);
     this.status =
         new ErasureStatus(
             0,
@@ -96,42 +84,24 @@ public final class NodeErasures {
                     self(), "unreported", "The node has yet to read its erasures.")));
   }
 
-  /** Live copies go first, because each leaves bytes in the files. */
   private List<ErasureStep> ownSteps() {
-    return new ArrayList<>(
-        List.of(
-            ErasureStep.until(
-                "replication",
-                "The node waits until all nodes have the erasure.",
-                one -> one.version() <= stable.get(one.origin())),
-            ErasureStep.until(
-                "entries",
-                "The node is dropping the bodies.",
-                one -> parts.store().erasable(one, 1).isEmpty()),
-            ErasureStep.each(
-                "repeats",
-                "The node waits for equal copies and corrections of an erased entry that other nodes may have.",
-                one -> parts.repeats().test(one, stable)),
-            ErasureStep.then(
-                "thresholds",
-                "The node is removing an erased key's thresholds and notices.",
-                one -> parts.thresholds().test(one, stable)),
-            errors,
-            ErasureStep.until("views", "The node is removing the rows of views.", parts.views()),
-            ErasureStep.pass(
-                "keys",
-                "The node is removing keys from its index.",
-                parts.store().lookupKeeper()::purge),
-            ErasureStep.pass(
-                "states", "The node is deleting discarded states.", parts.states()::sweepAll),
-            ErasureStep.pass(
-                "responses",
-                "The node is wiping what it stores for idempotency keys.",
-                parts.wipe()::requests),
-            parts.postgres()
-                ? new ScriptStep(parts.marks())
-                : ErasureStep.pass(
-                    "files", "The node is wiping its database's files.", parts.wipe()::files)));
+    return List.of(
+        ErasureStep.until(
+            Stage.LOG,
+            "replication",
+            "The node waits until all nodes have the erasure.",
+            one -> one.version() <= parts.stable().get().get(one.origin())),
+        ErasureStep.until(
+            Stage.LOG,
+            "entries",
+            "The node is dropping the bodies.",
+            one -> parts.store().erasable(one, 1).isEmpty()),
+        ErasureStep.each(
+            Stage.LOG,
+            "repeats",
+            "The node waits for equal copies and corrections of an erased entry that other nodes may have.",
+            one -> parts.repeats().test(one, parts.stable().get())),
+        errors);
   }
 
   private String self() {
@@ -159,14 +129,17 @@ public final class NodeErasures {
     task.ask();
   }
 
-  private void run() {
+  /**
+   * Does the work that is due in the caller's thread, for a node that never calls {@link #tick}.
+   */
+  public void advance() {
     List<Peer> peers = parts.writer().status().peers();
     List<ErasureCell> added;
     synchronized (this) {
       added = List.copyOf(arrived);
     }
     try {
-      long loads = parts.store().loads() + removals.get();
+      long loads = parts.log().local().generation() + removals.get();
       ledger =
           loads == loaded
               ? ledger.with(added)
@@ -183,12 +156,8 @@ public final class NodeErasures {
       LOG.log(System.Logger.Level.DEBUG, "The erasures will be checked again", e);
     }
     if (!report.heldBy().isEmpty()) {
-      parts.writer().tell(gossip -> noteStable(gossip.retention()));
+      parts.stable().refresh();
     }
-  }
-
-  private void noteStable(RetentionPeers peers) {
-    stable = peers.hasUnknownNodes(parts.minNodes()) ? VersionVector.EMPTY : peers.stable();
   }
 
   /** Includes every erasure that this node has acknowledged. It does not read the database. */

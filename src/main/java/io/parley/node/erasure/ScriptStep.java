@@ -13,7 +13,11 @@ final class ScriptStep extends ErasureStep {
   private final Marks marks;
 
   ScriptStep(Marks marks) {
-    super("postgresql", "PostgreSQL's files keep the bytes until you run wipe.sql.", true);
+    super(
+        Stage.DATABASE,
+        "postgresql",
+        "PostgreSQL's files keep the bytes until you run wipe.sql.",
+        true);
     this.marks = marks;
   }
 

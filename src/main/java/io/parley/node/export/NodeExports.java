@@ -52,6 +52,7 @@ public final class NodeExports implements ExportHost {
    * @param clean starts the cleaner's work
    * @param damaged whether rows await repair
    * @param merged runs in each commit that has taken writes from a file
+   * @param senders answers {@link #linkedSender}
    */
   public record Parts(
       Replica replica,
@@ -63,14 +64,13 @@ public final class NodeExports implements ExportHost {
       Runnable clean,
       BooleanSupplier damaged,
       Predicate<LogStart> archived,
-      Consumer<WriteBatch> merged) {}
+      Consumer<WriteBatch> merged,
+      BiFunction<Origin, Long, Optional<String>> senders) {}
 
   private final Parts parts;
   private final Writer writer;
   private final StorageLimits limits;
   private final boolean hasArchive;
-  private volatile BiFunction<Origin, Long, Optional<String>> senders =
-      (origin, size) -> Optional.empty();
 
   public NodeExports(Settings settings, Parts parts) {
     this.parts = parts;
@@ -102,14 +102,9 @@ public final class NodeExports implements ExportHost {
     return hasArchive && parts.archived().test(cut);
   }
 
-  /** Sets what answers {@link #linkedSender}. */
-  public void askLinks(BiFunction<Origin, Long, Optional<String>> links) {
-    senders = links;
-  }
-
   @Override
   public Optional<String> linkedSender(Origin origin, long size) {
-    return senders.apply(origin, size);
+    return parts.senders().apply(origin, size);
   }
 
   @Override

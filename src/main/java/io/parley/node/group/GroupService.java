@@ -1,6 +1,7 @@
 package io.parley.node.group;
 
 import io.parley.archive.ArchiveException;
+import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
 import io.parley.group.Groups;
@@ -41,11 +42,24 @@ public final class GroupService {
 
   private static final Limit GROUPS = Limit.fixed("groups", 1000);
 
+  /** Is told of a rewind in its batch, with the group and its cursor from before. */
+  public interface RewindListener {
+    /** {@code overrun} says whether a hard limit had overtaken the cursor. */
+    void rewound(
+        WriteBatch batch,
+        Group ended,
+        VersionVector cursor,
+        long start,
+        Skipped skipped,
+        boolean overrun);
+  }
+
   private final CellService cells;
   private final Store store;
   private final WholeLog log;
   private final Limit userGroups;
   private final LongSupplier time;
+  private volatile RewindListener rewinds = (batch, ended, cursor, start, skipped, overrun) -> {};
 
   /** {@code time} gives the node's time in microseconds, which leases are compared with. */
   public GroupService(
@@ -55,6 +69,14 @@ public final class GroupService {
     this.log = log;
     this.userGroups = userGroups;
     this.time = time;
+  }
+
+  public void onRewind(RewindListener listener) {
+    rewinds = listener;
+  }
+
+  public RewindListener rewindListener() {
+    return rewinds;
   }
 
   /** Refuses an unknown group. */

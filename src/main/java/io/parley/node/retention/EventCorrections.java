@@ -30,11 +30,14 @@ public final class EventCorrections {
   }
 
   private final Store store;
-  private final Finder finder;
+  private volatile Finder finder = (header, thorough) -> List.of();
 
-  EventCorrections(Store store, Finder finder) {
+  EventCorrections(Store store) {
     this.store = store;
-    this.finder = finder;
+  }
+
+  void findWith(Finder search) {
+    finder = search;
   }
 
   List<Entry> of(Entry event, boolean withReplacements) {

@@ -60,13 +60,9 @@ public final class RetentionService {
   private volatile Function<Entry, Consumer<WriteBatch>> describer = entry -> batch -> {};
 
   /** {@code time} gives the node's time in microseconds. */
-  public RetentionService(
-      Writes writer,
-      Store store,
-      WholeLog whole,
-      EventCorrections.Finder finder,
-      LongSupplier time) {
-    this.corrections = new EventCorrections(store, finder);
+  public RetentionService(Writes writer, Store store, WholeLog whole, LongSupplier time) {
+
+    this.corrections = new EventCorrections(store);
     this.writer = writer;
     this.store = store;
     this.whole = whole;
@@ -95,6 +91,11 @@ public final class RetentionService {
   /** Sets what reads an entry before its erasure, and gives a further write for that commit. */
   public void describeWith(Function<Entry, Consumer<WriteBatch>> reader) {
     describer = reader;
+  }
+
+  /** Sets what finds the corrections that are erased together with an entry. */
+  public void findCorrectionsWith(EventCorrections.Finder finder) {
+    corrections.findWith(finder);
   }
 
   public PolicyService policies() {

@@ -1,6 +1,6 @@
 package io.parley.node.token;
 
-import static io.parley.view.payload.JsonLibrary.PROVIDER;
+import static io.parley.json.JsonLibrary.PROVIDER;
 
 import io.parley.access.RightsFormat;
 import io.parley.access.Role;

@@ -1,11 +1,11 @@
 package io.parley.node.token;
 
 import io.parley.crdt.InvalidInputException;
-import io.parley.node.view.DefinitionService;
+import io.parley.json.JsonLibrary;
+import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
 import io.parley.tlog.VerifierKey;
-import io.parley.view.payload.JsonLibrary;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;

@@ -7,7 +7,6 @@ import io.parley.persistence.transaction.Statements;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.transaction.WipeMark;
 import io.parley.segment.Pages;
-import io.parley.site.proto.Page;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Map;

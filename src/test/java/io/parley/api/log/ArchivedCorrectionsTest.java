@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Caller;
 import io.parley.access.Role;
-import io.parley.api.correction.CorrectionWrites;
+import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.archive.MemoryObjects;
 import io.parley.node.state.Appended;
 import io.parley.node.state.WholeLog;
@@ -46,7 +46,8 @@ class ArchivedCorrectionsTest {
 
   private JsonObject send(boolean dryRun, String fields) {
     byte[] body = "{'reason':'typo',%s}".formatted(fields).replace('\'', '"').getBytes(UTF_8);
-    return new CorrectionWrites(node.data, ANN, "s", "application/json", dryRun)
+    return new CorrectionWrites(
+            node.data, node.apps.corrections(), ANN, "s", "application/json", dryRun)
         .write(body, null)
         .toCompletableFuture()
         .join()

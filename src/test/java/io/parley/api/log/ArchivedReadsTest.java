@@ -19,6 +19,7 @@ import io.parley.api.group.PollPages;
 import io.parley.api.http.JsonFields;
 import io.parley.api.stream.EventSource;
 import io.parley.api.stream.FeedCursor;
+import io.parley.app.erasure.http.ErasureWrites;
 import io.parley.archive.MemoryObjects;
 import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.api.http.JsonFields;
 import io.parley.api.response.DataWrite;
+import io.parley.app.Applications;
+import io.parley.app.MemoryApplications;
+import io.parley.app.erasure.http.ErasureWrites;
 import io.parley.archive.ArchiveReader;
 import io.parley.archive.Archiver;
 import io.parley.archive.MemoryObjects;
@@ -60,6 +63,7 @@ final class ArchivingNode implements Writes, Transport {
   final MemoryStore store = new MemoryStore();
   final MemoryObjects objects;
   final DataServices data;
+  final Applications apps;
   ProtocolVersions peerVersions = ProtocolVersions.ALL;
   private final String id;
   private final Gossip gossip;
@@ -117,6 +121,7 @@ final class ArchivingNode implements Writes, Transport {
             id);
     // A reader of its own, so that its cache starts empty.
     data = DataServices.of(settings, this, store, store.index(), null, this::time, readers.get());
+    apps = MemoryApplications.on(data, this, store, this::time);
     run(5);
   }
 

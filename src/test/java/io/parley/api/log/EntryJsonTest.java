@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.ArabicDigits;
 import io.parley.api.text.Json;
+import io.parley.app.view.SampleCopy;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.persistence.query.LogPage;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.view.SampleCopy;
 import java.net.URLDecoder;
 import java.util.List;
 import org.junit.jupiter.api.Test;

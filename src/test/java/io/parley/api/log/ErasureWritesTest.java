@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.http.JsonFields;
 import io.parley.api.response.DataWrite;
+import io.parley.app.erasure.http.ErasureWrites;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.view.service.ViewNode;
 import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
-import io.parley.local.MemoryTiles;
-import io.parley.node.statement.Statements;
-import io.parley.node.view.ViewNode;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
@@ -32,16 +32,7 @@ class ErasureWritesTest {
 
   private final LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
   private final ViewNode a = ViewNode.inMemory("a", network);
-  private final Statements statements =
-      new Statements(
-          new Statements.Parts(
-              a.views,
-              a,
-              a.store,
-              a.data.wholeLog(),
-              new MemoryTiles(a.store),
-              () -> 1,
-              network::time));
+  private final Statements statements = a.apps.statements();
   private final ErasureWrites erasures = new ErasureWrites(a.data, a.views, statements);
 
   private JsonObject commit(DataWrite<?> write) {

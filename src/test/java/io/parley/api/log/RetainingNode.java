@@ -9,21 +9,18 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.problem.Problems;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
+import io.parley.app.Applications;
+import io.parley.app.MemoryApplications;
+import io.parley.app.erasure.http.ErasureWrites;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
-import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
-import io.parley.node.statement.Statements;
-import io.parley.node.view.DefinitionService;
-import io.parley.node.view.Views;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
-import io.parley.segment.MemoryPages;
-import io.parley.segment.Segments;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
@@ -85,16 +82,8 @@ final class RetainingNode {
 
   /** The erasures of a node without views. */
   static ErasureWrites erasures(DataServices data, Writes writer, MemoryStore store) {
-    DefinitionService definitions = new DefinitionService(data.cells(), store, () -> 0);
-    Views views =
-        new Views(
-            definitions, writer, store, data.wholeLog(), new Segments(new MemoryPages()), () -> 0);
-    return new ErasureWrites(
-        data,
-        views,
-        new Statements(
-            new Statements.Parts(
-                views, writer, store, data.wholeLog(), new MemoryTiles(store), () -> 1, () -> 0)));
+    Applications apps = MemoryApplications.on(data, writer, store, () -> 0);
+    return new ErasureWrites(data, apps.views(), apps.statements());
   }
 
   JsonObject stream(String name) {

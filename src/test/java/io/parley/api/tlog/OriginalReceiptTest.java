@@ -14,6 +14,9 @@ import io.parley.api.log.EntryJson;
 import io.parley.api.problem.Problems;
 import io.parley.api.text.Json;
 import io.parley.api.tlog.ReceiptRequest.Query;
+import io.parley.app.site.Proofs;
+import io.parley.app.site.SiteCopy;
+import io.parley.app.site.proto.Page;
 import io.parley.head.Head;
 import io.parley.head.HeadSignature;
 import io.parley.replica.Absence;
@@ -21,8 +24,6 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
-import io.parley.site.Proofs;
-import io.parley.site.proto.Page;
 import io.parley.tlog.Policy;
 import io.parley.tlog.ProvedEntry;
 import io.parley.tlog.Receipt;
@@ -59,7 +60,7 @@ class OriginalReceiptTest {
     Page.Builder page = Page.newBuilder();
     Proofs.add(page, List.of(sale), origin -> head, shop.tiles);
     shopsKey = Policy.of(VerifierKey.parse(Proofs.signer(page.getHeads(0)).getVkey()));
-    NewEntry received = Proofs.verify(page.build()).get(0).copy("berlin", 0);
+    NewEntry received = SiteCopy.of(Proofs.verify(page.build()).get(0), "berlin", 0);
     copy = hq.node.write(batch -> batch.append(received));
   }
 

@@ -1,30 +1,31 @@
 package io.parley.cli.signer;
 
+import static io.parley.app.site.service.hub.SampleShops.PERIOD;
+import static io.parley.app.site.service.hub.SampleShops.entry;
+import static io.parley.app.site.service.hub.SampleShops.sale;
 import static io.parley.cli.signer.CopyDraft.changed;
 import static io.parley.cli.signer.SiteCase.Outcome.FALSE;
 import static io.parley.cli.signer.SiteCase.Outcome.NOT_ALL_SIGNED;
 import static io.parley.cli.signer.SiteCase.Outcome.PARTLY_CHECKED;
 import static io.parley.cli.signer.SiteCase.Outcome.SIGNED;
-import static io.parley.node.site.SampleShops.PERIOD;
-import static io.parley.node.site.SampleShops.entry;
-import static io.parley.node.site.SampleShops.sale;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.cloudevents.CloudEventHeaders;
 import io.parley.api.cloudevents.CloudEventReader;
+import io.parley.app.site.SiteCopy;
+import io.parley.app.site.service.hub.SampleShops;
+import io.parley.app.site.service.hub.SampleShops.Closed;
+import io.parley.app.view.Correction;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
 import io.parley.cli.signer.SiteCase.Outcome;
-import io.parley.node.site.SampleShops;
-import io.parley.node.site.SampleShops.Closed;
+import io.parley.entry.Original;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.retention.internal.Originals;
-import io.parley.site.Original;
-import io.parley.view.Correction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -316,7 +317,7 @@ public final class SiteCases {
   }
 
   private NewEntry copyFrom(String site) {
-    return Original.of(copy).orElseThrow().copy(site, 0);
+    return SiteCopy.of(Original.of(copy).orElseThrow(), site, 0);
   }
 
   private void refute(String name, String text, NewEntry... stored) throws IOException {

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.parley.app.site.service.hub.SampleShops;
+import io.parley.app.view.Correction;
 import io.parley.cli.Run;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
-import io.parley.node.site.SampleShops;
 import io.parley.replica.Entry;
 import io.parley.replica.internal.IdWindow;
-import io.parley.view.Correction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

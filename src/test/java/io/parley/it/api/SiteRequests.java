@@ -1,13 +1,13 @@
 package io.parley.it.api;
 
 import com.google.protobuf.ByteString;
+import io.parley.app.site.Secret;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.EnrolRequest;
+import io.parley.app.site.proto.Report;
+import io.parley.app.site.proto.SiteKey;
+import io.parley.app.site.proto.UpRequest;
 import io.parley.head.KeyNames;
-import io.parley.site.Secret;
-import io.parley.site.Wire;
-import io.parley.site.proto.EnrolRequest;
-import io.parley.site.proto.Report;
-import io.parley.site.proto.SiteKey;
-import io.parley.site.proto.UpRequest;
 import io.parley.tlog.VerifierKey;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;

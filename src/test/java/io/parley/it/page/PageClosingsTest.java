@@ -1,9 +1,9 @@
 package io.parley.it.page;
 
+import io.parley.app.statement.service.SampleClosing;
 import io.parley.cli.CreditFiles;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
-import io.parley.node.statement.SampleClosing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

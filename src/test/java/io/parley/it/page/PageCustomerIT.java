@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.site.Secret;
+import io.parley.app.site.Wire;
+import io.parley.app.site.service.hub.SimulatedShop;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiServer;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
-import io.parley.node.site.SimulatedShop;
-import io.parley.site.Secret;
-import io.parley.site.Wire;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

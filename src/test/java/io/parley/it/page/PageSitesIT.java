@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.site.Secret;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
-import io.parley.site.Secret;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.parley.app.statement.service.SampleClosing;
+import io.parley.app.statement.service.SampleCredit;
 import io.parley.cli.Run;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
 import io.parley.it.Tier;
 import io.parley.it.upgrade.ReleasedWar;
-import io.parley.node.statement.SampleClosing;
-import io.parley.node.statement.SampleCredit;
 import io.parley.released.Released;
 import io.parley.replica.Entry;
 import java.io.IOException;

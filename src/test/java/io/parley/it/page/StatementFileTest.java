@@ -5,9 +5,9 @@ import static io.parley.it.page.VerifyFileDialog.RESULT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
-import io.parley.view.ViewDefinition;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;

@@ -2,6 +2,9 @@ package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
 
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.DownRequest;
+import io.parley.app.site.proto.Report;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient;
 import io.parley.it.api.ApiTest;
@@ -9,9 +12,6 @@ import io.parley.it.api.SiteRequests;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Tokens;
 import io.parley.released.Released;
-import io.parley.site.Wire;
-import io.parley.site.proto.DownRequest;
-import io.parley.site.proto.Report;
 import jakarta.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;

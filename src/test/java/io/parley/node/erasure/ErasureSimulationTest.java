@@ -67,8 +67,8 @@ class ErasureSimulationTest {
           new ErasureTracker(
               id,
               List.of(
-                  ErasureStep.until("entries", "", dropped::contains),
-                  ErasureStep.pass("responses", "", this::rewrite),
+                  ErasureStep.until(ErasureStep.Stage.LOG, "entries", "", dropped::contains),
+                  ErasureStep.pass(ErasureStep.Stage.DATABASE, "responses", "", this::rewrite),
                   new ScriptStep(this)),
               this,
               Duration.ofMinutes(1));

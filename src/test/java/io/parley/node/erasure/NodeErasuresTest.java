@@ -73,22 +73,18 @@ class NodeErasuresTest {
               settings, data.groups(), data.batches(), member.writer::state, storage, () -> now);
       var transactions = new LocalTransactions(member.database.factory());
       wipe = new Wipe(store.reads(), store.origins(), transactions);
+      var marks = new StoredMarks(store.reads(), transactions);
       erasures =
           new NodeErasures(
               new NodeErasures.Parts(
                   member.writer,
                   store,
                   data.wholeLog(),
-                  erasure -> true,
                   data.retention()::eraseLateCopies,
-                  (erasure, stable) -> true,
-                  storage,
-                  wipe,
-                  new StoredMarks(store.reads(), transactions),
-                  false,
-                  () -> 2,
+                  StableWrites.askedOf(member.writer, () -> 2),
+                  marks,
                   () -> now),
-              List.of(),
+              DatabaseSteps.of(store, storage, wipe, marks, false),
               Duration.ofMinutes(10),
               Runnable::run);
       member.onCommit = erasures::committed;

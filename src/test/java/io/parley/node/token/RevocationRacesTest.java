@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.parley.Trials;
 import io.parley.access.Caller;
 import io.parley.access.Login;
-import io.parley.node.view.DefinitionService;
+import io.parley.node.state.DefinitionService;
 import io.parley.replica.internal.Definition;
 import java.util.ArrayList;
 import java.util.Collections;

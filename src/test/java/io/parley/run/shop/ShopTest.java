@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.parley.app.site.SiteDefinition;
+import io.parley.app.view.ViewDefinition;
 import io.parley.it.support.Eventually;
-import io.parley.site.SiteDefinition;
-import io.parley.view.ViewDefinition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,0 +1,32 @@
+package io.parley.api.guard;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.parley.access.Caller;
+import io.parley.access.Rights;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+
+/** What the applications add to the server's own routes. CDI supplies it. */
+public interface ApiPlugin {
+  /** The caller of one request, with its rights to the streams that applications write. */
+  Caller admit(Caller caller);
+
+  /** Refuses a customer's link to a view unless an issuer with these rights may give it. */
+  void requireLinkable(String view, Rights rights);
+
+  /**
+   * Registers the gauges that depend on the caller, for one scrape.
+   *
+   * @param ready otherwise the database must not be read
+   */
+  void addMetrics(MeterRegistry registry, Rights rights, boolean ready);
+
+  /** Further members of the status of erasures. For {@code ready}, see {@link #addMetrics}. */
+  JsonObjectBuilder erasureStatus(Rights rights, boolean ready);
+
+  /** What an administrator must know after an import. */
+  List<String> importWarnings();
+
+  /** The lines of a trust policy for the other clusters that send entries to this one. */
+  String policyOfSenders();
+}

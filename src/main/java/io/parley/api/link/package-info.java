@@ -1,5 +1,0 @@
-/** The routes that sites call at their headquarters. */
-@NullMarked
-package io.parley.api.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The routes that load an uploaded file into a stream, list the loads and undo one. */
-@NullMarked
-package io.parley.api.load;
-
-import org.jspecify.annotations.NullMarked;

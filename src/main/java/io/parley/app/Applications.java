@@ -1,0 +1,182 @@
+package io.parley.app;
+
+import io.parley.app.correction.service.CorrectionService;
+import io.parley.app.sink.service.RestoreWatch;
+import io.parley.app.sink.service.Rewinds;
+import io.parley.app.sink.service.SinkPorts;
+import io.parley.app.sink.service.SinkStatus;
+import io.parley.app.sink.service.SinkTask;
+import io.parley.app.sink.service.Sinks;
+import io.parley.app.site.service.LinkPorts;
+import io.parley.app.site.service.TransferTask;
+import io.parley.app.site.service.Transfers;
+import io.parley.app.site.service.hub.Sites;
+import io.parley.app.statement.service.StatementTask;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.threshold.service.Notifier;
+import io.parley.app.threshold.service.ThresholdTask;
+import io.parley.app.threshold.service.Thresholds;
+import io.parley.app.view.service.SiteReports;
+import io.parley.app.view.service.ViewTask;
+import io.parley.app.view.service.Views;
+import io.parley.node.Component;
+import io.parley.node.Components;
+import io.parley.node.DataServices;
+import io.parley.node.Platform;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Writes;
+import io.parley.replica.Changes;
+import io.parley.replica.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one wiring of the applications. A server, the in-memory cluster and the simulations all build
+ * their services here, and differ only in the platform and the ports that they pass.
+ *
+ * <p>Each application describes its part in the node's life cycle as a {@link Component}. The node
+ * must tell those of its commits, let their holds stop retention, take erasures through their
+ * steps, and either tick them or run their work.
+ */
+public final class Applications {
+  private final Platform node;
+  private final CorrectionService corrections;
+  private final Views views;
+  private final Statements statements;
+  private final Thresholds thresholds;
+  private final Notifier notifier;
+  private final RestoreWatch restores;
+  private final @Nullable Sinks sinks;
+  private final @Nullable Transfers transfers;
+  private final Components components;
+
+  /** For a node that reaches nothing outside its cluster, and so needs no library for that. */
+  public Applications(Platform node) {
+    this(node, null, null);
+  }
+
+  /**
+   * Creates the services, and starts nothing.
+   *
+   * @param sinkPorts null for a node without sinks
+   * @param linkPorts null for a node that is neither headquarters nor a site
+   */
+  public Applications(Platform node, @Nullable SinkPorts sinkPorts, @Nullable LinkPorts linkPorts) {
+    this.node = node;
+    DataServices data = node.data();
+    Platform.Storage storage = node.storage();
+    Writes writer = node.writer();
+    Store store = node.store();
+    WholeLog log = data.wholeLog();
+
+    corrections = new CorrectionService(writer, store, log, data.log(), Sites.KIND);
+    data.retention().findCorrectionsWith(corrections);
+    views =
+        new Views(node.definitions(), writer, store, log, storage.segments(), storage.rewrites());
+    transfers = linkPorts == null ? null : new Transfers(node, views, corrections, linkPorts);
+    restores =
+        new RestoreWatch(
+            new RestoreWatch.Parts(
+                storage.restored(),
+                storage.records(),
+                node.definitions()::all,
+                this::sinkStatuses,
+                node.time()),
+            node.executor());
+    statements =
+        new Statements(
+            new Statements.Parts(
+                views,
+                writer,
+                store,
+                log,
+                storage.tiles(),
+                node.minNodes(),
+                node.time(),
+                transfers == null ? SiteReports.NONE : transfers.sites(),
+                restores::latest));
+    thresholds =
+        new Thresholds(
+            new Thresholds.Parts(views, statements, writer, store, data.log(), log, node.time()));
+    notifier = new Notifier(thresholds);
+
+    // Each comes after those that it reads, because they stop in reverse.
+    List<Component> all = new ArrayList<>();
+    all.add(ViewTask.component(views, node));
+    all.add(StatementTask.component(statements, views, node));
+    all.add(ThresholdTask.component(thresholds, notifier, node));
+    if (sinkPorts == null) {
+      sinks = null;
+    } else {
+      sinks =
+          new Sinks(
+              new Sinks.Parts(
+                  views,
+                  statements,
+                  writer,
+                  store,
+                  data.groups(),
+                  data.polls(),
+                  data.groupLag(),
+                  node.time()),
+              sinkPorts.targets(),
+              sinkPorts.threads());
+      data.retention().expiredRows().findWith(sinks::findRows);
+      data.groups().onRewind(Rewinds::record);
+      all.add(SinkTask.component(sinks, sinkPorts, node));
+    }
+    all.add(restores.component());
+    if (linkPorts != null) {
+      all.add(TransferTask.component(transfers(), linkPorts, node));
+    }
+    components = new Components(all);
+  }
+
+  private List<SinkStatus> sinkStatuses() {
+    return sinks == null ? List.of() : sinks.all();
+  }
+
+  public Components components() {
+    return components;
+  }
+
+  /** Tells the platform and then the components of a commit. A server does that by itself. */
+  public void committed(Changes changes) {
+    node.committed(changes);
+    components.committed(changes);
+  }
+
+  public CorrectionService corrections() {
+    return corrections;
+  }
+
+  public Views views() {
+    return views;
+  }
+
+  public Statements statements() {
+    return statements;
+  }
+
+  public Thresholds thresholds() {
+    return thresholds;
+  }
+
+  public Notifier notifier() {
+    return notifier;
+  }
+
+  public RestoreWatch restores() {
+    return restores;
+  }
+
+  public Sinks sinks() {
+    return Objects.requireNonNull(sinks, "This node has no ports for sinks");
+  }
+
+  public Transfers transfers() {
+    return Objects.requireNonNull(transfers, "This node has no ports for links");
+  }
+}

@@ -1,0 +1,149 @@
+package io.parley.app.correction.service;
+
+import io.parley.access.ForbiddenException;
+import io.parley.app.correction.service.Outcome.State;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.service.Views;
+import io.parley.archive.ArchiveException;
+import io.parley.merkle.Hash;
+import io.parley.node.retention.CorrectionLocks;
+import io.parley.node.retention.EventCorrections;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Store;
+import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.retention.internal.Originals;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Voids and replaces events. Its methods may read the archive. Thread-safe. */
+public final class CorrectionService implements EventCorrections.Finder {
+  private static final int LINE_BYTES = 2000;
+
+  private final Writes writer;
+  private final Store store;
+  private final WholeLog whole;
+  private final EventLog log;
+  private final String siteKind;
+  private volatile Consumer<Entry> guard = event -> {};
+
+  /** {@code siteKind} is the kind of the definitions of sites. */
+  public CorrectionService(
+      Writes writer, Store store, WholeLog whole, EventLog log, String siteKind) {
+    this.siteKind = siteKind;
+    this.writer = writer;
+    this.store = store;
+    this.whole = whole;
+    this.log = log;
+  }
+
+  /**
+   * Sets what throws an {@link ForbiddenException} for an event that this cluster may not correct.
+   * It gets the event's entry, or a correction if that is gone.
+   */
+  public void guardWith(Consumer<Entry> check) {
+    guard = check;
+  }
+
+  /**
+   * Makes all changes or none. The write fails with a {@link
+   * io.parley.node.state.PartRefusedException} for the first one that is refused.
+   *
+   * @param bytes the size of the request
+   */
+  public Write<List<Outcome>> correcting(
+      String stream, List<Change> changes, String by, int bytes) {
+    Plan plan = plan(stream, changes, by, true);
+    return new Write<>(
+        batch -> plan.stage(batch, log, permission(stream, CorrectionLocks.read(batch::named))),
+        bytes + LINE_BYTES * changes.size());
+  }
+
+  /**
+   * What each change would do. New rows are common here, so the archive is not searched for ids.
+   */
+  public List<Outcome> dryRun(String stream, List<Change> changes, String by) {
+    return plan(stream, changes, by, false)
+        .dryRun(permission(stream, CorrectionLocks.read(store::named)));
+  }
+
+  private static Runnable permission(String stream, CorrectionLocks locks) {
+    String lock = locks.lock(stream);
+    return () -> {
+      if (lock != null) {
+        throw new ForbiddenException("The policy of \"%s\" forbids corrections.".formatted(lock));
+      }
+    };
+  }
+
+  @Override
+  public List<EventCorrections.Found> correctionsOf(Entry header, boolean thorough) {
+    KnownEntries known = new KnownEntries(whole, header.stream(), entry -> {});
+    try {
+      return new EventFinder(store, whole, writer.state(), header.stream(), known)
+          .correctionsOf(header, thorough).stream()
+              .filter(one -> one.state() == State.REPLACED || one.state() == State.VOIDED)
+              .map(one -> new EventCorrections.Found(one.header(), one.state() == State.REPLACED))
+              .toList();
+    } catch (ArchiveException e) {
+      // The erasure of an entry that has no known correction need not wait for the archive.
+      Hash identity = Version.correctionsOf(Originals.subject(header), header.stream());
+      if (thorough && whole.local().locate(Set.of(identity)).isEmpty()) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  private Plan plan(String stream, List<Change> changes, String by, boolean thorough) {
+    List<? extends NamedCell> definitions = store.all(CellKinds.definitions().kind());
+    KnownEntries known = new KnownEntries(whole, stream, guard);
+    EventFinder finder = new EventFinder(store, whole, writer.state(), stream, known);
+    List<List<Event>> events =
+        finder.find(changes.stream().map(Change::event).toList(), sites(definitions), thorough);
+    long billed = lastStatement(stream, definitions);
+    return new Plan(
+        stream, by, changes, events, known, finder.isComplete(), time -> time <= billed);
+  }
+
+  /** Includes deleted sites, whose entries stay. */
+  private List<String> sites(List<? extends NamedCell> definitions) {
+    String prefix = siteKind + "/";
+    return definitions.stream()
+        .map(NamedCell::name)
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .toList();
+  }
+
+  /** The timestamp of the last statement that may have billed a stream's entries; or -1. */
+  private long lastStatement(String stream, List<? extends NamedCell> definitions) {
+    return whole.local().streams().entrySet().stream()
+        .filter(one -> StatementStreams.holdsStatements(one.getKey()))
+        .filter(one -> definitions.stream().noneMatch(cell -> skips(cell, one.getKey(), stream)))
+        .mapToLong(one -> one.getValue().entries() == 0 ? Long.MAX_VALUE : one.getValue().last())
+        .max()
+        .orElse(-1);
+  }
+
+  /** Whether the cell defines the view of these statements, and that does not read the stream. */
+  private static boolean skips(NamedCell cell, String statements, String stream) {
+    Definition view = CellKinds.definitions().read(cell);
+    try {
+      return view != null
+          && view.kind().equals(Views.KIND)
+          && StatementStreams.of(view.name()).equals(statements)
+          && !ViewDefinition.parse(view.json()).reads(stream);
+    } catch (IllegalArgumentException e) {
+      // A later release has written the definition, so the view may read any stream.
+      return false;
+    }
+  }
+}

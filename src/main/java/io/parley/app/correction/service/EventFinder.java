@@ -1,0 +1,197 @@
+package io.parley.app.correction.service;
+
+import io.parley.merkle.Hash;
+import io.parley.node.retention.StoredHeaders;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.retention.internal.Originals;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the events of one request, with their corrections. It may read the archive. */
+final class EventFinder {
+  private final Store store;
+  private final WholeLog log;
+  private final ReplicaState state;
+  private final String stream;
+  private final KnownEntries known;
+  private boolean complete = true;
+
+  EventFinder(Store store, WholeLog log, ReplicaState state, String stream, KnownEntries known) {
+    this.store = store;
+    this.log = log;
+    this.state = state;
+    this.stream = stream;
+    this.known = known;
+  }
+
+  /** False if the archive may have corrections that were not found. */
+  boolean isComplete() {
+    return complete;
+  }
+
+  /**
+   * The events that fit each name.
+   *
+   * @param sites those that may have sent entries
+   * @param thorough whether an unknown identity is worth a search in the archive
+   */
+  List<List<Event>> find(List<EventName> names, List<String> sites, boolean thorough) {
+    Map<EventName, Version> inRuns = readRuns(names);
+    List<Optional<Version>> placed =
+        names.stream()
+            .map(name -> Optional.ofNullable(inRuns.get(name)).or(() -> at(name)))
+            .toList();
+    List<EventName.ByIdentity> open =
+        names.stream()
+            .filter(EventName.ByIdentity.class::isInstance)
+            .map(EventName.ByIdentity.class::cast)
+            .toList();
+    known.lookUp(identities(open, List.of()));
+    open = open.stream().filter(name -> versions(name, List.of()).isEmpty()).toList();
+    for (String site : sites) {
+      known.lookUp(identities(open, List.of(site)));
+    }
+    open = open.stream().filter(name -> versions(name, sites).isEmpty()).toList();
+    if (thorough && !open.isEmpty()) {
+      // An event that this search misses is reported as unknown.
+      var unused = known.scan(identities(open, sites), 0, state.cuts());
+    }
+    List<List<Version>> found = new ArrayList<>();
+    for (EventName name : names) {
+      found.add(
+          name instanceof EventName.ByIdentity byIdentity
+              ? versions(byIdentity, sites)
+              : placed.get(found.size()).stream().toList());
+    }
+    readRelated(found.stream().flatMap(List::stream).toList(), true);
+    return found.stream().map(this::events).toList();
+  }
+
+  /** The corrections of an event's entry; none for an entry that is a correction. */
+  List<Version> correctionsOf(Entry header, boolean thorough) {
+    List<Version> named =
+        Stream.ofNullable(known.read(header)).filter(one -> !one.isCorrection()).toList();
+    readRelated(named, thorough);
+    return events(named).stream().flatMap(event -> event.corrections().stream()).toList();
+  }
+
+  /** Finding a place takes several queries, so only the first one of each run is searched for. */
+  private Map<EventName, Version> readRuns(List<EventName> names) {
+    List<EventName.ByPlace> places =
+        names.stream()
+            .filter(EventName.ByPlace.class::isInstance)
+            .map(EventName.ByPlace.class::cast)
+            .toList();
+    Map<EventName, Version> found = new HashMap<>();
+    for (List<EventName.ByPlace> run :
+        Runs.among(places, EventName.ByPlace::origin, EventName.ByPlace::sequence)) {
+      OriginState its = state.of(run.get(0).origin());
+      new StoredHeaders(store)
+          .at(its, run.get(0).sequence()).stream()
+              .flatMap(
+                  first -> known.readRun(EntryRef.of(first), its.version(), run.size()).stream())
+              .forEach(
+                  one ->
+                      found.put(new EventName.ByPlace(its.origin(), one.header().sequence()), one));
+    }
+    return found;
+  }
+
+  private Optional<Version> at(EventName name) {
+    if (!(name instanceof EventName.ByPlace place)) {
+      return Optional.empty();
+    }
+    return new StoredHeaders(store)
+        .at(state.of(place.origin()), place.sequence())
+        .or(() -> log.cutHeader(place.origin(), place.sequence()))
+        .map(known::read);
+  }
+
+  private Set<Hash> identities(List<EventName.ByIdentity> names, List<String> sites) {
+    Set<Hash> all = new HashSet<>();
+    for (EventName.ByIdentity name : names) {
+      all.addAll(identities(name));
+      sites.stream().filter(site -> name.orAnySite()).forEach(site -> all.addAll(sent(name, site)));
+    }
+    return all;
+  }
+
+  /** The identities of the event and of its corrections, which may outlive it. */
+  private List<Hash> identities(EventName.ByIdentity name) {
+    Hash own = name.identity().hash(stream);
+    return name.site() == null
+        ? List.of(own, Version.correctionsOf(own, stream))
+        : sent(name, name.site());
+  }
+
+  private List<Hash> sent(EventName.ByIdentity name, String site) {
+    Hash there = name.identity().hash(stream);
+    Hash here = Originals.identity(site, there).hash(stream);
+    return List.of(
+        here,
+        Version.correctionsOf(here, stream),
+        Originals.identity(site, Version.correctionsOf(there, stream)).hash(stream));
+  }
+
+  private List<Version> versions(EventName.ByIdentity name, List<String> sites) {
+    List<Version> own = known.with(identities(name));
+    return own.isEmpty() ? known.with(identities(List.of(name), sites)) : own;
+  }
+
+  /** Reads the other copies of these entries' events, and all their corrections. */
+  private void readRelated(List<Version> named, boolean thorough) {
+    Set<Hash> subjects = new HashSet<>();
+    named.forEach(one -> subjects.add(one.event().subject()));
+    known.lookUp(subjects);
+    for (Version version : named) {
+      EntryRef original = version.event().original();
+      if (version.isCorrection()
+          && original != null
+          && !known.has(original)
+          && original.isCoveredBy(state.version())) {
+        log.index()
+            .headers(
+                EntryFilter.ALL, original.origin(), original.version() - 1, original.version(), 1)
+            .forEach(known::read);
+      }
+    }
+    List<Version> related = Stream.concat(named.stream(), known.with(subjects).stream()).toList();
+    Set<Hash> corrections = new HashSet<>();
+    related.forEach(one -> corrections.addAll(one.corrections()));
+    known.lookUp(corrections);
+    // The node forgets the identities of cut entries in the order of the log.
+    related.stream()
+        .map(Version::header)
+        .filter(
+            header ->
+                thorough
+                    && EntryRef.of(header).isCoveredBy(state.cuts())
+                    && !known.isListed(header))
+        .mapToLong(Entry::timestamp)
+        .min()
+        .ifPresent(from -> complete &= known.scan(corrections, from, state.cuts()));
+  }
+
+  private List<Event> events(List<Version> named) {
+    Set<Hash> identities = new HashSet<>();
+    named.forEach(one -> identities.add(one.event().subject()));
+    Stream.concat(named.stream(), known.with(identities).stream())
+        .toList()
+        .forEach(one -> identities.addAll(one.corrections()));
+    return Event.among(known.with(identities)).stream()
+        .filter(event -> event.all().anyMatch(named::contains))
+        .toList();
+  }
+}

@@ -1,0 +1,198 @@
+package io.parley.app.correction.service;
+
+import io.parley.access.ForbiddenException;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Deduplicator;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.LogIndex;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.IdWindow;
+import io.parley.retention.internal.Originals;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of one stream that a request has read, by their identities. */
+final class KnownEntries {
+  /** The archive has no index, so a search in it ends after this many headers (I8). */
+  private static final int MAX_SCANNED = 1 << 18;
+
+  private static final int SCAN_PAGE = 1024;
+  private static final int PAGE_BYTES = 1 << 20;
+
+  private final WholeLog log;
+  private final String stream;
+  private final Consumer<Entry> guard;
+  private final Function<Entry, IdWindow> windows;
+  private final Set<Hash> asked = new HashSet<>();
+  private final Set<EntryRef> listed = new HashSet<>();
+  private final Map<Hash, List<Version>> byIdentity = new HashMap<>();
+  private final Map<EntryRef, Version> byPlace = new HashMap<>();
+  private final Map<EntryRef, RuntimeException> refusals = new HashMap<>();
+
+  /**
+   * @param guard throws if an entry may not be corrected here
+   */
+  KnownEntries(WholeLog log, String stream, Consumer<Entry> guard) {
+    this.log = log;
+    this.stream = stream;
+    this.guard = guard;
+    this.windows = new Deduplicator(log.local()).windows();
+  }
+
+  /** In the order of the log. */
+  List<Version> with(Collection<Hash> identities) {
+    return identities.stream()
+        .distinct()
+        .flatMap(identity -> byIdentity.getOrDefault(identity, List.of()).stream())
+        .sorted(Version.LOG_ORDER)
+        .toList();
+  }
+
+  @Nullable RuntimeException refusal(Version version) {
+    return refusals.get(EntryRef.of(version.header()));
+  }
+
+  /** Reads the entries whose identities the node remembers. It may read the archive. */
+  void lookUp(Set<Hash> identities) {
+    Set<Hash> further = new HashSet<>(identities);
+    further.removeAll(asked);
+    if (!further.isEmpty()) {
+      asked.addAll(further);
+      readAll(log.index(), further);
+      new Deduplicator(log.local()).findCut(further, this::readListed);
+    }
+  }
+
+  private void readListed(Entry header) {
+    listed.add(EntryRef.of(header));
+    read(header);
+  }
+
+  /** Whether a lookup has found this cut entry. */
+  boolean isListed(Entry header) {
+    return listed.contains(EntryRef.of(header));
+  }
+
+  /**
+   * Searches the archive's headers for identities that the node has forgotten.
+   *
+   * @param from the earliest timestamp
+   * @return whether the search was complete
+   */
+  boolean scan(Set<Hash> identities, long from, VersionVector cuts) {
+    EntryFilter filter =
+        new EntryFilter(List.of(List.of(new StreamPattern(stream))), null, from, Long.MAX_VALUE);
+    int scanned = 0;
+    for (Map.Entry<Origin, Long> cut : cuts.asMap().entrySet()) {
+      for (long after = 0; after < cut.getValue(); ) {
+        if (scanned >= MAX_SCANNED) {
+          return false;
+        }
+        List<Entry> page =
+            log.index().headers(filter, cut.getKey(), after, cut.getValue(), SCAN_PAGE);
+        page.stream()
+            .filter(one -> identities.contains(one.header().identity()))
+            .forEach(this::read);
+        scanned += page.size();
+        after = page.isEmpty() ? cut.getValue() : page.get(page.size() - 1).version();
+      }
+    }
+    return true;
+  }
+
+  /** Adds what was committed since the lookups. It reads no archive, so the writer may call it. */
+  void catchUp(Set<Hash> identities) {
+    readAll(log.local(), identities);
+  }
+
+  private void readAll(LogIndex index, Set<Hash> identities) {
+    List<LogIndex.Location> unread =
+        index.locate(identities).values().stream()
+            .flatMap(List::stream)
+            .filter(this::lacks)
+            .toList();
+    for (List<LogIndex.Location> run :
+        Runs.among(unread, LogIndex.Location::origin, LogIndex.Location::sequence)) {
+      LogIndex.Location first = run.get(0);
+      var unused =
+          readRun(
+              new EntryRef(first.origin(), first.version()),
+              run.get(run.size() - 1).version(),
+              run.size());
+    }
+    unread.stream().filter(this::lacks).forEach(at -> index.find(at).ifPresent(this::add));
+  }
+
+  private boolean lacks(LogIndex.Location at) {
+    return !has(new EntryRef(at.origin(), at.version()));
+  }
+
+  boolean has(EntryRef entry) {
+    return byPlace.containsKey(entry);
+  }
+
+  /**
+   * Reads consecutive entries in pages. It leaves out those that only the archive has whole.
+   *
+   * @param upTo the last version that it may read
+   */
+  List<Version> readRun(EntryRef first, long upTo, int count) {
+    List<Version> read = new ArrayList<>();
+    long after = first.version() - 1;
+    for (int left = count; left > 0 && after < upTo; ) {
+      List<Entry> page =
+          log.local().entries(EntryFilter.ALL, first.origin(), after, upTo, left, PAGE_BYTES);
+      page.stream()
+          .filter(entry -> !entry.isArchived())
+          .flatMap(entry -> Stream.ofNullable(add(entry)))
+          .forEach(read::add);
+      left -= page.size();
+      after = page.isEmpty() ? upTo : page.get(page.size() - 1).version();
+    }
+    return read;
+  }
+
+  /** Reads the body of a header, if there still is one. Null for an entry of another stream. */
+  @Nullable Version read(Entry header) {
+    Version known = byPlace.get(EntryRef.of(header));
+    if (known != null || !header.stream().equals(stream)) {
+      return known;
+    }
+    var at = new LogIndex.Location(header.origin(), header.sequence(), header.version());
+    return add(log.index().find(at).orElse(header));
+  }
+
+  private @Nullable Version add(Entry entry) {
+    // A source's number has the same hash in every stream.
+    if (!entry.stream().equals(stream)) {
+      return null;
+    }
+    EntryRef ref = EntryRef.of(entry);
+    if (!byPlace.containsKey(ref)) {
+      Version version = Version.of(entry, windows.apply(entry));
+      byPlace.put(ref, version);
+      // The subject is the identity of an entry that has one.
+      byIdentity.computeIfAbsent(Originals.subject(entry), none -> new ArrayList<>()).add(version);
+      try {
+        guard.accept(entry);
+      } catch (ForbiddenException e) {
+        refusals.put(ref, e);
+      }
+    }
+    return byPlace.get(ref);
+  }
+}

@@ -1,0 +1,42 @@
+package io.parley.app.correction.service;
+
+import io.parley.entry.CorrectionBody.Place;
+import io.parley.replica.Entry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Change} did, or would do.
+ *
+ * @param was the event's state before; null if no single event was found
+ * @param reason of the correction that was current before
+ * @param corrects the event's own entry
+ * @param replaces the entry that was current before; null if a dry run would have written it
+ * @param entry the header of the entry that is current now; null if a dry run would write it
+ * @param refusal why a dry run's change would fail
+ */
+public record Outcome(
+    Kind kind,
+    @Nullable State was,
+    @Nullable String reason,
+    @Nullable Place corrects,
+    @Nullable Place replaces,
+    @Nullable Entry entry,
+    @Nullable RuntimeException refusal) {
+  /** Only a dry run has the last two. */
+  public enum Kind {
+    REPLACED,
+    VOIDED,
+    UNCHANGED,
+    UNKNOWN,
+    REFUSED
+  }
+
+  /** What an event's current entry is. */
+  public enum State {
+    ORIGINAL,
+    REPLACED,
+    VOIDED,
+    ERASED,
+    EXPIRED
+  }
+}

@@ -1,0 +1,236 @@
+package io.parley.app.correction.service;
+
+import io.parley.app.correction.service.Outcome.Kind;
+import io.parley.app.correction.service.Outcome.State;
+import io.parley.crdt.Origin;
+import io.parley.entry.CorrectionBody;
+import io.parley.merkle.Hash;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.TooLargeException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.PartRefusedException;
+import io.parley.node.state.Value;
+import io.parley.replica.Entry;
+import io.parley.replica.Limits;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.IdWindow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one request, with the events that they name. Each change sees the ones before it.
+ *
+ * @param events those that fit each change's name
+ * @param complete whether all earlier corrections were found
+ * @param mayBeBilled tests the timestamp of an entry
+ */
+record Plan(
+    String stream,
+    String by,
+    List<Change> changes,
+    List<List<Event>> events,
+    KnownEntries known,
+    boolean complete,
+    LongPredicate mayBeBilled) {
+  private static final Origin NOWHERE = new Origin("dry-run", 0);
+  private static final int MAX_NAMED = 10;
+
+  /**
+   * Decides on the writer, so that a rival request at this node cannot come in between.
+   *
+   * @param permission throws if the stream may not be corrected
+   */
+  List<Outcome> stage(WriteBatch batch, EventLog log, Runnable permission) {
+    Set<Hash> identities = new HashSet<>();
+    events.forEach(all -> all.forEach(event -> identities.addAll(event.correctionIdentities())));
+    known.catchUp(identities);
+    Map<Hash, List<Version>> recent = new HashMap<>();
+    batch.changes().entries().stream()
+        .filter(entry -> identities.contains(entry.header().identity()))
+        .forEach(entry -> note(recent, Version.of(entry, IdWindow.EMPTY)));
+    List<Outcome> outcomes = new ArrayList<>();
+    EventLog.together(
+        batch,
+        () -> {
+          for (int i = 0; i < changes.size(); i++) {
+            Outcome outcome =
+                apply(i, recent, permission, entry -> log.stageCorrection(batch, entry));
+            if (outcome.refusal() != null) {
+              throw new PartRefusedException(i, outcome.refusal());
+            }
+            outcomes.add(outcome);
+          }
+        });
+    return outcomes;
+  }
+
+  List<Outcome> dryRun(Runnable permission) {
+    Map<Hash, List<Version>> recent = new HashMap<>();
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int i = 0; i < changes.size(); i++) {
+      Stamp last = new Stamp(NOWHERE, 1, Long.MAX_VALUE - changes.size() + i);
+      outcomes.add(
+          apply(i, recent, permission, entry -> entry.at(last, 0, new byte[Entry.SALT_BYTES])));
+    }
+    return outcomes;
+  }
+
+  /**
+   * @param recent the corrections that are not committed yet, by their subjects. It adds its own
+   */
+  private Outcome apply(
+      int index,
+      Map<Hash, List<Version>> recent,
+      Runnable permission,
+      Function<NewEntry, Entry> append) {
+    List<Event> found = events.get(index);
+    if (found.size() != 1) {
+      return found.isEmpty()
+          ? new Outcome(
+              Kind.UNKNOWN, null, null, null, null, null, unknown(changes.get(index).event()))
+          : new Outcome(Kind.REFUSED, null, null, null, null, null, several(found));
+    }
+    Event event =
+        found
+            .get(0)
+            .with(known.with(found.get(0).correctionIdentities()))
+            .with(recent.getOrDefault(found.get(0).first().event().subject(), List.of()));
+    Version current = event.current();
+    CorrectionBody.Place original = placeOf(event);
+    CorrectionBody.Place before =
+        isStored(current) ? CorrectionBody.Place.of(current.header()) : null;
+    NewEntry entry;
+    try {
+      entry = correction(changes.get(index), event);
+      if (entry != null) {
+        permission.run();
+        requireCorrectable(event, entry);
+      }
+    } catch (RuntimeException e) {
+      return new Outcome(
+          Kind.REFUSED, current.state(), current.reason(), original, before, null, e);
+    }
+    Version now = entry == null ? current : Version.of(append.apply(entry), IdWindow.EMPTY);
+    Kind kind = Kind.UNCHANGED;
+    if (entry != null) {
+      note(recent, now);
+      kind = now.state() == State.VOIDED ? Kind.VOIDED : Kind.REPLACED;
+    }
+    Entry header = isStored(now) ? now.header() : null;
+    return new Outcome(kind, current.state(), current.reason(), original, before, header, null);
+  }
+
+  private static void note(Map<Hash, List<Version>> recent, Version correction) {
+    recent
+        .computeIfAbsent(correction.event().subject(), first -> new ArrayList<>())
+        .add(correction);
+  }
+
+  private static boolean isStored(Version version) {
+    return !version.header().origin().equals(NOWHERE);
+  }
+
+  private static CorrectionBody.Place placeOf(Event event) {
+    return Objects.requireNonNullElse(
+        event.first().corrects(), CorrectionBody.Place.of(event.first().header()));
+  }
+
+  /** Null if the event is already as the change wants it. */
+  private @Nullable NewEntry correction(Change change, Event event) {
+    Version current = event.current();
+    String key = change.keepsKey() ? current.key() : change.key();
+    Value value =
+        change.replacement() == null
+            ? null
+            : change.replacement().apply(Objects.requireNonNullElse(event.mediaType(), ""));
+    boolean same =
+        value == null
+            ? current.state() == State.VOIDED
+            : current.hasContent(key, value.mediaType(), Hash.sha256(value.bytes()));
+    if (same && complete && !event.isInConflict()) {
+      return null;
+    }
+    return event
+        .next()
+        .entry(
+            stream,
+            key,
+            new CorrectionBody(
+                change.reason(),
+                by,
+                placeOf(event),
+                CorrectionBody.Place.of(current.header()),
+                value == null
+                    ? null
+                    : new CorrectionBody.Replacement(value.mediaType(), value.bytes()),
+                event.site()));
+  }
+
+  private void requireCorrectable(Event event, NewEntry correction) {
+    RuntimeException forbidden = known.refusal(event.first());
+    if (forbidden != null) {
+      throw forbidden;
+    }
+    Version current = event.current();
+    if (current.state() == State.EXPIRED) {
+      throw gone(current, "has expired");
+    }
+    if (current.state() == State.ERASED) {
+      if (current.header().header().identity() == null) {
+        throw gone(current, "was erased and has no id");
+      }
+      if (mayBeBilled.test(event.first().header().timestamp())) {
+        throw gone(current, "was erased, and a statement may have billed it");
+      }
+    }
+    if (correction.payload().length > Limits.MAX_VALUE_BYTES) {
+      throw new TooLargeException(
+          "The correction has %d bytes with its reason and its encoded payload, and an entry holds at most %d."
+              .formatted(correction.payload().length, Limits.MAX_VALUE_BYTES));
+    }
+  }
+
+  private static RuntimeException gone(Version current, String why) {
+    return new MergeConflictException(
+        "Entry %s %s, so the difference that a correction makes cannot be computed."
+            .formatted(name(current), why));
+  }
+
+  private RuntimeException unknown(EventName name) {
+    // The same message hides an entry of another stream, which the caller may not know of.
+    return new UnknownNameException(
+        name instanceof EventName.ByPlace place
+            ? "Stream \"%s\" has no entry %s/%d at this node. It may have expired, or not have arrived yet."
+                .formatted(stream, place.origin(), place.sequence())
+            : "This node finds no event with this id or source sequence in stream \"%s\". If the event is old or archived, name it by its origin and sequence."
+                .formatted(stream));
+  }
+
+  private static RuntimeException several(List<Event> events) {
+    return new MergeConflictException(
+        "%d events have this id: %s%s. Name one of them by its origin and sequence."
+            .formatted(
+                events.size(),
+                events.stream()
+                    .limit(MAX_NAMED)
+                    .map(event -> name(event.first()))
+                    .collect(Collectors.joining(", ")),
+                events.size() > MAX_NAMED ? " and others" : ""));
+  }
+
+  private static String name(Version version) {
+    return version.header().origin() + "/" + version.header().sequence();
+  }
+}

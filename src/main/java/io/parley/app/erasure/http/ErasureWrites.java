@@ -1,0 +1,121 @@
+package io.parley.app.erasure.http;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.log.EntryAccess;
+import io.parley.api.log.RetentionJson;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrite;
+import io.parley.api.text.Json;
+import io.parley.app.erasure.service.AssessedErasures;
+import io.parley.app.erasure.service.Impact;
+import io.parley.app.erasure.service.KeyRequest;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.view.service.Views;
+import io.parley.crdt.Origin;
+import io.parley.node.DataServices;
+import io.parley.node.retention.ErasureTargets;
+import io.parley.replica.StreamPattern;
+import io.parley.retention.Erasures;
+import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Erasures, on a server or in the in-memory cluster. Parameters are as they were sent. The results
+ * name any view, because only administrators may erase, and their rights cannot be restricted.
+ */
+public final class ErasureWrites {
+  public static final List<String> KEY_FIELDS = List.of("key", "reason", "stream", "mentions");
+
+  private static final String REASON = "why the data is erased";
+
+  private final DataServices data;
+  private final AssessedErasures erasures;
+
+  public ErasureWrites(DataServices data, Views views, Statements statements) {
+    this.data = data;
+    this.erasures = new AssessedErasures(data.retention(), data.wholeLog(), views, statements);
+  }
+
+  public DataWrite<Erasures.Result> eraseEntry(
+      String originText, String sequenceText, @Nullable String reasonText, @Nullable String by) {
+    Origin origin = Origin.parse(originText);
+    long sequence = EntryAccess.sequence(sequenceText);
+    String reason = reason(Optional.ofNullable(reasonText));
+    ErasureTargets.Target target =
+        data.retention()
+            .targets()
+            .target(
+                origin,
+                sequence,
+                state ->
+                    EntryAccess.unknown(
+                        state.of(origin), data.wholeLog().firstSequence(origin), sequence));
+    AssessedErasures.Assessed erasure = erasures.ofEntry(target, reason, by);
+    return new DataWrite<>(
+        erasure.write(),
+        result -> json(result, erasure.impact()),
+        List.of("erase", origin, sequence, reason));
+  }
+
+  public DataWrite<Erasures.Result> eraseKey(JsonFields fields, @Nullable String by) {
+    String key =
+        fields
+            .text("key", "a string")
+            .orElseThrow(
+                () -> RequestException.invalid("key: got none, want that of the entries to erase"));
+    Optional<String> stream =
+        fields.text("stream", "a stream's name").map(StreamPattern::requireName);
+    String reason = reason(fields.text("reason", REASON + ", in a string"));
+    boolean mentions = fields.flag("mentions").orElse(false);
+    List<String> request = new ArrayList<>(List.of("erase-key", key, stream.orElse(""), reason));
+    if (mentions) {
+      request.add("mentions");
+    }
+    AssessedErasures.Assessed erasure =
+        erasures.ofKey(new KeyRequest(key, stream.orElse(null), mentions), reason, by);
+    Impact impact = erasure.impact();
+    return new DataWrite<>(
+        erasure.write(),
+        result ->
+            json(result, impact)
+                .add(
+                    "remaining",
+                    Json.array(
+                        List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining)),
+        request);
+  }
+
+  private static String reason(Optional<String> text) {
+    return text.filter(reason -> !reason.isBlank())
+        .orElseThrow(() -> RequestException.invalid("reason: got none, want " + REASON));
+  }
+
+  private static JsonObjectBuilder json(Erasures.Result result, Impact impact) {
+    JsonObjectBuilder json =
+        RetentionJson.result(result)
+            .add(
+                "unbilled",
+                Json.array(List.copyOf(impact.unbilled().entrySet()), ErasureWrites::unbilled))
+            .add("incompleteViews", Json.strings(List.copyOf(impact.incomplete())));
+    return impact.copiesUnknown() ? json.add("copiesUnknown", true) : json;
+  }
+
+  private static JsonObjectBuilder unbilled(Map.Entry<Impact.ViewPeriod, Long> count) {
+    return Json.object()
+        .add("view", count.getKey().view())
+        .add("period", count.getKey().period())
+        .add("entries", count.getValue());
+  }
+
+  private static JsonObjectBuilder remaining(Map.Entry<Impact.Place, Long> count) {
+    Impact.Place place = count.getKey();
+    JsonObjectBuilder json =
+        Json.object().add("view", place.view()).add("in", Json.label(place.holder()));
+    Optional.ofNullable(place.field()).ifPresent(field -> json.add("field", field));
+    return json.add("count", count.getValue()).add("erasable", place.erasable());
+  }
+}

@@ -1,0 +1,37 @@
+package io.parley.app.erasure.service;
+
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an erasure means for views and statements, as of the moment before it.
+ *
+ * @param unbilled the number of counted entries that it takes and that no statement has billed
+ * @param remaining the number of entries or lines that still hold the key afterwards
+ * @param incomplete the views that could not be searched to the end, whose numbers may be too low
+ * @param copiesUnknown whether it names an entry without a body, whose copies cannot be recognised
+ */
+public record Impact(
+    Map<ViewPeriod, Long> unbilled,
+    Map<Place, Long> remaining,
+    Collection<String> incomplete,
+    boolean copiesUnknown) {
+
+  /** A period of a view, by their names. */
+  public record ViewPeriod(String view, String period) {}
+
+  /** What holds a name. */
+  public enum Holder {
+    ENTRIES,
+    STATEMENTS
+  }
+
+  /**
+   * Where a name is held.
+   *
+   * @param field null for the view's key
+   * @param erasable false if an erasure is forbidden there
+   */
+  public record Place(String view, Holder holder, @Nullable String field, boolean erasable) {}
+}

@@ -1,0 +1,148 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** One pass over an input, which skips what its source has and sends the rest. */
+final class Appending {
+  private final Input input;
+  private final BatchSender sender;
+  private final RecentFiles.Scan scan;
+  private final Report report;
+  private final boolean dryRun;
+  private Bookmark read = Bookmark.START;
+
+  /** Whether a dry run has passed over a bad line, so that its bookmark means nothing. */
+  private boolean gaps;
+
+  Appending(Input input, BatchSender sender, RecentFiles.Scan scan, Report report, boolean dryRun)
+      throws IOException {
+    this.input = input;
+    this.sender = sender;
+    this.scan = scan;
+    this.report = report;
+    this.dryRun = dryRun;
+    input.rewind(
+        new Input.Listener() {
+          @Override
+          public void bytesRead(long count) {
+            report.listener.bytesRead(count);
+          }
+
+          @Override
+          public void idle() {
+            sender.flush();
+          }
+
+          @Override
+          public void warning(Problem warning) {
+            report.warning(warning);
+          }
+        },
+        !dryRun);
+  }
+
+  /** {@code review} says whether to ask the node about the lines that it skips. */
+  void run(@Nullable Resumption resumption, boolean review) throws IOException {
+    try {
+      Line completed = resumption == null ? null : skip(resumption, review);
+      for (Line line = completed == null ? next() : completed;
+          line != null && !(line.open() && input.isGrowing());
+          line = next()) {
+        warn(line);
+        read = read.after(line);
+        report.read(line);
+        scan.see(line, true);
+        sender.add(line, read, input.repeated() != null);
+      }
+    } catch (BadLineException e) {
+      sender.flush();
+      throw e;
+    }
+    sender.flush(true);
+  }
+
+  /** Passes over a file of which the source has all lines, and more. */
+  void runCopy(Resumption resumption, long lines, boolean review) throws IOException {
+    Line line;
+    for (long row = 1; row <= lines && (line = next()) != null; row++) {
+      pass(line, row, resumption, review);
+    }
+    sender.flush();
+  }
+
+  /** Returns the last appended line if it has grown since, because it must be sent again. */
+  private @Nullable Line skip(Resumption resumption, boolean review) throws IOException {
+    Bookmark start = resumption.start();
+    Line line;
+    while (read.lines() < start.lines() && (line = next()) != null) {
+      Bookmark next = read.after(line);
+      if (next.lines() == start.lines()
+          && !next.hash().equals(start.hash())
+          && start.endsWithin(read, line, input.format())) {
+        report.warning(
+            Problem.of(
+                line.number(),
+                "%s was appended before it was whole. That entry stays, and the whole line follows it. To avoid this, add --growing"
+                    .formatted(line.place())));
+        read = read.continuing(start, true);
+        resumption.repeatsLastLine();
+        return line;
+      }
+      if (start.isOfOlderCommand() || dryRun) {
+        warn(line);
+      }
+      read = next;
+      pass(line, read.lines(), resumption, review);
+    }
+    if (!gaps) {
+      resumption.requireSame(read);
+    }
+    read = read.continuing(start, false);
+    return null;
+  }
+
+  private void pass(Line line, long row, Resumption resumption, boolean review) {
+    report.read(line);
+    scan.see(line, false);
+    if (review) {
+      sender.review(line, resumption.sequenceOf(row), resumption.start(), input.repeated() != null);
+    } else {
+      report.known(1);
+    }
+  }
+
+  private @Nullable Line next() throws IOException {
+    while (true) {
+      try {
+        return input.next();
+      } catch (BadLineException e) {
+        if (!dryRun || !e.isSkippable()) {
+          throw e;
+        }
+        e.problems().forEach(report::problem);
+        gaps = true;
+      }
+    }
+  }
+
+  private void warn(Line line) {
+    Problem warning = line.warning();
+    if (warning != null) {
+      report.warning(warning);
+    }
+    if (input.repeated() != null) {
+      report.warning(
+          Problem.at(
+                  line.place(),
+                  "%s has the same id and content, so they count as one. If each is real, add --row-ids"
+                      .formatted(input.repeated()))
+              .or("Count each of them", Option.ROW_IDS, true));
+    }
+  }
+}

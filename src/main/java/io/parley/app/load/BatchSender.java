@@ -1,0 +1,323 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import io.parley.text.TextFile;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores lines in atomic batches, one after the other, so that what is stored is always a prefix of
+ * the input. In a dry run, it only counts them.
+ */
+final class BatchSender {
+  private static final int MAX_CHARS = 512 << 10;
+  private static final int DEFAULT_LINES = 1000;
+
+  /** Keeps a row from being taken for a site's event with the same identity. */
+  static final String OWN = "\"site\":null,";
+
+  private final Target target;
+  private final @Nullable Resumption resumption;
+  private final LoadOptions options;
+  private final RowCorrections corrections;
+  private final Report report;
+  private final boolean events;
+
+  /** The content of each id that this dry run has found new; null unless it is one. */
+  private final @Nullable HashTable pretended;
+
+  private final String opening;
+
+  /** What precedes a line's number in the member that identifies it. */
+  private final String numbering;
+
+  private final List<Row> pending = new ArrayList<>();
+  private long maxLines;
+  private int chars;
+
+  /** Without {@code resumption} or ids of their own, entries get ids that only this run repeats. */
+  BatchSender(
+      Target target,
+      String stream,
+      Input input,
+      @Nullable Resumption resumption,
+      @Nullable HashTable pretended,
+      Report report) {
+    this.target = target;
+    this.resumption = resumption;
+    this.options = input.options();
+    this.corrections = new RowCorrections(target, input);
+    this.pretended = pretended;
+    this.report = report;
+    this.events = options.has(Option.CLOUDEVENTS);
+    this.maxLines = options.number(Option.BATCH, DEFAULT_LINES);
+    this.opening = "{\"op\":\"append\",\"stream\":" + JsonText.quote(stream) + ",";
+    this.numbering =
+        resumption == null
+            ? "\"id\":\"" + UUID.randomUUID() + "#"
+            : "\"source\":" + JsonText.quote(resumption.source()) + ",\"sourceSequence\":";
+  }
+
+  /** Takes a line beyond the source's bookmark. */
+  void add(Line line, Bookmark end, boolean repeated) {
+    String identity =
+        options.hasIds() ? "" : numbering + end.entries() + (resumption == null ? "\"," : ",");
+    String request =
+        events ? TextFile.trim(line.text()) : opening + identity + line.members() + "}\n";
+    Standing standing = options.hasIds() ? Standing.UNCERTAIN : Standing.NEW;
+    queue(new Row(line, event(line, 0), request, end, repeated ? Standing.REPEATED : standing));
+  }
+
+  /**
+   * Takes a line that an earlier run has appended, to find out whether its entry still counts.
+   *
+   * @param sequence the entry's number in the source; 0 if it is not known
+   */
+  void review(Line line, long sequence, Bookmark stored, boolean repeated) {
+    queue(
+        new Row(
+            line,
+            event(line, sequence),
+            "",
+            stored,
+            repeated ? Standing.REPEATED : Standing.KNOWN));
+  }
+
+  /** Empty if the line's entry cannot be named. */
+  private String event(Line line, long sequence) {
+    String id = line.id();
+    if (id == null) {
+      return sequence == 0 ? "" : OWN + numbering + sequence;
+    }
+    return OWN
+        + "\"id\":"
+        + JsonText.quote(id)
+        + (events && line.fields().get("source") instanceof String source
+            ? ",\"source\":" + JsonText.quote(source)
+            : "");
+  }
+
+  private void queue(Row row) {
+    pending.add(row);
+    chars += Math.max(row.request.length(), row.line.payload().length());
+    if (pending.size() >= maxLines || chars >= MAX_CHARS) {
+      flush();
+    }
+  }
+
+  void flush() {
+    flush(false);
+  }
+
+  /** {@code last} says that the input has ended. */
+  void flush(boolean last) {
+    List<Row> batch = List.copyOf(pending);
+    pending.clear();
+    chars = 0;
+    if (!options.has(Option.UNCHECKED) || pretended != null) {
+      corrections.lookUp(
+          batch.stream()
+              .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
+              .toList());
+    }
+    if (pretended != null) {
+      batch.forEach(row -> pretend(row, pretended));
+      return;
+    }
+    for (Row row : batch) {
+      // A till may use an id again once the node has forgotten it, and only the append can tell.
+      if (row.differsFromOriginal && !options.has(Option.REPLACE)) {
+        row.standing = Standing.UNCERTAIN;
+      }
+    }
+    int end = 0;
+    while (end < batch.size() && !isUnwanted(batch.get(end))) {
+      end++;
+    }
+    if (end > 0) {
+      send(batch.subList(0, end), last && end == batch.size());
+    }
+    if (end < batch.size()) {
+      throw LoadException.refusal(changed(batch.get(end)));
+    }
+  }
+
+  private boolean isUnwanted(Row row) {
+    return row.standing == Standing.CHANGED
+        && (!corrections.applies(row) || !row.obstacle.isEmpty());
+  }
+
+  private static Problem changed(Row row) {
+    if (!row.obstacle.isEmpty()) {
+      return Problem.at(
+          row.line.place(),
+          "the stream has the id %s with other content. That entry cannot be replaced: %s"
+              .formatted(JsonText.shown(String.valueOf(row.line.id())), row.obstacle));
+    }
+    return Problem.at(
+            row.line.place(),
+            "the stream has the id %s with other content. If this row corrects that entry, add --replace"
+                .formatted(JsonText.shown(String.valueOf(row.line.id()))))
+        .or("Replace the entries of changed rows", Option.REPLACE, true);
+  }
+
+  private static Problem reused(Row row) {
+    return Problem.at(
+        row.line.place(),
+        "an old entry has the id %s with other content, and this row is stored beside it. If the row corrects that entry, first void the new entry and then replace the old one, both with parley correct --entry. Next time, add --replace"
+            .formatted(JsonText.shown(String.valueOf(row.line.id()))));
+  }
+
+  private void pretend(Row row, HashTable earlier) {
+    if (row.needsAppending() && !row.event.isEmpty()) {
+      long id = HashTable.hash(row.event);
+      long content = HashTable.hash(row.line.members()) | 1;
+      if (earlier.get(id) != 0) {
+        row.standing = earlier.get(id) == content ? Standing.KNOWN : Standing.CHANGED;
+      }
+      earlier.put(id, content);
+    }
+    if (row.standing == Standing.UNCERTAIN && !corrections.isAvailable()) {
+      report.notCompared();
+    } else if (isUnwanted(row)) {
+      report.problem(changed(row));
+    } else if (!row.obstacle.isEmpty() && (row.needsAppending() || corrections.applies(row))) {
+      report.warning(Problem.at(row.line.place(), row.obstacle));
+    }
+    count(row);
+  }
+
+  private void count(Row row) {
+    if (!row.settled) {
+      row.settled = true;
+      report.count(row, corrections.applies(row));
+    }
+  }
+
+  /** Halves a rejected batch, until it fits the node's limits or the bad line stands alone. */
+  private void send(List<Row> batch, boolean last) {
+    try {
+      commit(batch, last);
+    } catch (Target.Failure e) {
+      if (!e.isCausedByALine()) {
+        throw e.saying(e.reason());
+      }
+      if (batch.size() == 1
+          && e.status == 409
+          && batch.get(0).differsFromOriginal
+          && batch.get(0).needsAppending()) {
+        throw LoadException.refusal(changed(batch.get(0)));
+      }
+      if (batch.size() == 1) {
+        throw e.saying(batch.get(0).line.place() + ": " + e.reason() + advice(batch.get(0), e));
+      }
+      int half = batch.size() / 2;
+      maxLines = Math.min(maxLines, half);
+      send(batch.subList(0, half), false);
+      send(batch.subList(half, batch.size()), last);
+    }
+  }
+
+  private String advice(Row row, Target.Failure failure) {
+    if (failure.status != 409 || row.line.id() == null || corrections.applies(row)) {
+      return "";
+    }
+    return row.obstacle.isEmpty()
+        ? ". If this row corrects that entry, add --replace"
+        : ". That entry cannot be replaced: " + row.obstacle;
+  }
+
+  private void commit(List<Row> batch, boolean last) {
+    // Corrections come first, because the bookmark must not pass a row that is not stored.
+    correct(batch.stream().filter(row -> !row.settled && corrections.applies(row)).toList());
+    List<Row> fresh = batch.stream().filter(Row::needsAppending).toList();
+    Row end = batch.get(batch.size() - 1);
+    if (!end.wasAppended()) {
+      append(fresh, end.end, last);
+      report.reached(end.line.place());
+    }
+    batch.forEach(this::count);
+    target.requireReplicated();
+  }
+
+  private void correct(List<Row> rows) {
+    for (int from = 0; from < rows.size(); from += RowCorrections.MAX_LINES) {
+      List<Row> some = rows.subList(from, Math.min(rows.size(), from + RowCorrections.MAX_LINES));
+      List<JsonObject> results = corrections.post(some, false);
+      for (int i = 0; i < some.size(); i++) {
+        Row row = some.get(i);
+        if (resumption != null) {
+          resumption.load().corrected(row, results.get(i));
+        }
+        count(row);
+        report.reached(row.line.place());
+      }
+    }
+  }
+
+  private void append(List<Row> rows, Bookmark end, boolean last) {
+    String entries =
+        rows.stream().map(row -> row.request).collect(Collectors.joining(events ? "," : ""));
+    String bookmark = resumption == null ? "" : resumption.save(end, rows, last);
+    AtomicInteger attempts = new AtomicInteger();
+    JsonObject reply =
+        target.retrying(
+            () -> {
+              // After a lost response, the entries may be cut already, and their identities
+              // forgotten.
+              if (attempts.getAndIncrement() > 0 && resumption != null && resumption.has(end)) {
+                var unused = target.write(bookmark);
+                return JsonValue.EMPTY_JSON_OBJECT;
+              }
+              return events && !rows.isEmpty()
+                  ? postEvents(entries, rows, bookmark)
+                  : target.write(entries + bookmark);
+            });
+    List<JsonObject> items = JsonText.objects(reply, "items");
+    List<JsonObject> results = new ArrayList<>();
+    for (int i = 0; i < rows.size(); i++) {
+      JsonObject item = i < items.size() ? items.get(i) : JsonValue.EMPTY_JSON_OBJECT;
+      JsonObject result = events ? item : JsonText.member(item, "body");
+      if (result.getBoolean("erased", false)) {
+        rows.get(i).standing = Standing.ERASED;
+      } else if (result.getBoolean("duplicate", false) && attempts.get() == 1) {
+        rows.get(i).standing = Standing.KNOWN;
+      } else if (rows.get(i).differsFromOriginal) {
+        report.warning(reused(rows.get(i)));
+        if (resumption != null) {
+          resumption.load().reused++;
+        }
+      }
+      results.add(result);
+    }
+    if (resumption != null) {
+      resumption.saved(end, rows, results, last);
+    }
+  }
+
+  /**
+   * Events have a route of their own, so their bookmark follows them. If it is lost, they are sent
+   * again and their ids make them duplicates.
+   */
+  private JsonObject postEvents(String array, List<Row> rows, String bookmark) {
+    JsonObject reply = target.events("[" + array + "]");
+    if (resumption != null) {
+      // The next run must send events again that too few nodes have.
+      var unused = target.write(target.isReplicated() ? bookmark : resumption.saveInPlace(rows));
+    }
+    return reply;
+  }
+}

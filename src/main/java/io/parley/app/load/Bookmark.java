@@ -1,0 +1,199 @@
+package io.parley.app.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.read.Line;
+import io.parley.app.load.read.LineFormat;
+import io.parley.merkle.Hash;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.stream.LongStream;
+
+/**
+ * A position in an input, which also identifies everything before it.
+ *
+ * @param fragments how many of the source's entries are of no line, because they were stored before
+ *     it was whole, or were undone
+ * @param hash a SHA-256 chain over the lines' entries
+ * @param open the length of the last line if it is {@link Line#open}, otherwise 0; {@link #UNKNOWN}
+ *     if an older command wrote the bookmark
+ * @param marks the beginning of {@code hash} after each of the first {@link #HEAD} lines, and after
+ *     each power of two. They tell a shorter copy from a file that only shares a header
+ * @param ends the same where the latest runs ended
+ * @param text a checksum of all lines, which depends on no option
+ * @param last a checksum of the last line
+ */
+record Bookmark(
+    long lines,
+    long fragments,
+    String hash,
+    int open,
+    String marks,
+    String ends,
+    long text,
+    int last) {
+  static final Bookmark START = at(0);
+
+  /** Files that share this many first lines are taken for versions of one file. */
+  static final int HEAD = 64;
+
+  /** A {@link #fingerprint} depends on no more lines than this. */
+  static final int FINGERPRINT_LINES = 32;
+
+  private static final int UNKNOWN = -1;
+  private static final int MARK_CHARS = 12;
+  private static final int FINGERPRINT_CHARS = 4;
+  private static final int MAX_ENDS = 16;
+
+  /** Limits the search for a fragment of unknown length, whose cost is quadratic. */
+  private static final int MAX_FRAGMENT_CHARS = 4096;
+
+  /** A position whose content is not known. */
+  static Bookmark at(long lines) {
+    return new Bookmark(lines, 0, "", 0, "", "", 0, 0);
+  }
+
+  static Bookmark of(JsonObject value) {
+    long fragments = JsonText.number(value, "fragments");
+    return new Bookmark(
+        JsonText.number(value, "entries") - fragments,
+        fragments,
+        value.getString("hash", ""),
+        value.getInt("open", UNKNOWN),
+        value.getString("marks", ""),
+        value.getString("ends", ""),
+        JsonText.number(value, "text"),
+        value.getInt("last", 0));
+  }
+
+  /** A register's value. Older commands read its first three fields. */
+  JsonObjectBuilder json(String source, boolean recognisable) {
+    JsonObjectBuilder value =
+        JsonText.builder()
+            .add("source", source)
+            .add("entries", entries())
+            .add("hash", hash)
+            .add("fragments", fragments)
+            .add("open", open);
+    if (recognisable) {
+      value
+          .add("marks", marks)
+          .add("ends", ends)
+          .add("text", Long.toString(text))
+          .add("last", last);
+    }
+    return value;
+  }
+
+  /** What {@link #rewoundTo} needs to come back here. */
+  JsonObject position() {
+    return JsonText.object(
+        "entries", lines, "hash", hash, "open", open, "text", Long.toString(text), "last", last);
+  }
+
+  /** An earlier {@link #position}. The sequence numbers in between stay used. */
+  Bookmark rewoundTo(JsonObject position) {
+    Bookmark then = of(position);
+    long marked = LongStream.rangeClosed(1, then.lines).filter(Bookmark::isMarked).count();
+    return new Bookmark(
+        then.lines,
+        entries() - then.lines,
+        then.hash,
+        then.open,
+        marks.substring(0, (int) Math.min(marks.length(), marked * MARK_CHARS)),
+        "",
+        then.text,
+        then.last);
+  }
+
+  /** The source's sequence number of the last line. */
+  long entries() {
+    return lines + fragments;
+  }
+
+  boolean isOfOlderCommand() {
+    return open == UNKNOWN;
+  }
+
+  Bookmark after(Line line) {
+    String next = sha256(hash + line.hashed());
+    int checksum = line.text().strip().hashCode();
+    return new Bookmark(
+        lines + 1,
+        fragments,
+        next,
+        line.open() ? line.text().length() : 0,
+        isMarked(lines + 1) ? marks + mark(next) : marks,
+        ends,
+        text * 1_000_003 + checksum,
+        checksum);
+  }
+
+  /** This position, with the history of the stored bookmark from which the input continues. */
+  Bookmark continuing(Bookmark stored, boolean afterFragment) {
+    String end = mark(stored.hash);
+    String all = stored.ends.endsWith(end) ? stored.ends : stored.ends + end;
+    return new Bookmark(
+        lines,
+        stored.fragments + (afterFragment ? 1 : 0),
+        hash,
+        open,
+        marks,
+        all.substring(Math.max(0, all.length() - MAX_ENDS * MARK_CHARS)),
+        text,
+        last);
+  }
+
+  /** Whether this bookmark ends with a part of the line that follows {@code before}. */
+  boolean endsWithin(Bookmark before, Line line, LineFormat format) {
+    if (open == 0 || !format.mayContinue(line.text())) {
+      return false;
+    }
+    int longest = Math.min(line.text().length() - 1, open == UNKNOWN ? MAX_FRAGMENT_CHARS : open);
+    for (int length = Math.max(1, open); length <= longest; length++) {
+      if (sha256(before.hash + format.hashedPart(line.text().substring(0, length))).equals(hash)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether this input began with all of the other. */
+  boolean includes(Bookmark other) {
+    return other.lines > 0
+        && (ends.contains(mark(other.hash)) || (isMarked(other.lines) && mayInclude(other)));
+  }
+
+  /** Whether the other input is shorter, and equal as far as the marks tell. */
+  boolean mayInclude(Bookmark other) {
+    return other.lines < lines && marks.startsWith(other.marks);
+  }
+
+  boolean sharesFirst(int count, Bookmark other) {
+    return marks.regionMatches(0, other.marks, 0, count * MARK_CHARS);
+  }
+
+  /** A short text that only grows while the input grows. */
+  String fingerprint() {
+    long whole = Math.min(open > 0 ? lines - 1 : lines, FINGERPRINT_LINES);
+    StringBuilder fingerprint = new StringBuilder();
+    for (int line = 1; line <= Math.min(whole, marks.length() / MARK_CHARS); line *= 2) {
+      int at = (line - 1) * MARK_CHARS;
+      fingerprint.append(marks, at, at + FINGERPRINT_CHARS);
+    }
+    return fingerprint.toString();
+  }
+
+  private static boolean isMarked(long line) {
+    return line <= HEAD || Long.bitCount(line) == 1;
+  }
+
+  private static String mark(String hash) {
+    return hash.substring(0, Math.min(MARK_CHARS, hash.length()));
+  }
+
+  static String sha256(String text) {
+    return Hash.sha256(text.getBytes(UTF_8)).hex();
+  }
+}

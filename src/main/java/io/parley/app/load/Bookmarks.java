@@ -1,0 +1,129 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The registers that say what a stream has of each input. {@code append/STREAM/ID} holds the {@link
+ * Bookmark} of the source with that id. A file also has {@code append/STREAM/ID.fFINGERPRINT}, so
+ * that the list of names shows which few bookmarks it needs to be compared with.
+ */
+final class Bookmarks {
+  private static final int ID_CHARS = 32;
+  private static final String RECENT = "recent";
+
+  /** A register's value. */
+  record Stored(String source, Bookmark bookmark, History history) {}
+
+  private final Target target;
+  private final String prefix;
+  private final Map<String, Optional<Stored>> cache = new HashMap<>();
+
+  Bookmarks(Target target, String stream) {
+    this.target = target;
+    this.prefix = "append/" + stream + "/";
+  }
+
+  static String id(String source) {
+    return Bookmark.sha256(source).substring(0, ID_CHARS);
+  }
+
+  /** The id of each source, with its fingerprint if it has one. */
+  Map<String, Optional<String>> list() {
+    Map<String, Optional<String>> ids = new TreeMap<>();
+    Map<String, String> fingerprints = new HashMap<>();
+    for (String whole : permitted(() -> target.registers(prefix))) {
+      String name = whole.substring(prefix.length());
+      if (name.matches("[0-9a-f]{32}")) {
+        ids.put(name, Optional.empty());
+      } else if (name.matches("[0-9a-f]{32}\\.f[0-9a-f]*")) {
+        fingerprints.put(name.substring(0, ID_CHARS), name.substring(ID_CHARS + 2));
+      }
+    }
+    ids.replaceAll((id, none) -> Optional.ofNullable(fingerprints.get(id)));
+    return ids;
+  }
+
+  /** May miss what another process has written since this one first asked. */
+  Optional<Stored> cached(String id) {
+    return cache.computeIfAbsent(id, this::read);
+  }
+
+  Optional<Stored> read(String id) {
+    return permitted(() -> target.register(prefix + id))
+        .map(
+            value ->
+                new Stored(value.getString("source", ""), Bookmark.of(value), History.of(value)));
+  }
+
+  /** The line of a batch that saves a bookmark. */
+  String save(Stored stored, boolean recognisable) {
+    cache.remove(id(stored.source));
+    JsonObjectBuilder value = stored.bookmark.json(stored.source, recognisable);
+    History history = stored.history;
+    if (history.ids() != null) {
+      value.add("ids", history.ids());
+    }
+    value.add("path", history.path());
+    value.add("loads", JsonText.array(history.loads().stream().map(Load::json).toList()));
+    return put(id(stored.source), value.build());
+  }
+
+  /** The line of a batch that saves a file's fingerprint. */
+  String index(String source, Bookmark end) {
+    return put(id(source) + ".f" + end.fingerprint(), JsonValue.EMPTY_JSON_OBJECT);
+  }
+
+  /** The value that {@link RecentFiles} reads. */
+  JsonObject recent() {
+    return permitted(() -> target.register(prefix + RECENT)).orElse(JsonValue.EMPTY_JSON_OBJECT);
+  }
+
+  void saveRecent(JsonObject value) {
+    try {
+      var unused = target.retrying(() -> target.batch(put(RECENT, value)));
+    } catch (Target.Failure e) {
+      // A node without room for it has still stored the load.
+      if (e.status != 413 && e.status != 507) {
+        throw e;
+      }
+    }
+  }
+
+  /** Fails unless the user may write these registers. It changes none of their values. */
+  void requireWritable() {
+    try {
+      saveRecent(recent());
+    } catch (Target.Failure e) {
+      throw e.status == 403
+          ? e.saying(
+              "nothing was changed, because the user needs the right to write names under \"%s\""
+                  .formatted(prefix))
+          : e;
+    }
+  }
+
+  private String put(String name, JsonObject value) {
+    return JsonText.object("op", "put", "name", prefix + name, "json", value) + "\n";
+  }
+
+  private <T> T permitted(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (Target.Failure e) {
+      if (e.status != 403) {
+        throw e;
+      }
+      throw e.saying(
+          "to recognise a file, the user needs the rights to read and write names under \"%s\". Grant them, or add --unchecked"
+              .formatted(prefix));
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import io.parley.app.load.read.LineFormat;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** How a file relates to some that were appended. It is read once, up to the end of the longest. */
+final class Comparison {
+  static final String LINE_DIFFERS = "a line differs";
+
+  private final Collection<Stored> candidates;
+
+  /** So many equal first lines make a changed file. Tables share a header, but hardly a record. */
+  private final int telling;
+
+  /** The file's bookmark at the length of each candidate. */
+  private final Map<Long, Bookmark> positions = new HashMap<>();
+
+  private Bookmark read = Bookmark.START;
+  private @Nullable Stored continued;
+  private @Nullable BadLineException badLine;
+  private boolean ended;
+
+  Comparison(Input input, Collection<Stored> candidates) throws IOException {
+    LineFormat format = input.format();
+    this.candidates = candidates;
+    this.telling = !format.isTable() || input.options().hasIds() ? Bookmark.HEAD : 1;
+    TreeMap<Long, List<Stored>> byLength =
+        candidates.stream()
+            .collect(
+                Collectors.groupingBy(
+                    stored -> stored.bookmark().lines(), TreeMap::new, Collectors.toList()));
+    input.rewind();
+    try {
+      while (!ended && byLength.ceilingKey(read.lines()) != null) {
+        Line line = input.next();
+        ended =
+            line == null
+                || !compare(
+                    line, byLength.getOrDefault(read.lines() + 1, List.of()), input, format);
+      }
+    } catch (BadLineException e) {
+      badLine = e;
+    }
+  }
+
+  /** Returns false if the line is new and not whole yet, and so does not count. */
+  private boolean compare(Line line, List<Stored> endingHere, Input input, LineFormat format) {
+    Bookmark next = read.after(line);
+    Optional<Stored> match =
+        endingHere.stream()
+            .filter(stored -> stored.bookmark().hash().equals(next.hash()))
+            .findFirst();
+    // A single line that is longer now says nothing about the file.
+    if (match.isEmpty() && read.lines() > 0) {
+      match =
+          endingHere.stream()
+              .filter(stored -> stored.bookmark().endsWithin(read, line, format))
+              .findFirst();
+    }
+    if (match.isPresent()) {
+      continued = match.get();
+    } else if (line.open() && input.isGrowing()) {
+      return false;
+    }
+    read = next;
+    if (!endingHere.isEmpty()) {
+      positions.put(read.lines(), read);
+    }
+    return true;
+  }
+
+  /** The lines that were compared. */
+  long lines() {
+    return read.lines();
+  }
+
+  /** The longest candidate with which the file begins. */
+  Optional<Stored> continued() {
+    return Optional.ofNullable(continued);
+  }
+
+  /** Whether the file is as long as the candidate that it continues. */
+  boolean isUnchanged() {
+    return ended && continued != null && continued.bookmark().lines() == read.lines();
+  }
+
+  /** A candidate that began with the whole file. */
+  Optional<Stored> including() {
+    return ended ? find(bookmark -> bookmark.includes(read)) : Optional.empty();
+  }
+
+  /** A longer candidate whose marks fit the file, but leave its last lines open to doubt. */
+  Optional<Stored> possiblyIncluding() {
+    return ended && read.lines() > Bookmark.HEAD
+        ? find(bookmark -> bookmark.mayInclude(read))
+        : Optional.empty();
+  }
+
+  /** Fails if a bad line ended the comparison while the file could still be a candidate. */
+  void requireComplete() {
+    if (badLine != null
+        && find(bookmark ->
+                bookmark.mayInclude(read)
+                    || (bookmark.marks().isEmpty() && bookmark.lines() > read.lines()))
+            .isPresent()) {
+      throw badLine;
+    }
+  }
+
+  /** Why the file looks like a changed version of a candidate, if it does. */
+  Optional<String> changeOf(Bookmark stored) {
+    Bookmark same = positions.get(stored.lines());
+    if (same != null && !stored.marks().isEmpty() && same.text() == stored.text()) {
+      return Optional.of("a key or an option such as --text or --id-field differs");
+    }
+    boolean sameEnds =
+        same != null
+            && stored.lines() > 2
+            && stored.sharesFirst(1, read)
+            && same.last() == stored.last();
+    return sameEnds || stored.sharesFirst(telling, read)
+        ? Optional.of(LINE_DIFFERS)
+        : Optional.empty();
+  }
+
+  private Optional<Stored> find(Predicate<Bookmark> test) {
+    return candidates.stream().filter(stored -> test.test(stored.bookmark())).findFirst();
+  }
+}

@@ -1,0 +1,86 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.table.ColumnNames;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a source was loaded. It shares a register with the source's {@link Bookmark}.
+ *
+ * @param ids the {@link #idRule} of its loads; null if an older command wrote the register
+ * @param path the file that was loaded last
+ * @param loads the latest ones, oldest first
+ */
+record History(@Nullable String ids, String path, List<Load> loads) {
+  static final History NONE = new History(null, "", List.of());
+  static final String ROW_IDS = "rows";
+
+  private static final int MAX_LOADS = 10;
+
+  static History of(JsonObject value) {
+    return new History(
+        value.getString("ids", null),
+        value.getString("path", ""),
+        JsonText.objects(value, "loads").stream().map(Load::new).toList());
+  }
+
+  /** Equal for options that give a row the same id. It is empty if rows get none. */
+  static String idRule(LoadOptions options) {
+    String field = options.text(Option.ID_FIELD);
+    if (field != null) {
+      return "field " + ColumnNames.folded(field);
+    }
+    if (options.has(Option.CLOUDEVENTS)) {
+      return "events";
+    }
+    return options.has(Option.ROW_IDS) ? ROW_IDS : "";
+  }
+
+  /** Whether a row that comes again with these options is known by its id. */
+  boolean sharesIds(LoadOptions options) {
+    return options.hasIds() && idRule(options).equals(ids);
+  }
+
+  Optional<Load> latest() {
+    return loads.stream().reduce((earlier, later) -> later);
+  }
+
+  /** Adds the load, or puts it in place of the one with its number. */
+  History with(Load load) {
+    List<Load> all = new ArrayList<>(loads);
+    all.removeIf(other -> other.number == load.number);
+    all.add(load);
+    all.sort(Comparator.comparingLong(one -> one.number));
+    return new History(ids, path, all.subList(Math.max(0, all.size() - MAX_LOADS), all.size()));
+  }
+
+  /** How many erased or voided rows would come back if the undone loads were loaded again. */
+  long removed() {
+    long count = 0;
+    for (Load load : loads) {
+      count = load.undone ? count + load.removed : 0;
+    }
+    return count;
+  }
+
+  /** The source's sequence number of a row; 0 if the loads that would tell are forgotten. */
+  long sequenceOf(long row, Bookmark end) {
+    long sequence =
+        end.fragments() == 0 || (!loads.isEmpty() && loads.get(0).first == loads.get(0).firstRow)
+            ? row
+            : 0;
+    for (Load load : loads) {
+      if (!load.undone && load.firstRow <= row && load.first <= load.last) {
+        sequence = row - load.firstRow + load.first;
+      }
+    }
+    return sequence;
+  }
+}

@@ -1,0 +1,258 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the source of one file by its content, so that renaming, copying and truncating double or
+ * lose no line. A new file gets the source {@code STREAM:NAME}, and later ones with that name get
+ * {@code STREAM:NAME#2} and so on.
+ */
+final class Recognition {
+  /**
+   * The file's source.
+   *
+   * @param copied the number of its lines if it is a shorter copy, of which nothing is new; else 0
+   */
+  record Result(Resumption resumption, long copied) {}
+
+  private final Target target;
+  private final Input input;
+  private final LoadOptions options;
+  private final Bookmarks bookmarks;
+  private final String stream;
+  private final String name;
+  private final boolean newFile;
+  private final Map<String, Optional<String>> fingerprints;
+
+  /** With {@code --new-file}, a file is new unless it continues an appended one. */
+  Recognition(Target target, Bookmarks bookmarks, String stream, Input input) {
+    this.target = target;
+    this.bookmarks = bookmarks;
+    this.stream = stream;
+    this.input = input;
+    this.options = input.options();
+    this.name = input.fileName();
+    this.newFile = options.has(Option.NEW_FILE);
+    this.fingerprints = bookmarks.list();
+  }
+
+  static String source(String stream, String name, int generation) {
+    return stream + ":" + name + (generation == 1 ? "" : "#" + generation);
+  }
+
+  Result recognise(Report report) throws IOException {
+    int generation = freeGeneration();
+    // Sources whose loads are all undone have no lines to compare.
+    Set<Stored> candidates = new LinkedHashSet<>();
+    Optional<Stored> namesake = Optional.empty();
+    for (int earlier = generation - 1; earlier > 0; earlier--) {
+      Optional<Stored> stored = bookmarks.cached(id(earlier));
+      stored.ifPresent(candidates::add);
+      if (stored.filter(one -> one.bookmark().lines() == 0).isEmpty()) {
+        namesake = stored;
+        break;
+      }
+    }
+    Comparison comparison = compare(candidates);
+    Optional<Stored> continued = comparison.continued();
+    Optional<Stored> including = newFile ? Optional.empty() : comparison.including();
+    if (including.isPresent() && !comparison.isUnchanged()) {
+      warnOfOtherFile(including.get(), comparison.lines(), report);
+      report.note(
+          "is a copy of the beginning of source \"%s\"; if it is a new file that will not grow, add --new-file"
+              .formatted(including.get().source()));
+      return new Result(resumption(including.get().source()), comparison.lines());
+    }
+    if (continued.filter(stored -> stored.bookmark().lines() >= Bookmark.HEAD).isEmpty()) {
+      comparison.requireComplete();
+      comparison
+          .possiblyIncluding()
+          .ifPresent(stored -> refuse(stored, "it is shorter", false, report));
+    }
+    if (continued.isPresent()) {
+      String source = continued.get().source();
+      if (!source.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1))) {
+        report.note("begins with the lines of source \"%s\", and continues it".formatted(source));
+      }
+      warnOfOtherFile(continued.get(), continued.get().bookmark().lines(), report);
+      requireNoneComesBack(continued.get().history(), options);
+      return new Result(resumption(source), 0);
+    }
+    for (Stored undone : candidates) {
+      if (undone.bookmark().lines() == 0 && !newFile) {
+        requireNoneComesBack(undone.history(), options);
+      }
+    }
+    String source = source(stream, name, generation);
+    if (namesake.isPresent() && comparison.lines() > 0) {
+      Stored earlier = namesake.get();
+      boolean longer = comparison.lines() > earlier.bookmark().lines();
+      comparison
+          .changeOf(earlier.bookmark())
+          .ifPresent(change -> refuse(earlier, change, longer, report));
+      if (!sharesIds(earlier)) {
+        report.note(
+            "differs from the earlier file with this name, so all of it is new, as source \"%s\""
+                .formatted(source));
+      }
+    }
+    return new Result(resumption(source), 0);
+  }
+
+  /** Files of one name in two folders may be those of two shops, which begin alike by chance. */
+  private void warnOfOtherFile(Stored other, long lines, Report report) {
+    String path = other.history().path();
+    String folderless = path.substring(Math.max(0, path.length() - name.length() - 1));
+    if (!path.equals(input.path())
+        && folderless.matches("[/\\\\]" + Pattern.quote(name))
+        && !options.hasIds()) {
+      report.warning(
+          Problem.of(
+                  "it begins as %s does, so %s of it count as appended. If the two files have different rows that are only equal, give each a --source of its own; --undo takes this load back"
+                      .formatted(path, Plural.rows(lines)))
+              .settledBy(Option.SOURCE));
+    }
+  }
+
+  /** Without the same ids, nothing tells which rows of a file were erased or voided before. */
+  static void requireNoneComesBack(History history, LoadOptions options) {
+    if (history.removed() > 0 && !history.sharesIds(options) && !options.restores()) {
+      throw LoadException.refusal(
+          Problem.of(
+                  "%s of the undone load of %s had been erased or voided, and this file may bring them back. Nothing was appended. Delete the rows that must stay out from the file, and add --removed-rows restore"
+                      .formatted(Plural.entries(history.removed()), history.path()))
+              .or("Store all rows of this file", Option.REMOVED_ROWS, "restore"));
+    }
+  }
+
+  /** Adds to the candidates the files that begin alike. */
+  private Comparison compare(Set<Stored> candidates) throws IOException {
+    String own = fingerprint(input);
+    addFiles(
+        candidates,
+        other -> other.filter(text -> text.startsWith(own) || own.startsWith(text)).isPresent());
+    Comparison listed = new Comparison(input, candidates);
+    boolean certain =
+        listed.isUnchanged()
+            || listed
+                .continued()
+                .filter(stored -> !stored.bookmark().isOfOlderCommand())
+                .filter(stored -> stored.bookmark().lines() >= Bookmark.HEAD)
+                .isPresent();
+    // Older commands saved no fingerprints, so each of their registers costs a request.
+    return !certain && addFiles(candidates, Optional::isEmpty)
+        ? new Comparison(input, candidates)
+        : listed;
+  }
+
+  /** Returns whether it has added any. Sources that the user named are left to their producers. */
+  private boolean addFiles(Set<Stored> candidates, Predicate<Optional<String>> fingerprint) {
+    return candidates.addAll(
+        fingerprints.entrySet().stream()
+            .filter(source -> fingerprint.test(source.getValue()))
+            .flatMap(source -> bookmarks.cached(source.getKey()).stream())
+            .filter(stored -> stored.source().startsWith(stream + ":"))
+            .toList());
+  }
+
+  private static String fingerprint(Input input) throws IOException {
+    input.rewind();
+    Bookmark read = Bookmark.START;
+    try {
+      Line line;
+      while (read.lines() < Bookmark.FINGERPRINT_LINES && (line = input.next()) != null) {
+        read = read.after(line);
+      }
+      return read.fingerprint();
+    } catch (BadLineException e) {
+      // It is reported once the lines before it are appended.
+      return read.fingerprint();
+    }
+  }
+
+  private int freeGeneration() {
+    for (int generation = 1; ; generation++) {
+      if (fingerprints.containsKey(id(generation))) {
+        continue;
+      }
+      boolean used = hasEntries(generation);
+      if (bookmarks.read(id(generation)).isPresent()) {
+        throw LoadException.refusal(
+            Problem.of("another run is appending a file with this name; try again"));
+      }
+      // Only --unchecked, or a deleted register, leaves entries without a bookmark. If they are
+      // the only ones under this name, they are probably this file's, and Resumption refuses it.
+      if (!used || (generation == 1 && !newFile && !hasEntries(2))) {
+        return generation;
+      }
+    }
+  }
+
+  private boolean hasEntries(int generation) {
+    return JsonText.number(target.source(source(stream, name, generation)), "highest") > 0;
+  }
+
+  private String id(int generation) {
+    return Bookmarks.id(source(stream, name, generation));
+  }
+
+  private Resumption resumption(String source) {
+    boolean listed = fingerprints.getOrDefault(Bookmarks.id(source), Optional.empty()).isPresent();
+    return new Resumption(
+        target,
+        bookmarks,
+        source,
+        listed ? Resumption.Kind.FILE : Resumption.Kind.UNLISTED_FILE,
+        input);
+  }
+
+  /** An older command did not note its ids, but it gave rows with ids no sequence numbers. */
+  private boolean sharesIds(Stored other) {
+    return other.history().sharesIds(options)
+        || (other.history().ids() == null
+            && options.has(Option.REPLACE)
+            && JsonText.number(target.source(other.source()), "highest") == 0);
+  }
+
+  /** Refuses a changed version of a file, unless ids keep its rows from counting twice. */
+  private void refuse(Stored similar, String difference, boolean longer, Report report) {
+    boolean shared = sharesIds(similar);
+    // A changed row gets another id from its content, and so would count beside the old one.
+    boolean idChanges =
+        difference.equals(Comparison.LINE_DIFFERS)
+            && History.idRule(options).equals(History.ROW_IDS);
+    if (newFile || (shared && !idChanges)) {
+      return;
+    }
+    String start =
+        "the file looks like the %s already appended as source \"%s\", but %s. "
+            .formatted(Plural.entries(similar.bookmark().lines()), similar.source(), difference);
+    String undo = "If it corrects that file, first take that back with --undo";
+    if (shared && longer) {
+      report.warning(Problem.of(start + "A changed row counts beside its old entry. " + undo));
+      return;
+    }
+    throw new LoadException(
+        Problem.of(
+                start
+                    + "Nothing was appended. "
+                    + undo
+                    + ". If it is another file, add --new-file, which appends all of it")
+            .or("It is another file", Option.NEW_FILE, true));
+  }
+}

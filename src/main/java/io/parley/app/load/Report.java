@@ -1,0 +1,235 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a load has done so far, or what a dry run has found. */
+public final class Report {
+  private static final int SHOWN_ENTRIES = 5;
+  private static final int MAX_KINDS = 100;
+
+  /** Is told how a load goes. */
+  public interface Listener {
+    Listener NONE = new Listener() {};
+
+    /** The count is of the file's own bytes, before decompression. */
+    default void bytesRead(long count) {}
+
+    /** A warning that is like an earlier one is not passed on. */
+    default void warning(Problem warning) {}
+
+    /** How the file relates to earlier ones. The text lacks its subject, which is the file. */
+    default void note(String text) {}
+  }
+
+  /** Problems that differ only in their line and value. */
+  private static final class Alike {
+    final Problem first;
+    long count;
+
+    Alike(Problem first) {
+      this.first = first;
+    }
+
+    JsonObject json() {
+      JsonObjectBuilder json = JsonText.builder();
+      first.json().forEach(json::add);
+      return json.add("count", count).build();
+    }
+  }
+
+  final Listener listener;
+  private final Map<String, Alike> problems = new LinkedHashMap<>();
+  private final Map<String, Alike> warnings = new LinkedHashMap<>();
+  private final List<JsonObject> entries = new ArrayList<>();
+  private final ColumnKinds columns = new ColumnKinds();
+  private final Map<Standing, Long> counts = new EnumMap<>(Standing.class);
+  private LoadOptions options = LoadOptions.NONE;
+  private boolean dryRun;
+  private String format = "";
+  private long rows;
+  private boolean compared = true;
+  private boolean metOthers;
+  private @Nullable String source;
+  private @Nullable String load;
+  private @Nullable String lastPlace;
+
+  public Report(Listener listener) {
+    this.listener = listener;
+  }
+
+  void begin(Input input, boolean dryRun) {
+    this.options = input.options();
+    this.format = input.formatName();
+    this.dryRun = dryRun;
+  }
+
+  void read(Line line) {
+    rows++;
+    if (dryRun) {
+      columns.add(line);
+      if (entries.size() < SHOWN_ENTRIES) {
+        // A string keeps the spelling of numbers.
+        boolean text = line.value() == null;
+        String content = text ? line.text() : line.payload().substring("\"json\":".length());
+        entries.add(
+            JsonText.object(
+                "line",
+                line.number(),
+                "id",
+                line.id(),
+                "key",
+                line.key(),
+                text ? "text" : "json",
+                content));
+      }
+    }
+  }
+
+  /** {@code corrects} says that the row is stored as a correction. */
+  void count(Row row, boolean corrects) {
+    Standing counted =
+        switch (row.standing) {
+          case UNCERTAIN, UNDONE -> Standing.NEW;
+          case CORRECTED -> corrects ? Standing.CHANGED : Standing.KNOWN;
+          case VOIDED, ERASED -> corrects ? Standing.NEW : row.standing;
+          default -> row.standing;
+        };
+    counts.merge(counted, 1L, Long::sum);
+    metOthers |=
+        options.hasIds()
+            && !row.wasAppended()
+            && (counted == Standing.KNOWN || counted == Standing.CHANGED);
+    if (row.standing == Standing.CORRECTED && !(corrects && row.wasAppended())) {
+      warning(
+          Problem.at(
+              row.line.place(),
+              corrects
+                  ? "somebody had corrected its entry, and this row takes the place of that correction"
+                  : "its entry has been corrected since, and stays so"
+                      + (options.hasIds() ? ". To put this row in its place, add --replace" : "")));
+    } else if (counted.isRemoved() && !options.has(Option.REMOVED_ROWS)) {
+      Problem problem =
+          Problem.at(
+                  row.line.place(),
+                  "its entry was %s, so the row is left out. To store such rows again, add --removed-rows restore; to accept that they stay out, --removed-rows skip"
+                      .formatted(counted == Standing.ERASED ? "erased" : "voided"))
+              .or("Leave such rows out", Option.REMOVED_ROWS, "skip")
+              .or("Store them again", Option.REMOVED_ROWS, "restore");
+      // A script that repeats a finished load must not begin to fail because of an erasure.
+      if (row.wasAppended()) {
+        warning(problem);
+      } else {
+        problem(problem);
+      }
+    }
+  }
+
+  /** Whether a row has found an entry that another load had stored under its id. */
+  boolean hasMetOthers() {
+    return metOthers;
+  }
+
+  void known(long count) {
+    counts.merge(Standing.KNOWN, count, Long::sum);
+  }
+
+  void problem(Problem problem) {
+    var unused = add(problems, problem);
+  }
+
+  void warning(Problem warning) {
+    if (add(warnings, warning)) {
+      listener.warning(warning);
+    }
+  }
+
+  void note(String text) {
+    var unused = add(warnings, Problem.of("the file " + text));
+    listener.note(text);
+  }
+
+  /** Returns whether it is the first of its kind. */
+  private static boolean add(Map<String, Alike> all, Problem problem) {
+    Alike alike = all.get(problem.kind());
+    if (alike == null && all.size() < MAX_KINDS) {
+      alike = new Alike(problem);
+      all.put(problem.kind(), alike);
+    }
+    return alike != null && ++alike.count == 1;
+  }
+
+  void notCompared() {
+    compared = false;
+  }
+
+  void reached(String place) {
+    lastPlace = place;
+  }
+
+  void identify(String source, @Nullable String load) {
+    this.source = source;
+    this.load = load;
+  }
+
+  /** The last line that the node has acknowledged; null if there is none. */
+  public @Nullable String lastPlace() {
+    return lastPlace;
+  }
+
+  /** Whether a load would fail, or has left out rows without being told to. */
+  public boolean hasProblems() {
+    return !problems.isEmpty();
+  }
+
+  private long count(Standing standing) {
+    return counts.getOrDefault(standing, 0L);
+  }
+
+  /** Only a dry run has entries and columns. Each problem and warning has a count of its like. */
+  public JsonObject json() {
+    return JsonText.object(
+        "format",
+        format,
+        "rows",
+        rows,
+        "entries",
+        entries,
+        "columns",
+        columns.json(),
+        "problems",
+        problems.values().stream().map(Alike::json).toList(),
+        "warnings",
+        warnings.values().stream().map(Alike::json).toList(),
+        "new",
+        count(Standing.NEW),
+        "known",
+        count(Standing.KNOWN),
+        "changed",
+        count(Standing.CHANGED),
+        "repeated",
+        count(Standing.REPEATED),
+        "erased",
+        count(Standing.ERASED),
+        "voided",
+        count(Standing.VOIDED),
+        "compared",
+        compared,
+        "source",
+        source,
+        "load",
+        load);
+  }
+}

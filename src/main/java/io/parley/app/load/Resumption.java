@@ -1,0 +1,269 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cluster already has of a source. Its high-water mark says nothing about content, and is
+ * unknown on a node that joined after a cut. Each batch therefore also writes a {@link Bookmark} to
+ * a register, atomically, and with it the {@link Load}.
+ */
+final class Resumption {
+  /** What is kept of the input. */
+  enum Kind {
+    /** Nothing: the register is neither read nor written. */
+    UNCHECKED,
+    /** Enough to compare it with the next input that names this source. */
+    NAMED,
+    /** Enough to recognise it by its content. */
+    FILE,
+    /** The same, for a file whose fingerprint is not saved yet. */
+    UNLISTED_FILE
+  }
+
+  /** An interrupted load with more unconfirmed entries is not continued, to limit its record. */
+  private static final int MAX_UNCONFIRMED = 2000;
+
+  private final Target target;
+  private final Bookmarks bookmarks;
+  private final String source;
+  private final Input input;
+  private final Bookmark start;
+  private final History history;
+  private Kind kind;
+  private Load load;
+
+  /** The bookmark and the load as the register has them. */
+  private Bookmark reached;
+
+  private JsonObject written;
+  private boolean wrote;
+
+  Resumption(Target target, Bookmarks bookmarks, String source, Kind kind, Input input) {
+    this.target = target;
+    this.bookmarks = bookmarks;
+    this.source = source;
+    this.kind = kind;
+    this.input = input;
+    // Read first, so that a batch that arrives in between is covered by the bookmark.
+    JsonObject numbers = target.source(source);
+    Optional<Stored> stored = kind == Kind.UNCHECKED ? Optional.empty() : stored();
+    this.history = stored.map(Stored::history).orElse(History.NONE);
+    this.start = startOf(numbers, stored.map(Stored::bookmark).orElse(Bookmark.START));
+    this.reached = start;
+    this.load =
+        history
+            .latest()
+            .filter(one -> !one.finished && !one.undone && one.unconfirmed.size() < MAX_UNCONFIRMED)
+            .orElseGet(() -> newLoad(start.lines() + 1));
+    this.written = load.json();
+  }
+
+  private Load newLoad(long firstRow) {
+    return new Load(
+        history.latest().map(one -> one.number).orElse(0L) + 1, input.path(), start, firstRow);
+  }
+
+  private Bookmark startOf(JsonObject numbers, Bookmark stored) {
+    long highest = JsonText.number(numbers, "highest");
+    if (kind == Kind.UNCHECKED) {
+      if (highest != JsonText.number(numbers, "highWater")) {
+        throw LoadException.refusal(
+            Problem.of(
+                "this node has gaps in the source \"%s\"; try later, or at another node"
+                    .formatted(source)));
+      }
+      return Bookmark.at(highest);
+    }
+    if (highest > stored.entries()) {
+      throw LoadException.refusal(
+          Problem.of(
+              String.format(
+                  Locale.ROOT,
+                  "the source \"%s\" has %s, but only %,d can be compared with this input. Choose another --source, or skip them all with --unchecked",
+                  source,
+                  Plural.entries(highest),
+                  stored.entries())));
+    }
+    // A corrected input need not begin as before, and its ids tell what is known.
+    boolean corrected = input.options().has(Option.REPLACE) && history.sharesIds(input.options());
+    return kind == Kind.NAMED && corrected ? Bookmark.START : stored;
+  }
+
+  String source() {
+    return source;
+  }
+
+  /** Where to continue. The hash is empty if the content is not checked. */
+  Bookmark start() {
+    return start;
+  }
+
+  History history() {
+    return history;
+  }
+
+  Load load() {
+    return load;
+  }
+
+  /** Null if this run has left nothing to undo. */
+  @Nullable String loadName() {
+    return wrote && kind != Kind.UNCHECKED && !load.isEmpty() ? load.name(source) : null;
+  }
+
+  long sequenceOf(long row) {
+    return history.sequenceOf(row, start);
+  }
+
+  /** Notes that the last line is appended once more, now that it is whole. */
+  void repeatsLastLine() {
+    load = newLoad(start.lines());
+  }
+
+  /**
+   * Refuses an input that was read up to {@link #start}, or to its end, and is not the one that was
+   * appended.
+   */
+  void requireSame(Bookmark read) {
+    if (read.lines() < start.lines()
+        || (kind != Kind.UNCHECKED && !read.hash().equals(start.hash()))) {
+      throw new LoadException(
+          "the input does not begin with the %s already appended as source \"%s\": %s. Nothing was appended. To append all of it as new entries, choose another --source%s"
+              .formatted(
+                  Plural.entries(start.lines()),
+                  source,
+                  read.lines() < start.lines()
+                      ? "it is shorter"
+                      : "a line, a key or an option such as --text or --id-field differs",
+                  history.sharesIds(input.options())
+                      ? ". If it corrects those entries, add --replace"
+                      : ""));
+    }
+  }
+
+  /** A row without an id may replace the entry with its number only if the input is the same. */
+  void requireSameBeforehand() throws IOException {
+    if (start.lines() == 0) {
+      return;
+    }
+    if (!input.isFile()) {
+      throw new LoadException("--removed-rows restore needs a file, or rows with ids");
+    }
+    input.rewind();
+    Bookmark read = Bookmark.START;
+    for (Line line; read.lines() < start.lines() && (line = input.next()) != null; ) {
+      read = read.after(line);
+    }
+    requireSame(read);
+  }
+
+  /** Whether the batch that ends here was committed. */
+  boolean has(Bookmark end) {
+    return kind == Kind.UNCHECKED
+        ? JsonText.number(target.source(source), "highWater") >= end.entries()
+        : stored().filter(one -> one.bookmark().hash().equals(end.hash())).isPresent();
+  }
+
+  /**
+   * The lines of a batch that save the bookmark, and the load with these rows; empty if neither is
+   * kept. Only the response tells where rows with ids are stored, so the load has the ids till
+   * then.
+   */
+  String save(Bookmark end, List<Row> rows, boolean last) {
+    Load next = new Load(load.json());
+    if (input.options().hasIds()) {
+      rows.stream()
+          .filter(row -> row.standing == Standing.NEW)
+          .forEach(row -> next.unconfirmed.add(row.event));
+    } else {
+      next.last = end.entries();
+      next.finished = last;
+    }
+    return lines(end, next);
+  }
+
+  /** The same without moving the bookmark. */
+  String saveInPlace(List<Row> rows) {
+    return save(reached, rows, false);
+  }
+
+  private String lines(Bookmark end, Load next) {
+    History now = new History(History.idRule(input.options()), input.path(), history.loads());
+    Stored stored = new Stored(source, end, next.isEmpty() ? now : now.with(next));
+    return switch (kind) {
+      case UNCHECKED -> "";
+      case NAMED -> bookmarks.save(stored, false);
+      case FILE -> bookmarks.save(stored, true);
+      case UNLISTED_FILE -> bookmarks.save(stored, true) + bookmarks.index(source, end);
+    };
+  }
+
+  /** Notes that the lines of {@link #save} were committed. A result is empty if it was lost. */
+  void saved(Bookmark end, List<Row> rows, List<JsonObject> results, boolean last) {
+    kind = kind == Kind.UNLISTED_FILE ? Kind.FILE : kind;
+    reached = end;
+    wrote = true;
+    if (!input.options().hasIds()) {
+      load.last = end.entries();
+      load.finished = last;
+      written = load.json();
+      return;
+    }
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      JsonObject result = results.get(i);
+      if (row.standing == Standing.NEW && !result.containsKey("origin")) {
+        load.unconfirmed.add(row.event);
+      } else if (row.standing == Standing.NEW
+          || (result.containsKey("origin") && !result.getBoolean("duplicate", false))) {
+        load.stored(result);
+      }
+    }
+    if (!rows.isEmpty()) {
+      written = JsonValue.EMPTY_JSON_OBJECT;
+    }
+  }
+
+  /** Saves the load as complete. */
+  void finish() {
+    load.finished = !load.isEmpty();
+    if (isUnsaved() || (!wrote && start.lines() > 0 && target.awaitsReplication())) {
+      write();
+      target.requireReplicated();
+    }
+  }
+
+  /** Saves what is known of a load that has stopped at a bad line. */
+  void pause() {
+    if (isUnsaved()) {
+      write();
+    }
+  }
+
+  private boolean isUnsaved() {
+    return kind != Kind.UNCHECKED && !load.json().equals(written);
+  }
+
+  private void write() {
+    String lines = lines(reached, load);
+    var unused = target.retrying(() -> target.write(lines));
+    wrote = true;
+  }
+
+  private Optional<Stored> stored() {
+    return bookmarks.read(Bookmarks.id(source));
+  }
+}

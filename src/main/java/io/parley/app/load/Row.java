@@ -1,0 +1,44 @@
+package io.parley.app.load;
+
+import io.parley.app.load.read.Line;
+
+/** A line on its way to the node. */
+final class Row {
+  final Line line;
+
+  /** The members that name its entry in a correction. */
+  final String event;
+
+  /** Its line in a batch, or its CloudEvent. It is empty if an earlier run has appended it. */
+  final String request;
+
+  /** Where the input stands once the row is stored. */
+  final Bookmark end;
+
+  Standing standing;
+
+  /** Why the node would refuse to correct its entry. */
+  String obstacle = "";
+
+  /** Whether an entry that was never corrected has its id and other content. */
+  boolean differsFromOriginal;
+
+  /** Whether it is counted already, and needs nothing more. */
+  boolean settled;
+
+  Row(Line line, String event, String request, Bookmark end, Standing standing) {
+    this.line = line;
+    this.event = event;
+    this.request = request;
+    this.end = end;
+    this.standing = standing;
+  }
+
+  boolean wasAppended() {
+    return request.isEmpty();
+  }
+
+  boolean needsAppending() {
+    return standing == Standing.NEW || standing == Standing.UNCERTAIN;
+  }
+}

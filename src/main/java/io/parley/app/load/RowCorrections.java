@@ -1,0 +1,145 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.read.Input;
+import io.parley.replica.EntryAttributes;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the node how rows relate to its entries, and replaces entries with rows. */
+final class RowCorrections {
+  /** The route takes more, but other writes wait while the node stages a request. */
+  static final int MAX_LINES = 250;
+
+  /** Stored reasons that begin so tell the corrections of loads from those of people. */
+  private static final String LOADED = "Loaded from ";
+
+  static final String UNDID = "Undid the load ";
+
+  private final Target target;
+  private final LoadOptions options;
+  private final String reason;
+
+  /** The answer of a node that cannot correct, or does not let this user ask. */
+  private Target.@Nullable Failure unavailable;
+
+  RowCorrections(Target target, Input input) {
+    this.target = target;
+    this.options = input.options();
+    this.reason = reason(LOADED + input.fileName(), options.text(Option.REASON));
+  }
+
+  /** The member of a request. */
+  static String reason(String own, @Nullable String given) {
+    String all = given == null ? own : own + ": " + given;
+    int end = Math.min(all.length(), EntryAttributes.MAX_CHARS);
+    return "\"reason\":"
+        + JsonText.quote(
+            all.substring(0, end - (Character.isHighSurrogate(all.charAt(end - 1)) ? 1 : 0)));
+  }
+
+  boolean isAvailable() {
+    return unavailable == null;
+  }
+
+  /** Sets the standing of each row, unless the node cannot tell. */
+  void lookUp(List<Row> rows) {
+    if (rows.isEmpty() || unavailable != null) {
+      return;
+    }
+    if (rows.size() > MAX_LINES) {
+      lookUpHalves(rows);
+      return;
+    }
+    try {
+      List<JsonObject> answers = post(rows, true);
+      for (int i = 0; i < rows.size(); i++) {
+        note(rows.get(i), answers.get(i));
+      }
+    } catch (Target.Failure e) {
+      if (e.status == 400 || e.status == 413) {
+        // A single bad row is left to the append, which says what is wrong with it.
+        if (rows.size() > 1) {
+          lookUpHalves(rows);
+        } else {
+          rows.get(0).obstacle = e.reason();
+        }
+      } else if (options.has(Option.REPLACE)
+          || options.restores()
+          || !Set.of(403, 404, 405, 409, 501).contains(e.status)) {
+        throw e;
+      } else {
+        unavailable = e;
+      }
+    }
+  }
+
+  private void lookUpHalves(List<Row> rows) {
+    lookUp(rows.subList(0, rows.size() / 2));
+    lookUp(rows.subList(rows.size() / 2, rows.size()));
+  }
+
+  private void note(Row row, JsonObject answer) {
+    String outcome = answer.getString("outcome", "");
+    String was = answer.getString("was", "");
+    String earlier = answer.getString("reason", "");
+    row.obstacle = answer.getString("detail", "");
+    if (was.equals("erased")) {
+      row.standing = Standing.ERASED;
+    } else if (was.equals("voided")) {
+      row.standing = earlier.startsWith(UNDID) ? Standing.UNDONE : Standing.VOIDED;
+    } else if (outcome.equals("unchanged")) {
+      row.standing = Standing.KNOWN;
+    } else if (outcome.equals("unknown") && !row.wasAppended()) {
+      row.standing = Standing.NEW;
+    } else if (outcome.equals("replaced") || (outcome.equals("refused") && differs(was))) {
+      if (was.equals("replaced") && (row.wasAppended() || !earlier.startsWith(LOADED))) {
+        row.standing = Standing.CORRECTED;
+      } else if (!row.wasAppended()
+          && (options.has(Option.REPLACE) || !options.has(Option.CLOUDEVENTS))) {
+        // One CloudEvent can be written in many ways, which only the append sees through.
+        row.standing = Standing.CHANGED;
+        row.differsFromOriginal = was.equals("original");
+      }
+    }
+  }
+
+  /**
+   * Whether a row whose correction would be refused counts as changed. Otherwise it is appended,
+   * and may then count beside its entry. {@code was} is empty if several events have the id.
+   */
+  private boolean differs(String was) {
+    return was.isEmpty() ? options.has(Option.REPLACE) : !was.equals("expired");
+  }
+
+  /** Whether the row is to be stored as a correction. */
+  boolean applies(Row row) {
+    return switch (row.standing) {
+      case CHANGED, CORRECTED -> options.has(Option.REPLACE);
+      case VOIDED, ERASED -> options.restores();
+      case UNDONE -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns a result for each row. */
+  List<JsonObject> post(List<Row> rows, boolean dryRun) {
+    StringBuilder lines = new StringBuilder();
+    for (Row row : rows) {
+      String key = row.line.key();
+      lines.append(
+          "{%s,%s,\"key\":%s,%s}\n"
+              .formatted(
+                  row.event,
+                  reason,
+                  key == null ? "null" : JsonText.quote(key),
+                  row.line.payload()));
+    }
+    return JsonText.objects(
+        target.retrying(() -> target.corrections(lines.toString(), dryRun)), "items");
+  }
+}

@@ -1,0 +1,86 @@
+package io.parley.app.load;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The routes that a load needs, for one user and one stream. Each returns the response's body, or
+ * throws a {@link Failure}.
+ */
+public interface Target {
+  /** An error response, or none. */
+  final class Failure extends RuntimeException {
+    /** It is 0 without a response. */
+    public final int status;
+
+    public Failure(int status, String detail, @Nullable Throwable cause) {
+      super(detail, cause);
+      this.status = status;
+    }
+
+    /** The same failure in other words. */
+    Failure saying(String detail) {
+      return new Failure(status, detail, getCause());
+    }
+
+    /** Whether the request might succeed without one of its lines. */
+    boolean isCausedByALine() {
+      return status == 400 || status == 409 || status == 413;
+    }
+
+    /** The detail without the line's number within the request, which means nothing to the user. */
+    String reason() {
+      return String.valueOf(getMessage())
+          .replaceFirst("^(line|event) [0-9]+(, column [0-9]+)?: ", "");
+    }
+  }
+
+  /** The names of all registers that begin with the prefix. */
+  List<String> registers(String prefix);
+
+  Optional<JsonObject> register(String name);
+
+  /** {@code GET /sources/{name}?stream=…}. */
+  JsonObject source(String name);
+
+  /** {@code POST /batch?atomic=true}. There is at least one line. */
+  JsonObject batch(String lines);
+
+  /** {@code POST /streams/{stream}/events}, with an array of CloudEvents. */
+  JsonObject events(String array);
+
+  /** {@code POST /streams/{stream}/corrections}, with one on each line. */
+  JsonObject corrections(String lines, boolean dryRun);
+
+  /** True only if nothing in the stream is erased or corrected. It saves asking about each row. */
+  default boolean isUntouched() {
+    return false;
+  }
+
+  /** May repeat the calls after a temporary failure. */
+  default <T> T retrying(Supplier<T> calls) {
+    return calls.get();
+  }
+
+  /** Whether writes wait for other nodes, so that a repeated load must write to wait too. */
+  default boolean awaitsReplication() {
+    return false;
+  }
+
+  /** A {@link #batch} that may have no lines. */
+  default JsonObject write(String lines) {
+    return lines.isEmpty() ? JsonValue.EMPTY_JSON_OBJECT : batch(lines);
+  }
+
+  /** Whether {@link #requireReplicated} would pass. */
+  default boolean isReplicated() {
+    return true;
+  }
+
+  /** Fails if the last write is stored, but fewer nodes have it than the user asked for. */
+  default void requireReplicated() {}
+}

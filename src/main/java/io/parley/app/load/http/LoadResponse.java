@@ -1,0 +1,97 @@
+package io.parley.app.load.http;
+
+import io.parley.api.http.MediaTypes;
+import io.parley.api.http.ServletResponses;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.Problems;
+import io.parley.api.response.Responses;
+import io.parley.api.text.Json;
+import io.parley.app.load.Target;
+import io.parley.app.load.option.Limits;
+import io.parley.app.load.option.LoadException;
+import jakarta.json.JsonObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** Sends a load's outcome, and on request its progress before that. */
+final class LoadResponse {
+  private final HttpServletRequest request;
+  private final HttpServletResponse response;
+  private final String path;
+  private final boolean lines;
+  private boolean begun;
+  private boolean abandoned;
+
+  LoadResponse(
+      HttpServletRequest request, HttpServletResponse response, String path, boolean lines) {
+    this.request = request;
+    this.response = response;
+    this.path = path;
+    this.lines = lines;
+  }
+
+  /** A load goes on if its client has left, so that a closed tab does not leave half a file. */
+  void progress(JsonObject report) {
+    if (lines && !abandoned) {
+      try {
+        line(Json.bytes(Json.object().add("progress", report.get("rows"))));
+      } catch (IOException e) {
+        abandoned = true;
+      }
+    }
+  }
+
+  void succeed(JsonObject report) throws IOException {
+    if (lines) {
+      line(Json.bytes(report));
+    } else {
+      ServletResponses.write(
+          response, request, Responses.json(Json.PROVIDER.createObjectBuilder(report)));
+    }
+  }
+
+  /** The report tells how far the load came. */
+  void fail(Exception failure, JsonObject report) throws IOException {
+    Problem problem = problemOf(failure);
+    byte[] body = Json.bytes(problem.json(path).add("report", report));
+    if (begun) {
+      line(body);
+    } else {
+      ServletResponses.write(response, request, problem.builder(path).entity(body).build());
+    }
+  }
+
+  private void line(byte[] json) throws IOException {
+    if (!begun) {
+      begun = true;
+      response.setStatus(HttpServletResponse.SC_OK);
+      response.setContentType(MediaTypes.LINES);
+      response.setHeader("X-Accel-Buffering", "no");
+    }
+    OutputStream out = response.getOutputStream();
+    out.write(json);
+    out.write('\n');
+    out.flush();
+  }
+
+  static Problem problemOf(Exception failure) {
+    String detail = String.valueOf(failure.getMessage());
+    if (failure instanceof Limits.ExceededException) {
+      return Problem.of(ProblemKind.TOO_LARGE, detail);
+    } else if (failure instanceof LoadException fault) {
+      return Problem.of(
+          fault.isRefusal() ? ProblemKind.MERGE_CONFLICT : ProblemKind.INVALID_REQUEST, detail);
+    } else if (failure instanceof IOException) {
+      return Problem.of(ProblemKind.SERIALISATION, "the file cannot be read: " + detail);
+    } else if (failure instanceof Target.Failure && failure.getCause() != null) {
+      // The loader's words name the file's line, where the cause names that of a batch.
+      Problem cause = Problems.of(failure.getCause());
+      return new Problem(
+          cause.type(), cause.title(), cause.status(), detail, cause.headers(), cause.members());
+    }
+    return Problems.of(failure);
+  }
+}

@@ -1,0 +1,46 @@
+package io.parley.app.load.option;
+
+import io.parley.text.internal.CountingInput;
+import java.io.InputStream;
+import java.util.Locale;
+
+/**
+ * The largest input that is read.
+ *
+ * @param bytes counted after decompression
+ */
+public record Limits(long bytes, long rows) {
+  public static final Limits NONE = new Limits(Long.MAX_VALUE, Long.MAX_VALUE);
+
+  /** The input is beyond a limit. */
+  public static final class ExceededException extends LoadException {
+    ExceededException(String message) {
+      super(message);
+    }
+  }
+
+  /** A stream that fails as soon as it has given too many bytes. */
+  public InputStream applyTo(InputStream in) {
+    return new CountingInput(in, this::requireBytes);
+  }
+
+  public void requireBytes(long count) {
+    if (count > bytes) {
+      throw new ExceededException(
+          String.format(
+              Locale.ROOT,
+              "the file has more than %,d bytes when it is decompressed; split it, or load it with parley append",
+              bytes));
+    }
+  }
+
+  public void requireRows(long count) {
+    if (count > rows) {
+      throw new ExceededException(
+          String.format(
+              Locale.ROOT,
+              "the file has more than %,d rows; split it, or load it with parley append",
+              rows));
+    }
+  }
+}

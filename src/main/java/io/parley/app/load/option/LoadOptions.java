@@ -1,0 +1,235 @@
+package io.parley.app.load.option;
+
+import static io.parley.app.load.option.Option.BATCH;
+import static io.parley.app.load.option.Option.CLOUDEVENTS;
+import static io.parley.app.load.option.Option.CSV;
+import static io.parley.app.load.option.Option.ELEMENTS;
+import static io.parley.app.load.option.Option.ENCODING;
+import static io.parley.app.load.option.Option.FILL_DOWN;
+import static io.parley.app.load.option.Option.FILL_WITHIN;
+import static io.parley.app.load.option.Option.HEADER_LINE;
+import static io.parley.app.load.option.Option.ID_FIELD;
+import static io.parley.app.load.option.Option.KEY;
+import static io.parley.app.load.option.Option.KEY_FIELD;
+import static io.parley.app.load.option.Option.MISSING_KEY;
+import static io.parley.app.load.option.Option.NEW_FILE;
+import static io.parley.app.load.option.Option.PLAIN_KEYS;
+import static io.parley.app.load.option.Option.REASON;
+import static io.parley.app.load.option.Option.RECORDS;
+import static io.parley.app.load.option.Option.REMOVED_ROWS;
+import static io.parley.app.load.option.Option.REPLACE;
+import static io.parley.app.load.option.Option.ROW_IDS;
+import static io.parley.app.load.option.Option.SOURCE;
+import static io.parley.app.load.option.Option.SUMMARY_ROWS;
+import static io.parley.app.load.option.Option.TEXT;
+import static io.parley.app.load.option.Option.UNCHECKED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.EntryAttributes;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the user says about a load. It is immutable, and each member has the right type. */
+public final class LoadOptions {
+  public static final LoadOptions NONE = new LoadOptions(new EnumMap<>(Option.class));
+
+  /** False and empty lists are left out. */
+  private final Map<Option, JsonValue> values;
+
+  private LoadOptions(Map<Option, JsonValue> values) {
+    this.values = values;
+  }
+
+  /** Reads the JSON form. Throws a {@link LoadException} for options that are wrong or clash. */
+  public static LoadOptions of(JsonObject json) {
+    return NONE.with(json).checked();
+  }
+
+  /** Applies a {@link Problem.Choice}. A list is added to, and null removes an option. */
+  public LoadOptions with(JsonObject patch) {
+    Map<Option, JsonValue> changed = new EnumMap<>(values);
+    patch.forEach(
+        (member, value) -> {
+          Option option = named(member);
+          if (value.equals(JsonValue.NULL)) {
+            changed.remove(option);
+          } else if (!fits(option, value)) {
+            throw new LoadException(
+                "%s: got %s, want %s"
+                    .formatted(member, JsonText.cut(value.toString()), option.type.wanted));
+          } else if (value.equals(JsonValue.FALSE)) {
+            changed.remove(option);
+          } else if (!(value instanceof JsonArray more)) {
+            changed.put(option, value);
+          } else if (!more.isEmpty()) {
+            List<String> all = new ArrayList<>(list(option));
+            all.addAll(more.getValuesAs(JsonString::getString));
+            changed.put(option, JsonText.array(all));
+          }
+        });
+    return new LoadOptions(changed);
+  }
+
+  /** The same for one option. The value is a boolean, a number, a string or a list of strings. */
+  public LoadOptions with(Option option, @Nullable Object value) {
+    return with(JsonText.builder().add(option.member(), JsonText.value(value)).build());
+  }
+
+  private static Option named(String member) {
+    return Stream.of(Option.values())
+        .filter(option -> option.member().equals(member))
+        .findFirst()
+        .orElseThrow(() -> new LoadException("option " + JsonText.shown(member) + ": unknown"));
+  }
+
+  private static boolean fits(Option option, JsonValue value) {
+    return switch (option.type) {
+      case FLAG -> value.equals(JsonValue.TRUE) || value.equals(JsonValue.FALSE);
+      case TEXT -> value instanceof JsonString;
+      case NUMBER -> value instanceof JsonNumber && value.toString().matches("-?[0-9]{1,18}");
+      case LIST ->
+          value instanceof JsonArray items && items.stream().allMatch(JsonString.class::isInstance);
+    };
+  }
+
+  public JsonObject json() {
+    JsonObjectBuilder json = JsonText.builder();
+    values.forEach((option, value) -> json.add(option.member(), value));
+    return json.build();
+  }
+
+  /** Whether any of them is given. */
+  public boolean has(Option... options) {
+    return Stream.of(options).anyMatch(values::containsKey);
+  }
+
+  public @Nullable String text(Option option) {
+    return values.get(option) instanceof JsonString text ? text.getString() : null;
+  }
+
+  public long number(Option option, long otherwise) {
+    return values.get(option) instanceof JsonNumber number ? number.longValue() : otherwise;
+  }
+
+  public List<String> list(Option option) {
+    return values.get(option) instanceof JsonArray items
+        ? items.getValuesAs(JsonString::getString)
+        : List.of();
+  }
+
+  /** Whether the user has said that the input is a table. */
+  public boolean namesTable() {
+    return EnumSet.range(CSV, SUMMARY_ROWS).stream().anyMatch(values::containsKey);
+  }
+
+  /** Whether the user has said that the input is something else. */
+  public boolean namesOtherFormat() {
+    return has(TEXT, ELEMENTS, RECORDS, CLOUDEVENTS);
+  }
+
+  /** Whether the entries bring their own identities, and need no sequence numbers. */
+  public boolean hasIds() {
+    return has(CLOUDEVENTS, ID_FIELD, ROW_IDS);
+  }
+
+  /** Whether rows that were erased or voided are to be brought back. */
+  public boolean restores() {
+    return "restore".equals(text(REMOVED_ROWS));
+  }
+
+  public Charset encoding() {
+    String name = text(ENCODING);
+    try {
+      return name == null ? UTF_8 : Charset.forName(name);
+    } catch (IllegalArgumentException e) {
+      throw new LoadException("--encoding: got " + name + ", want a name such as windows-1252");
+    }
+  }
+
+  /** Returns these options, unless they clash or one has a wrong value. */
+  public LoadOptions checked() {
+    refuse(
+        namesTable() && namesOtherFormat(),
+        "--csv and its options cannot be combined with --text, --elements, --records or --cloudevents");
+    refuse(
+        has(CLOUDEVENTS) && has(TEXT, KEY, KEY_FIELD, ID_FIELD, ROW_IDS),
+        "--cloudevents cannot be combined with --text, --key, --key-field, --id-field or --row-ids; an event has its own id, and partitionkey is its key");
+    refuse(has(ID_FIELD) && has(TEXT), "give either --id-field or --text");
+    refuse(has(KEY_FIELD) && has(TEXT, KEY), "--key-field cannot be combined with --text or --key");
+    String missingKey = text(MISSING_KEY);
+    refuse(
+        missingKey != null && (!has(KEY_FIELD) || missingKey.isBlank()),
+        "--missing-key needs a key, and --key-field");
+    refuse(has(PLAIN_KEYS) && !has(KEY_FIELD), "--plain-keys needs --key-field");
+    refuse(has(ELEMENTS) && has(TEXT), "give either --elements or --text");
+    refuse(
+        has(RECORDS) && has(TEXT, ELEMENTS), "give only one of --records, --elements and --text");
+    refuse(has(FILL_WITHIN) && !has(FILL_DOWN), "--fill-within needs --fill-down");
+    refuse(
+        has(NEW_FILE) && has(SOURCE, UNCHECKED),
+        "--new-file cannot be combined with --source or --unchecked");
+    refuse(
+        has(REPLACE) && !hasIds(),
+        "--replace needs --id-field, which tells the entry that a row replaces. If the file was loaded without ids, take that load back with --undo, and load the corrected file");
+    refuse(
+        has(UNCHECKED) && (has(REPLACE) || restores()),
+        "--unchecked cannot be combined with --replace or --removed-rows restore");
+    refuse(number(BATCH, 1) < 1, "--batch: got " + number(BATCH, 1) + ", want 1 or more");
+    refuse(
+        number(HEADER_LINE, 1) < 1,
+        "--header-line: got %s, want 1 or more; without a header, give only --columns"
+            .formatted(number(HEADER_LINE, 1)));
+    requireEither(SUMMARY_ROWS, "skip", "keep");
+    requireEither(REMOVED_ROWS, "skip", "restore");
+    var unused = encoding();
+    try {
+      for (Option option : List.of(SOURCE, KEY, REASON)) {
+        EntryAttributes.check(option.flag(), text(option));
+      }
+    } catch (InvalidInputException e) {
+      throw new LoadException(String.valueOf(e.getMessage()));
+    }
+    return this;
+  }
+
+  private void requireEither(Option option, String one, String other) {
+    String given = text(option);
+    refuse(
+        given != null && !given.equals(one) && !given.equals(other),
+        "%s: got %s, want %s or %s".formatted(option.flag(), given, one, other));
+  }
+
+  private static void refuse(boolean wrong, String message) {
+    if (wrong) {
+      throw new LoadException(message);
+    }
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof LoadOptions options && values.equals(options.values);
+  }
+
+  @Override
+  public int hashCode() {
+    return values.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return json().toString();
+  }
+}

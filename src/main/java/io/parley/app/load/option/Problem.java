@@ -1,0 +1,86 @@
+package io.parley.app.load.option;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault in a file, or a doubt about it.
+ *
+ * @param line the number of the line, row or element; 0 if it concerns no single one
+ * @param message the whole text, which also names the line
+ * @param option the option that settles it, perhaps with a value that is none of the choices
+ */
+public record Problem(
+    long line,
+    @Nullable String column,
+    String message,
+    @Nullable Option option,
+    List<Choice> choices) {
+
+  /** An answer. {@link LoadOptions#with(JsonObject)} applies its options. */
+  public record Choice(String label, JsonObject options) {}
+
+  public static Problem of(String message) {
+    return of(0, message);
+  }
+
+  public static Problem of(long line, String message) {
+    return new Problem(line, null, message, null, List.of());
+  }
+
+  /** A place is a text such as "line 3". */
+  public static Problem at(String place, String reason) {
+    return of(numberOf(place), place + ": " + reason);
+  }
+
+  public static long numberOf(String place) {
+    return place.isEmpty() ? 0 : Long.parseLong(place.substring(place.indexOf(' ') + 1));
+  }
+
+  public Problem in(String name) {
+    return new Problem(line, name, message, option, choices);
+  }
+
+  public Problem settledBy(Option answer) {
+    return new Problem(line, column, message, answer, choices);
+  }
+
+  /** Adds a choice. The first one also gives the problem its option. */
+  public Problem or(String label, Option answer, Object value) {
+    List<Choice> all = new ArrayList<>(choices);
+    all.add(new Choice(label, LoadOptions.NONE.with(answer, value).json()));
+    return new Problem(line, column, message, option == null ? answer : option, List.copyOf(all));
+  }
+
+  /** Equal for problems that differ only in their line and value. */
+  public String kind() {
+    return column != null && option != null
+        ? column + option.flag()
+        : message.replaceAll("\"(?:[^\"\\\\]++|\\\\.)*+\"|[0-9]+|(?<=got ).*(?=, want)", "")
+            + column;
+  }
+
+  public JsonObject json() {
+    JsonObjectBuilder json = JsonText.builder();
+    if (line > 0) {
+      json.add("line", line);
+    }
+    if (column != null) {
+      json.add("column", column);
+    }
+    json.add("message", message);
+    if (option != null) {
+      json.add("option", option.member());
+    }
+    return json.add(
+            "choices",
+            JsonText.array(
+                choices.stream()
+                    .map(one -> JsonText.object("label", one.label, "options", one.options))
+                    .toList()))
+        .build();
+  }
+}

@@ -1,0 +1,220 @@
+package io.parley.app.load.read;
+
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the elements of one or more JSON arrays, of any size and layout, which may lie in objects.
+ * It only finds their ends and drops the blanks between tokens, so that numbers and strings stay as
+ * they are written.
+ */
+final class ElementSplitter implements Splitter {
+  private static final String PUNCTUATION = "[]{}:,";
+
+  private final TextReader text;
+  private long number;
+  private boolean inArray;
+
+  /** The path of the array within each top-level object; null if the arrays are at the top. */
+  private final @Nullable String path;
+
+  /** The paths of the objects that are open around the array, each with a dot. */
+  private final Deque<String> wrappers = new ArrayDeque<>();
+
+  private boolean found;
+
+  ElementSplitter(TextReader text, @Nullable String path) {
+    this.path = path;
+    this.text = text;
+  }
+
+  @Override
+  public @Nullable String next() throws IOException {
+    number++;
+    while (true) {
+      boolean first = !inArray;
+      if (first && !(path == null ? open('[') : openArrayAt(path))) {
+        return null;
+      }
+      String element = text.checked(read(), this);
+      if (!element.isEmpty()) {
+        return element;
+      }
+      if (!first || inArray) {
+        throw new BadLineException(place(), "got nothing beside a comma, want a JSON value");
+      }
+    }
+  }
+
+  /** Reads the bracket with which a top-level value begins. Returns false at the text's end. */
+  private boolean open(char bracket) throws IOException {
+    int next = text.read();
+    while (isBlank(next) || next == 0xfeff) {
+      next = text.read();
+    }
+    if (next < 0) {
+      text.requireWhole(this);
+    } else if (next != bracket) {
+      throw new BadLineException(
+          place(),
+          (path == null
+                  ? "got %s outside an array, want [; --elements takes only JSON arrays. For an array inside an object, name it with --records"
+                  : "got %s outside an object, want {; for a plain array, give --elements and not --records")
+              .formatted(text.checked(Character.toString(next), this)));
+    }
+    inArray = next == '[';
+    return next >= 0;
+  }
+
+  /** Passes over the wrappers' other members, up to the next array at the path. */
+  private boolean openArrayAt(String wanted) throws IOException {
+    while (true) {
+      if (wrappers.isEmpty()) {
+        if (!open('{')) {
+          return false;
+        }
+        wrappers.push("");
+        found = false;
+      }
+      char next = visible();
+      if (next == '}') {
+        wrappers.pop();
+        if (wrappers.isEmpty() && !found) {
+          throw new BadLineException(
+              Problem.at(
+                      place(), "the object has no array " + JsonText.shown(wanted) + " (--records)")
+                  .settledBy(Option.RECORDS));
+        }
+      } else if (next != ',') {
+        String member = wrappers.element() + name(next);
+        char first = visible();
+        if (first == '[' && member.equals(wanted)) {
+          found = true;
+          inArray = true;
+          return true;
+        } else if (first == '{' && wanted.startsWith(member + ".")) {
+          wrappers.push(member + ".");
+        } else {
+          skipValue(first);
+        }
+      }
+    }
+  }
+
+  /** Reads a member's name and its colon. */
+  private String name(char first) throws IOException {
+    StringBuilder quoted = new StringBuilder().append(first);
+    if (first == '"') {
+      readString(quoted);
+    }
+    if (JsonValues.parse(quoted.toString()) instanceof String name && visible() == ':') {
+      return name;
+    }
+    throw new BadLineException(
+        place(),
+        "got %s, want a name in quotes and a colon".formatted(JsonText.cut(quoted.toString())));
+  }
+
+  /** Leaves the comma or brace that follows the value unread. */
+  private void skipValue(char first) throws IOException {
+    int depth = 0;
+    for (char next = first; depth > 0 || (next != ',' && next != '}'); next = visible()) {
+      if (next == '"') {
+        readString(new StringBuilder());
+      } else if (next == '[' || next == '{') {
+        depth++;
+      } else if (next == ']' || next == '}') {
+        depth--;
+      }
+    }
+    text.unread();
+  }
+
+  private char visible() throws IOException {
+    int next = text.read();
+    while (isBlank(next)) {
+      next = text.read();
+    }
+    if (next < 0) {
+      text.requireWhole(this);
+      throw new BadLineException(place(), "the input ends before the object is closed");
+    }
+    return (char) next;
+  }
+
+  /** Reads up to the comma or bracket that ends the element. */
+  private String read() throws IOException {
+    StringBuilder element = new StringBuilder();
+    int depth = 0;
+    boolean afterBlank = false;
+    while (true) {
+      char next = readWithin(element);
+      if (depth == 0 && (next == ',' || next == ']')) {
+        inArray = next == ',';
+        return element.toString();
+      }
+      if (!isBlank(next)) {
+        // Without this blank, the invalid "1 2" would become 12.
+        if (afterBlank
+            && !element.isEmpty()
+            && PUNCTUATION.indexOf(next) < 0
+            && PUNCTUATION.indexOf(element.charAt(element.length() - 1)) < 0) {
+          element.append(' ');
+        }
+        element.append(next);
+      }
+      afterBlank = isBlank(next);
+      if (next == '"') {
+        readString(element);
+      } else if (next == '[' || next == '{') {
+        depth++;
+      } else if ((next == ']' || next == '}') && depth > 0) {
+        depth--;
+      }
+    }
+  }
+
+  private void readString(StringBuilder element) throws IOException {
+    boolean escaped = false;
+    while (true) {
+      char next = readWithin(element);
+      element.append(next);
+      if (next == '"' && !escaped) {
+        return;
+      }
+      escaped = next == '\\' && !escaped;
+    }
+  }
+
+  private char readWithin(StringBuilder element) throws IOException {
+    if (element.length() >= TextReader.MAX_CHARS) {
+      throw new BadLineException(place(), "longer than any entry may be (parley.max-value)");
+    }
+    int next = text.read();
+    if (next < 0) {
+      text.requireWhole(this);
+      throw new BadLineException(place(), "the input ends before the array is closed");
+    }
+    return (char) next;
+  }
+
+  private static boolean isBlank(int character) {
+    return character == ' ' || character == '\t' || character == '\n';
+  }
+
+  @Override
+  public String place() {
+    return "element " + number;
+  }
+
+  @Override
+  public boolean isUnterminated() {
+    return text.hasEnded();
+  }
+}

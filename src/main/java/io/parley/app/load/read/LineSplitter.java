@@ -1,0 +1,59 @@
+package io.parley.app.load.read;
+
+import io.parley.app.load.option.BadLineException;
+import io.parley.text.Utf8;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the lines that are not blank, without a byte order mark. */
+final class LineSplitter implements Splitter {
+  private final TextReader text;
+  private long number;
+
+  LineSplitter(TextReader text) {
+    this.text = text;
+  }
+
+  @Override
+  public @Nullable String next() throws IOException {
+    while (!text.hasEnded()) {
+      String line = nextOrBlank();
+      if (!line.isBlank()) {
+        return line;
+      }
+    }
+    return null;
+  }
+
+  /** The next line, even if it is blank. */
+  String nextOrBlank() throws IOException {
+    number++;
+    return text.checked(Utf8.withoutBom(read()), this);
+  }
+
+  private String read() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = text.read(); next >= 0 && next != '\n'; next = text.read()) {
+      if (line.length() == TextReader.MAX_CHARS) {
+        throw new BadLineException(
+            place(),
+            "longer than any entry may be (parley.max-value); for a JSON array, add --elements");
+      }
+      // Truncating a file leaves zeros up to where its writer goes on.
+      if (next != 0 || number > 1 || !line.isEmpty()) {
+        line.append((char) next);
+      }
+    }
+    return line.toString();
+  }
+
+  @Override
+  public String place() {
+    return "line " + number;
+  }
+
+  @Override
+  public boolean isUnterminated() {
+    return text.hasEnded();
+  }
+}

@@ -1,0 +1,60 @@
+package io.parley.app.load.read;
+
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** The ids that one pass over an input has met. */
+final class SeenIds {
+  /** A pipe may never end, so only about so many of its latest ids are compared. */
+  private static final int PIPE_IDS = 40_000;
+
+  private final boolean endless;
+  private HashTable seen = new HashTable();
+
+  SeenIds(boolean endless) {
+    this.endless = endless;
+  }
+
+  /** The id itself the first time, and then the id with #2, #3 and so on. */
+  String numbered(String id) {
+    long hash = HashTable.hash(id);
+    long count = seen.get(hash) + 1;
+    seen.put(hash, count);
+    // An id that ends as a numbered one does must not be taken for it.
+    return count == 1 && !id.matches("(?s).*#[0-9]+") ? id : id + "#" + count;
+  }
+
+  /**
+   * The place of an earlier line with this id and content; null if the id is new.
+   *
+   * @param tableFile whether the input is a table in a file. Other content is then a fault of the
+   *     file. Otherwise it is a refusal, since scripts rely on the exit code that the node's 409
+   *     gives
+   */
+  @Nullable String repeated(Line line, String id, boolean tableFile) {
+    if (endless && seen.size() >= PIPE_IDS) {
+      seen = new HashTable();
+    }
+    long hash = HashTable.hash(id);
+    long content = HashTable.hash(line.members()) >>> Integer.SIZE;
+    long earlier = seen.get(hash);
+    if (earlier == 0) {
+      seen.put(hash, line.number() << Integer.SIZE | content);
+      return null;
+    }
+    String place = line.place().replaceFirst("[0-9]+", Long.toString(earlier >>> Integer.SIZE));
+    if ((int) earlier != (int) content) {
+      throw new BadLineException(
+          Problem.at(
+                  line.place(),
+                  "%s has the id \"%s\" too, with other content. Name columns that are unique together, as in --id-field receipt,line, or add --row-ids to number such rows"
+                      .formatted(place, id))
+              .settledBy(Option.ID_FIELD)
+              .or("Number the rows that share an id", Option.ROW_IDS, true),
+          !tableFile);
+    }
+    return place;
+  }
+}

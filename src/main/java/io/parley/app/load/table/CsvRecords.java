@@ -1,0 +1,97 @@
+package io.parley.app.load.table;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.Problem;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The records of a CSV text. Its faults are {@link CsvException}s. */
+public final class CsvRecords {
+  private static final int SAMPLE_LINES = 50;
+
+  /**
+   * A record, before {@link TableOptions#convert}.
+   *
+   * @param line where it begins
+   * @param json an object with a string for each column, however the text spelled the table
+   * @param unterminated whether the text ends within it
+   */
+  public record Item(long line, String json, boolean unterminated) {}
+
+  /**
+   * How one pass reads.
+   *
+   * @param live whether the lines may come slowly, so that they are read ahead only if need be
+   * @param cautious whether a fault in the first records is reported before any of them
+   */
+  public record Pass(boolean live, boolean cautious, Consumer<Problem> warnings) {}
+
+  private final RowReader rows;
+
+  /** Null for a text without rows. */
+  private final @Nullable Table table;
+
+  /** Reads and checks the first lines. */
+  public CsvRecords(Lines lines, TableOptions options, Pass pass) throws IOException {
+    Consumer<Problem> warnings = pass.warnings();
+    long from = Objects.requireNonNullElse(options.headerLine, 1L);
+    boolean known = options.separator() != null && options.locatesHeader();
+    Sample sample = new Sample(lines, from, pass.live() && known ? 1 : SAMPLE_LINES);
+    Layout layout = Layout.of(sample, options, warnings);
+    rows = sample.reader(layout.line(), layout.separator());
+    Row written = options.hasHeader() ? rows.next() : null;
+    if (written == null && options.hasHeader()) {
+      if (options.headerLine != null && sample.first() > 1) {
+        throw new CsvException(from, true, "the input ends before the header (--header-line)");
+      }
+      table = null;
+      return;
+    }
+    List<Row> first =
+        sample.rows(layout.separator()).stream()
+            .filter(row -> written == null || row.line() > written.line())
+            .toList();
+    Header header = new Header(written, layout.separator(), options, first);
+    // A header that is still being written may lack a column that an option names.
+    if (written != null && written.unterminated()) {
+      table = null;
+      return;
+    }
+    if (pass.cautious()) {
+      tryOut(new Table(header, layout.separator(), options, first, warning -> {}), first, options);
+    }
+    table = new Table(header, layout.separator(), options, first, warnings);
+  }
+
+  /** An early fault often means that the whole table is misread, so no record may precede it. */
+  private static void tryOut(Table table, List<Row> rows, TableOptions options) {
+    for (Row row : rows) {
+      Map<String, String> record = row.unterminated() ? null : table.record(row);
+      List<Problem> problems =
+          record == null ? List.of() : options.convert(record, "line " + row.line());
+      if (!problems.isEmpty()) {
+        throw new CsvException(row, problems);
+      }
+    }
+  }
+
+  /** Null at the end. */
+  public @Nullable Item next() throws IOException {
+    Row row;
+    while (table != null && (row = rows.next()) != null) {
+      try {
+        Map<String, String> record = table.record(row);
+        if (record != null) {
+          return new Item(row.line(), JsonText.record(record), row.unterminated());
+        }
+      } catch (CsvException e) {
+        throw e.skippable();
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,127 @@
+package io.parley.app.load.table;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import java.text.ParsePosition;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts dates and times of one format to ISO 8601. */
+final class DatePattern {
+  private static final ZonedDateTime EXAMPLE =
+      ZonedDateTime.of(2027, 1, 31, 21, 30, 45, 0, ZoneId.of("UTC"));
+
+  /** The letters for a zone's name, unless they are in quotes. */
+  private static final Pattern ZONE_NAME = Pattern.compile("[zv]+(?=(?:[^']*'[^']*')*[^']*$)");
+
+  private static final Pattern ABBREVIATION =
+      Pattern.compile("[A-Za-z]{2,5}(?![-+/_A-Za-z]| [A-Za-z]+ [A-Za-z]| (?i:Time))");
+
+  private final String pattern;
+  private final DateTimeFormatter format;
+  private final ZoneNames zones;
+
+  /** Reads what comes before a zone's name. Null unless the pattern has such a name. */
+  private final @Nullable DateTimeFormatter beforeName;
+
+  /** Reads a cell from which the zone's name was removed. */
+  private final DateTimeFormatter withoutName;
+
+  /** Refuses a pattern that would drop or mistake a part of the value. */
+  DatePattern(String pattern, ZoneNames zones) {
+    this.zones = zones;
+    this.pattern = pattern;
+    try {
+      // Spreadsheets drop leading zeros.
+      String lenient = pattern.replaceAll("(?<![A-Za-z])([dMHh])\\1(?![A-Za-z])", "$1");
+      this.format = formatter(lenient);
+      Matcher name = ZONE_NAME.matcher(lenient);
+      this.beforeName = name.find() ? formatter(lenient.substring(0, name.start())) : null;
+      this.withoutName = formatter(name.replaceFirst(""));
+      // D is the day of the year, Y the year of the week, and M after a colon a mistaken minute.
+      if (pattern.replaceAll("'[^']*'", "").matches(".*([DY]|:M).*")) {
+        throw wrong();
+      }
+      var unused = iso(format.format(EXAMPLE));
+    } catch (IllegalArgumentException | DateTimeException e) {
+      throw wrong();
+    }
+  }
+
+  private static DateTimeFormatter formatter(String pattern) {
+    return new DateTimeFormatterBuilder()
+        .parseCaseInsensitive()
+        .appendPattern(pattern)
+        .parseDefaulting(ChronoField.ERA, 1)
+        .toFormatter(Locale.US)
+        .withResolverStyle(ResolverStyle.STRICT);
+  }
+
+  private LoadException wrong() {
+    return new LoadException(
+        "--date: got the pattern %s, want one with d for the day, M for the month and y for the year, such as dd.MM.yyyy HH:mm or M/d/yy h:mm a, or the word serial"
+            .formatted(JsonText.shown(pattern)));
+  }
+
+  /** Null unless the text has an abbreviation where the pattern has a zone's name. */
+  private @Nullable MatchResult abbreviation(String text) {
+    ParsePosition end = new ParsePosition(0);
+    if (beforeName == null || beforeName.parseUnresolved(text, end) == null) {
+      return null;
+    }
+    Matcher name = ABBREVIATION.matcher(text).region(end.getIndex(), text.length());
+    return name.lookingAt() ? name.toMatchResult() : null;
+  }
+
+  boolean reads(String cell) {
+    try {
+      return !iso(cell).isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** A time gets an offset only if the cell has one, or a zone. */
+  String iso(String cell) {
+    try {
+      String text = cell.replaceAll("\\h", " ");
+      MatchResult name = abbreviation(text);
+      TemporalAccessor parsed =
+          name == null
+              ? format.parse(text)
+              : withoutName.parse(text.substring(0, name.start()) + text.substring(name.end()));
+      LocalDate date = LocalDate.from(parsed);
+      if (Stream.of(ChronoField.HOUR_OF_AMPM, ChronoField.MINUTE_OF_HOUR)
+          .noneMatch(parsed::isSupported)) {
+        return date.toString();
+      }
+      if (name != null) {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+            parsed.query(TemporalQueries.offset()) != null
+                ? ZonedDateTime.from(parsed)
+                : zones.resolve(LocalDateTime.from(parsed), name.group().toUpperCase(Locale.ROOT)));
+      }
+      return parsed.query(TemporalQueries.zone()) == null
+          ? DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(date.atTime(LocalTime.from(parsed)))
+          : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(ZonedDateTime.from(parsed));
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException("want a date that exists, as " + pattern, e);
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.parley.app.load.table;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The names of the columns, and the shape that they ask of a record. */
+final class Header {
+  private static final String RENAME =
+      "Change the header, or give all names with --columns and --header-line ";
+
+  private final Row names;
+  private final @Nullable Row written;
+  private final char separator;
+  private final boolean shortRows;
+  private final int maxCells;
+
+  /**
+   * @param written the file's header, if it has one
+   * @param sample the first records
+   */
+  Header(@Nullable Row written, char separator, TableOptions options, List<Row> sample) {
+    List<String> given =
+        written == null || !options.columns.isEmpty() ? options.columns : written.cells();
+    this.names =
+        new Row(
+            written == null ? 1 : written.line(),
+            given.stream().map(name -> name.replaceAll("^[\\h\\s]+|[\\h\\s]+$", "")).toList(),
+            written != null && written.unterminated());
+    this.written = written;
+    this.separator = separator;
+    this.shortRows = options.given.has(Option.SHORT_ROWS);
+    // An empty cell too many is harmless if all records have it. In only some, it shows a
+    // separator within a value, which has moved the others.
+    int shortest =
+        sample.stream()
+            .filter(row -> row.filled().count() > 1 && (!row.unterminated() || sample.size() == 1))
+            .mapToInt(row -> row.cells().size())
+            .min()
+            .orElse(0);
+    this.maxCells =
+        Math.max(Math.max(given.size(), written == null ? 0 : written.cells().size()), shortest);
+    Set<String> seen = new HashSet<>();
+    for (String name : columns()) {
+      if (!seen.add(name)) {
+        throw new CsvException(
+            names,
+            "got the column %s twice, want different names. %s"
+                .formatted(JsonText.shown(name), RENAME + names.line()));
+      }
+    }
+  }
+
+  /** Its names, with an empty one for each column that must stay empty. */
+  Row names() {
+    return names;
+  }
+
+  List<String> columns() {
+    return names.filled().mapToObj(names::cell).toList();
+  }
+
+  /** Files that were joined have a header each. */
+  boolean isRepeatedBy(Row row) {
+    Row own = written == null ? names : written;
+    return own.width() > 1
+        && row.cell(0).equals(own.cell(0))
+        && row.cells().subList(0, row.width()).equals(own.cells().subList(0, own.width()));
+  }
+
+  /** A member for each named column. */
+  Map<String, String> record(Row row) {
+    int cells = row.cells().size();
+    if (cells > maxCells) {
+      throw new CsvException(row, misfit(row, "Put a value that has the separator in quotes"));
+    }
+    if (cells < names.width() && !shortRows) {
+      throw new CsvException(
+          row,
+          misfit(row, "If the missing cells are the last ones, and empty, add --short-rows")
+              .or("The missing cells are empty", Option.SHORT_ROWS, true));
+    }
+    Map<String, String> record = new LinkedHashMap<>();
+    for (int column = 0; column < Math.max(cells, names.width()); column++) {
+      if (names.has(column)) {
+        record.put(names.cell(column), row.cell(column));
+      } else if (row.has(column)) {
+        throw new CsvException(
+            row,
+            "got %s in column %s, which has no name in %s. %s"
+                .formatted(
+                    JsonText.shown(row.cell(column)),
+                    column + 1,
+                    origin(),
+                    written == null ? "Add one" : RENAME + names.line()));
+      }
+    }
+    return record;
+  }
+
+  private Problem misfit(Row row, String advice) {
+    return row.problem(
+        "got %s %s, want %s as in %s. %s. If the table was misread, give --header-line or --separator (now %s)"
+            .formatted(
+                row.cells().size(),
+                row.cells().size() == 1 ? "cell" : "cells",
+                names.width(),
+                origin(),
+                advice,
+                Layout.name(separator)));
+  }
+
+  private String origin() {
+    return written == null ? "--columns" : "the header on line " + names.line();
+  }
+}

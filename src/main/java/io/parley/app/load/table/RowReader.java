@@ -1,0 +1,100 @@
+package io.parley.app.load.table;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
+import java.util.Objects;
+import org.apache.commons.csv.CSVException;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Parses rows as RFC 4180 says, but drops blanks around cells and rows without a value. */
+final class RowReader {
+  /** Above the largest {@code parley.max-value}. */
+  private static final int MAX_CHARS = 1 << 20;
+
+  private final Lines lines;
+  private final Iterator<CSVRecord> records;
+  private long line;
+  private long start;
+  private int chars;
+  private boolean ended;
+
+  /** {@code first} is the number of the first line. */
+  RowReader(Lines lines, long first, char separator) throws IOException {
+    this.lines = lines;
+    this.line = first - 1;
+    this.records =
+        CSVFormat.RFC4180
+            .builder()
+            .setDelimiter(separator)
+            .setIgnoreSurroundingSpaces(true)
+            .get()
+            .parse(new LineByLine())
+            .iterator();
+  }
+
+  /** Null at the end. */
+  @Nullable Row next() throws IOException {
+    try {
+      while (true) {
+        start = line + 1;
+        chars = 0;
+        if (!records.hasNext()) {
+          return null;
+        }
+        Row row = new Row(start, records.next().toList(), ended);
+        if (row.width() > 0) {
+          return row;
+        }
+      }
+    } catch (UncheckedIOException e) {
+      if (!(e.getCause() instanceof CSVException cause)) {
+        throw Objects.requireNonNull(e.getCause());
+      }
+      throw new CsvException(
+          start,
+          ended,
+          String.valueOf(cause.getMessage()).contains("EOF")
+              ? "the input ends before a quote in this row is closed"
+              : "got text after a closing quote%s, want a separator; write a quote within quotes as \"\""
+                  .formatted(line == start ? "" : " on line " + line));
+    }
+  }
+
+  /** Keeps the parser from reading beyond a row, which would wait for a pipe and miscount lines. */
+  private final class LineByLine extends Reader {
+    private String text = "";
+    private int position;
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+      if (position == text.length()) {
+        String next = lines.next();
+        ended = next == null || !next.endsWith("\n");
+        if (next == null) {
+          return -1;
+        }
+        line++;
+        chars += next.length();
+        if (chars > MAX_CHARS) {
+          throw new CsvException(
+              start,
+              false,
+              "longer than any entry may be (parley.max-value); is a quote left open?");
+        }
+        text = next;
+        position = 0;
+      }
+      int count = Math.min(length, text.length() - position);
+      text.getChars(position, position + count, buffer, offset);
+      position += count;
+      return count;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,176 @@
+package io.parley.app.load.table;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** What the user says about a table. It keeps state, so each input has its own. */
+public final class TableOptions {
+  /** {@code columns} is one name, or several with commas between them. */
+  private record Conversion(Option option, String columns, UnaryOperator<String> function) {}
+
+  final LoadOptions given;
+  final @Nullable Long headerLine;
+  final List<String> columns;
+  private final List<Conversion> conversions = new ArrayList<>();
+
+  /** The first currency sign of each column of numbers. */
+  private final Map<String, String> currencies = new HashMap<>();
+
+  /** The conversion of each column of the header that was read last. */
+  private Map<String, Conversion> bound = Map.of();
+
+  private Collection<String> known = List.of();
+  private Map<String, String> spellings = Map.of();
+  private List<String> order = List.of();
+
+  /** Throws a {@link LoadException} if a separator, a pattern or a zone is wrong. */
+  public TableOptions(LoadOptions given) {
+    this.given = given;
+    this.headerLine = given.has(Option.HEADER_LINE) ? given.number(Option.HEADER_LINE, 1) : null;
+    this.columns = given.list(Option.COLUMNS);
+    var unused = separator();
+    for (DecimalMark mark : DecimalMark.values()) {
+      given.list(mark.option).forEach(names -> add(mark.option, names, mark::plain));
+    }
+    given.list(Option.VERBATIM).forEach(names -> add(Option.VERBATIM, names, cell -> cell));
+    ZoneNames zones = new ZoneNames(given.text(Option.ZONE));
+    for (String date : given.list(Option.DATE)) {
+      int equals = date.lastIndexOf('=');
+      if (equals < 1) {
+        throw new LoadException(
+            "--date: got %s, want COLUMNS=PATTERN, such as paid=dd.MM.yyyy".formatted(date));
+      }
+      String pattern = date.substring(equals + 1);
+      add(
+          Option.DATE,
+          date.substring(0, equals),
+          switch (pattern) {
+            case "serial" -> SerialDates.FROM_1900::iso;
+            case "serial1904" -> SerialDates.FROM_1904::iso;
+            default -> new DatePattern(pattern, zones)::iso;
+          });
+    }
+  }
+
+  private void add(Option option, String names, UnaryOperator<String> function) {
+    conversions.add(new Conversion(option, names, function));
+  }
+
+  @Nullable Character separator() {
+    String separator = given.text(Option.SEPARATOR);
+    if (separator == null) {
+      return null;
+    }
+    return switch (separator) {
+      case "comma" -> ',';
+      case "semicolon" -> ';';
+      case "tab", "\\t" -> '\t';
+      default -> {
+        if (!separator.matches("[^\"\r\n ]") || separator.length() > 1) {
+          throw new LoadException(
+              "--separator: got %s, want comma, semicolon, tab or one character other than a quote or a blank"
+                  .formatted(JsonText.shown(separator)));
+        }
+        yield separator.charAt(0);
+      }
+    };
+  }
+
+  boolean hasHeader() {
+    return headerLine != null || columns.isEmpty();
+  }
+
+  /** Whether they say where the header is, or that there is none. */
+  boolean locatesHeader() {
+    return headerLine != null || !columns.isEmpty();
+  }
+
+  /** Finds the columns that the options name in a header, and returns them. */
+  Set<String> bind(Collection<String> all, Consumer<Problem> warnings) {
+    Map<String, Conversion> found = new LinkedHashMap<>();
+    for (Conversion conversion : conversions) {
+      for (String name : ColumnNames.select(conversion.option, conversion.columns, all, warnings)) {
+        if (found.put(name, conversion) != null) {
+          throw new LoadException(
+              "%s: got the column %s again, want one format for it"
+                  .formatted(conversion.option.flag(), JsonText.shown(name)));
+        }
+      }
+    }
+    bound = found;
+    spellings = columns.isEmpty() ? ColumnNames.respelled(all, known, warnings) : Map.of();
+    List<String> names = all.stream().map(name -> spellings.getOrDefault(name, name)).toList();
+    order = given.has(Option.ROW_IDS) ? known.stream().filter(names::contains).toList() : List.of();
+    return found.keySet();
+  }
+
+  /** Converts the values whose format the user has named, and returns those that have another. */
+  public List<Problem> convert(Map<String, String> record, String place) {
+    List<Problem> problems = new ArrayList<>();
+    bound.forEach(
+        (column, conversion) -> {
+          String cell = record.getOrDefault(column, "");
+          try {
+            if (!cell.isBlank()) {
+              String converted = conversion.function.apply(cell);
+              if (!converted.equals(cell)) {
+                requireOneCurrency(column, DecimalMark.currency(cell));
+              }
+              record.put(column, converted);
+            }
+          } catch (IllegalArgumentException e) {
+            Problem problem =
+                Problem.at(
+                        place,
+                        "%s: got %s, %s".formatted(column, JsonText.shown(cell), e.getMessage()))
+                    .in(column);
+            problems.add(
+                e instanceof ZoneNames.AmbiguousException zone
+                    ? zone.offer(problem)
+                    : problem.settledBy(conversion.option));
+          }
+        });
+    return problems;
+  }
+
+  /** From the next header on, a column that differs from one of these only in case is renamed. */
+  public void spellAs(Collection<String> names) {
+    known = List.copyOf(names);
+  }
+
+  /**
+   * The record with the names of {@link #spellAs}. With {@code --row-ids} it also has their order,
+   * so that a row which comes again in another layout is not taken for a changed one.
+   */
+  public Map<String, String> respelled(Map<String, String> record) {
+    Map<String, String> spelled = new LinkedHashMap<>();
+    order.forEach(name -> spelled.put(name, ""));
+    record.forEach((name, cell) -> spelled.put(spellings.getOrDefault(name, name), cell));
+    return spelled;
+  }
+
+  public boolean respells() {
+    return !spellings.isEmpty() || !order.isEmpty();
+  }
+
+  /** Without their signs, amounts of several currencies would be added up. */
+  private void requireOneCurrency(String column, String sign) {
+    String first = sign.isEmpty() ? null : currencies.putIfAbsent(column, sign);
+    if (first != null && !first.equals(sign)) {
+      throw new IllegalArgumentException("want " + first + " as in the rows before it");
+    }
+  }
+}

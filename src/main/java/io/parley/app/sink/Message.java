@@ -1,0 +1,113 @@
+package io.parley.app.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.app.view.Correction;
+import io.parley.crdt.Origin;
+import io.parley.entry.CorrectionBody;
+import io.parley.merkle.Hash;
+import io.parley.replica.CopyNote;
+import io.parley.replica.Entry;
+import io.parley.retention.internal.Originals;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry on its way to a target. It has a body, unless it is a correction that only voids.
+ *
+ * @param conflict whether another entry has its identity with other content
+ * @param voidsOnly whether it is a correction whose replacement is gone or must not be written
+ * @param corrects the {@link #id()} of a correction's event; null if that is not needed or unknown
+ */
+public record Message(Entry entry, boolean conflict, boolean voidsOnly, @Nullable String corrects) {
+  private static final int ID_BYTES = 16;
+
+  public Message(Entry entry, boolean conflict) {
+    this(entry, conflict, false, null);
+  }
+
+  /** An id as a webhook's receiver gets it. */
+  public static String webhookId(String id) {
+    return "msg_" + id;
+  }
+
+  public boolean isCorrection() {
+    return Correction.in(entry).isPresent();
+  }
+
+  /**
+   * The same at every node, for every equal copy of an identity, and for an entry that a fork's
+   * resolution wrote again. Receivers and tables store it, so it must never change.
+   */
+  public String id() {
+    Hash identity = entry.header().identity();
+    // A correction may equal an earlier one, and must still undo those in between.
+    if (identity == null || isCorrection()) {
+      return id(original());
+    }
+    Hash fingerprint = entry.attributes().fingerprint();
+    String type = fingerprint == null ? entry.mediaType() : "";
+    return hash(
+        identity.bytes(),
+        text(entry.stream(), Objects.toString(entry.attributes().key(), ""), type, ""),
+        fingerprint == null ? entry.payload() : fingerprint.bytes());
+  }
+
+  private static String id(CopyNote original) {
+    // Both sides of a fork have the same sequences, at different times.
+    return hash(text(original.origin(), original.sequence(), original.timestamp()));
+  }
+
+  /** The {@link #id()} of a correction's event, if that has no identity. It needs the body. */
+  public static Optional<String> idOfPlainEvent(Entry correction) {
+    Correction event = Correction.in(correction).orElseThrow();
+    try {
+      return CorrectionBody.in(correction)
+          .map(CorrectionBody::corrects)
+          .map(at -> new CopyNote(Origin.parse(at.origin()), at.sequence(), event.appended()))
+          .filter(first -> Originals.subject(first).equals(event.subject()))
+          .map(first -> id(first));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** As {@link #id()}, but also shared by copies that differ, because a view counts only one. */
+  public String idInView() {
+    Hash identity = entry.header().identity();
+    return identity == null ? id() : idInView(identity, entry.stream());
+  }
+
+  /** The same, from the hash of an identity. */
+  public static String idInView(Hash identity, String stream) {
+    return hash(identity.bytes(), text(stream));
+  }
+
+  /** The entry itself, unless it was written again. */
+  public CopyNote original() {
+    CopyNote own = new CopyNote(entry.origin(), entry.sequence(), entry.timestamp());
+    return entry.attributes().copyOf() == null ? own : CopyNote.in(entry).orElse(own);
+  }
+
+  /** The id of a request with several messages. */
+  public static String idOfAll(List<String> ids) {
+    return hash(text(ids.toArray()));
+  }
+
+  /** No part can have a control character. */
+  private static byte[] text(Object... parts) {
+    StringJoiner text = new StringJoiner("\n");
+    for (Object part : parts) {
+      text.add(part.toString());
+    }
+    return text.toString().getBytes(UTF_8);
+  }
+
+  private static String hash(byte[]... parts) {
+    return HexFormat.of().formatHex(Hash.sha256(parts).bytes(), 0, ID_BYTES);
+  }
+}

@@ -1,0 +1,163 @@
+package io.parley.app.sink;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.json.DefinitionJson;
+import io.parley.replica.StreamPattern;
+import jakarta.json.JsonObjectBuilder;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which entries go where.
+ *
+ * @param streams for a view, those of {@code reads}
+ * @param view null: whole entries
+ * @param reads the view's definition, which its table's rows follow. The stored one is from when
+ *     the sink was defined
+ */
+public record SinkDefinition(
+    List<StreamPattern> streams,
+    @Nullable String view,
+    @Nullable ViewDefinition reads,
+    Destination destination) {
+  /** The kind under which it is stored. */
+  public static final String KIND = "sink";
+
+  public sealed interface Destination permits Webhook, Sql {}
+
+  /**
+   * A URL to post to.
+   *
+   * @param secret the name of the file with the signing secrets; null: requests are not signed
+   * @param batch the most entries in a request
+   * @param headers by a header's name, the name of the file with its value
+   * @param corrections whether it gets corrections too
+   */
+  public record Webhook(
+      URI url,
+      @Nullable String secret,
+      Format format,
+      int batch,
+      SortedMap<String, String> headers,
+      Duration timeout,
+      boolean corrections)
+      implements Destination {
+
+    /** Without the path and query, which may hold a token. */
+    public String origin() {
+      return url.getScheme() + "://" + url.getRawAuthority();
+    }
+  }
+
+  /**
+   * A table of a server's data source.
+   *
+   * @param schema null: the connection's
+   */
+  public record Sql(String dataSource, @Nullable String schema, String table)
+      implements Destination {}
+
+  public enum Format {
+    JSON,
+    CLOUDEVENTS,
+    SPLUNK,
+    ELASTIC;
+
+    /** Splunk and Elasticsearch verify no signature. */
+    boolean needsSecret() {
+      return this == JSON || this == CLOUDEVENTS;
+    }
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * A definition as an administrator sends it. The other two count only when the sink is created.
+   *
+   * @param start the least timestamp of its entries; empty: now
+   */
+  public record Request(SinkDefinition definition, OptionalLong start, boolean paused) {
+    /**
+     * Reads the body of a request.
+     *
+     * @param views gives a view's definition by its name
+     * @throws InvalidInputException naming the field that is wrong
+     */
+    public static Request parse(String json, Function<String, ViewDefinition> views) {
+      return SinkParser.request(json, views);
+    }
+  }
+
+  /** Reads the result of {@link #stored}, or throws an {@link InvalidInputException}. */
+  public static SinkDefinition read(String stored) {
+    return SinkParser.stored(stored);
+  }
+
+  /** The same sink with a view's definition, if that was made from its own from a period on. */
+  public SinkDefinition following(ViewDefinition present) {
+    if (reads == null || present.earlier().isEmpty()) {
+      return this;
+    }
+    ViewDefinition next = present.forTables();
+    return next.continues(reads) ? new SinkDefinition(streams, view, next, destination) : this;
+  }
+
+  /** The definition that a view had before any change from a period on. It names its tables. */
+  public static ViewDefinition first(ViewDefinition view) {
+    return view.earlier().isEmpty() ? view : view.earlier().get(0).definition();
+  }
+
+  public String stored() {
+    JsonObjectBuilder json = json();
+    return (reads == null ? json : json.add(SinkParser.READS, reads.stored())).build().toString();
+  }
+
+  /** The form that {@link Request#parse} reads, with the defaults filled in. */
+  public JsonObjectBuilder json() {
+    JsonObjectBuilder json =
+        view == null
+            ? DefinitionJson.object().add("streams", DefinitionJson.strings(patterns()))
+            : DefinitionJson.object().add("view", view);
+    return destination instanceof Webhook webhook
+        ? json.add("webhook", json(webhook))
+        : json.add("sql", json((Sql) destination));
+  }
+
+  private static JsonObjectBuilder json(Webhook webhook) {
+    JsonObjectBuilder headers = DefinitionJson.object();
+    webhook.headers().forEach(headers::add);
+    JsonObjectBuilder json = DefinitionJson.object().add("url", webhook.url().toString());
+    if (webhook.secret() != null) {
+      json.add("secret", webhook.secret());
+    }
+    // Only if it is set, because earlier releases refuse a member that they do not know.
+    if (webhook.corrections()) {
+      json.add("corrections", true);
+    }
+    return json.add("format", webhook.format().label())
+        .add("batch", webhook.batch())
+        .add("headers", headers)
+        .add("timeout", webhook.timeout().toString());
+  }
+
+  private static JsonObjectBuilder json(Sql sql) {
+    JsonObjectBuilder json = DefinitionJson.object().add("dataSource", sql.dataSource());
+    if (sql.schema() != null) {
+      json.add("schema", sql.schema());
+    }
+    return json.add("table", sql.table());
+  }
+
+  /** Sorted, as a group has them. */
+  public List<String> patterns() {
+    return streams.stream().map(StreamPattern::text).sorted().toList();
+  }
+}

@@ -1,0 +1,55 @@
+package io.parley.app.sink;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A target has not taken what was sent, or may not have. */
+public final class TargetException extends Exception {
+  private static final long serialVersionUID = 1;
+
+  public enum Kind {
+    /**
+     * The target fails, perhaps only for one entry. The message quotes none, because it outlives
+     * erasures.
+     */
+    OUTAGE,
+    /** The target will not take one of the entries. */
+    REFUSED,
+    /** Another sender has moved the target's cursor. */
+    OVERTAKEN,
+    /** The target has lost entries from before the sink's start. */
+    EMPTIED
+  }
+
+  private final Kind kind;
+  private final Duration retryAfter;
+
+  public TargetException(
+      Kind kind, String message, Duration retryAfter, @Nullable Throwable cause) {
+    super(message, cause);
+    this.kind = kind;
+    this.retryAfter = retryAfter;
+  }
+
+  public TargetException(Kind kind, String message) {
+    this(kind, message, Duration.ZERO, null);
+  }
+
+  public static TargetException outage(String message, @Nullable Throwable cause) {
+    return new TargetException(Kind.OUTAGE, message, Duration.ZERO, cause);
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** How long the target has asked to be left alone; zero if it has not. */
+  public Duration retryAfter() {
+    return retryAfter;
+  }
+
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
+  }
+}

@@ -1,0 +1,63 @@
+package io.parley.app.sink.http;
+
+import io.parley.access.Caller;
+import io.parley.access.Rights;
+import io.parley.access.Role;
+import io.parley.api.definition.DefinitionType;
+import io.parley.api.definition.Definitions;
+import io.parley.api.group.GroupRights;
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.service.SinkStatus;
+import io.parley.app.sink.service.Sinks;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.replica.internal.Definition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sinks as one caller sees them.
+ *
+ * @param only the sink that the request is about, so that no other's lag is counted; null for all
+ * @param force confirms that erasures will no longer reach the table of a deleted sink
+ */
+record SinkType(Sinks sinks, Caller caller, @Nullable String only, boolean force)
+    implements DefinitionType {
+
+  /** Lag and errors derive from all its streams, so a caller must be able to read them all. */
+  static boolean isVisible(SinkStatus sink, Rights rights) {
+    SinkDefinition definition = sink.definition();
+    return definition == null
+        ? rights.readsAllStreams()
+        : GroupRights.readsStreams(rights, definition.patterns());
+  }
+
+  @Override
+  public String kind() {
+    return Sinks.KIND;
+  }
+
+  @Override
+  public List<? extends Visible> visible() {
+    return (only == null ? sinks.all() : List.of(sinks.status(only)))
+        .stream()
+            .filter(sink -> isVisible(sink, caller.rights()))
+            .map(sink -> new SinkJson(sink, caller.rights(), caller.may(Role.ADMIN)))
+            .toList();
+  }
+
+  /** The name of the sink's group. Fails alike if the sink is absent or hidden. */
+  String group(String name) {
+    return Sinks.groupOf(Definitions.find(kind(), visible(), name).stored().name());
+  }
+
+  @Override
+  public Write<DefinitionService.Stored> putting(String name, String json) {
+    return sinks.putting(name, json);
+  }
+
+  @Override
+  public Write<Definition> deleting(String name) {
+    return sinks.deleting(name, force);
+  }
+}

@@ -1,0 +1,5 @@
+/** A sink's definition, and what its target must do. */
+@NullMarked
+package io.parley.app.sink;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,377 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.view.Correction;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.group.GroupRefusedException;
+import io.parley.group.Groups;
+import io.parley.group.Partition;
+import io.parley.group.internal.EntryTimes;
+import io.parley.node.group.PollService;
+import io.parley.node.group.PollService.Item;
+import io.parley.node.group.Skipped;
+import io.parley.node.writer.Operation;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.StatementStreams;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Sends one page of a sink's entries, and acknowledges as much as has arrived. For one use. */
+final class Delivery {
+  private static final int PAGE = 1000;
+
+  /** A slow target's progress is stored this often, which limits what a crash repeats. */
+  private static final long MAX_MICROS = TimeUnit.SECONDS.toMicros(2);
+
+  /** After so many failures in a row, it looks for a single entry that causes them. */
+  private static final int TRIES_OF_A_BATCH = 2;
+
+  private final Sinks.Parts parts;
+  private final String sink;
+  private final Group group;
+  private final Notes notes;
+  private final boolean searching;
+  private final Target target;
+  private final BooleanSupplier wanted;
+  private final Partition partition;
+  private final Set<EntryRef> replayed = new HashSet<>();
+  private final long deadline;
+  private MovedRanges moved = MovedRanges.NONE;
+  private VersionVector cursor = VersionVector.EMPTY;
+  private boolean overrun;
+  private boolean progressed;
+  private int delivered;
+  private SinkStatus.@Nullable Blocker blocker;
+
+  /**
+   * @param wanted whether this node should still send
+   */
+  Delivery(
+      Sinks.Parts parts,
+      String sink,
+      Group group,
+      Notes notes,
+      Target target,
+      BooleanSupplier wanted) {
+    this.parts = parts;
+    this.sink = sink;
+    this.group = group;
+    this.notes = notes;
+    this.searching =
+        notes
+            .outage()
+            .filter(one -> one.tries() >= TRIES_OF_A_BATCH || one.entry() != null)
+            .isPresent();
+    this.target = target;
+    this.wanted = wanted;
+    this.partition = group.partition(0);
+    this.deadline = parts.time().getAsLong() + MAX_MICROS;
+  }
+
+  int delivered() {
+    return delivered;
+  }
+
+  /** After a failure, the entry that was being sent alone. */
+  SinkStatus.@Nullable Blocker blocker() {
+    return blocker;
+  }
+
+  /**
+   * Returns whether more is due at once.
+   *
+   * @param storeIdle whether to store a cursor that has passed nothing to deliver
+   */
+  boolean run(boolean storeIdle) throws TargetException {
+    Optional.ofNullable(notes.lateSkips())
+        .ifPresent(late -> late.count(parts, sink, group, notes.rewinds()));
+    Target.Past past = parts.past();
+    moved = past.moved();
+    VersionVector acknowledged = moved.correct(partition.latest().cursor());
+    Rewinds rewinds = notes.rewinds();
+    target.expectEntriesUpTo(
+        rewinds.earliest() < group.definition().from()
+            ? moved.correct(rewinds.delivered()).minimum(rewinds.delivered())
+            : VersionVector.EMPTY);
+    VersionVector start = target.open(group.cell().began(), acknowledged, past);
+    if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
+      // The cursor may be of a side that this node has yet to take over.
+      return false;
+    }
+    Set<EntryRef> requested = refs(partition.toReplay());
+    VersionVector passed = start.merge(acknowledged);
+    List<EntryRef> replay = requested.stream().filter(ref -> ref.isCoveredBy(passed)).toList();
+    PollService.Result page = read(start, replay);
+    if (page.items().isEmpty() && !page.more() && storeIdle) {
+      target.caughtUp();
+    }
+    if (page.items().isEmpty()
+        && page.replayed().isEmpty()
+        && !page.more()
+        && partition.toDiscard().isEmpty()
+        && !storeIdle) {
+      return false;
+    }
+    overrun =
+        hasExpired(start, group.definition().from(), group.cell().began())
+            || page.replayed().size() > page.items().stream().filter(Item::replay).count();
+    cursor = start;
+    Set<EntryRef> parked = refs(partition.latest().parked());
+    List<Item> items =
+        page.items().stream()
+            .filter(item -> !parked.contains(ref(item)) || requested.contains(ref(item)))
+            .toList();
+    target.expect(
+        items.stream()
+            .filter(item -> item.entry().absence() == null && !requested.contains(ref(item)))
+            .filter(item -> !ref(item).equals(notes.aside()) && isSelected(item.entry()))
+            .map(this::messageOf)
+            .toList(),
+        message -> parts.views().removals().erasures().coversFirstWrite(message.entry()));
+    try {
+      for (int from = 0; from < items.size(); ) {
+        // A target that is down then gets only one request.
+        int to = Math.min(items.size(), from + (searching && delivered == 0 ? 1 : target.batch()));
+        if (!send(items.subList(from, to))) {
+          return true;
+        }
+        from = to;
+      }
+      advance(List.of(), Objects.requireNonNull(page.cursors().get(0)), past);
+      replayed.addAll(page.replayed());
+      return page.more() && !page.behind();
+    } finally {
+      if (progressed) {
+        acknowledge(acknowledged);
+      }
+    }
+  }
+
+  /** Rewinds the sink to its earliest start, because its table has lost rows from back then. */
+  void refill() {
+    long start = notes.rewinds().earliest();
+    boolean expired = hasExpired(VersionVector.EMPTY, start, 0);
+    EntryTimes times = parts.groups().parkedTimes(group);
+    parts.commit(
+        batch ->
+            batch.together(
+                () -> {
+                  Group.get(batch, group.name()).requireEpoch(group.epoch().toString());
+                  Groups.rewind(batch, group.name(), start, false, times);
+                  Rewinds.record(batch, group, VersionVector.EMPTY, start, Skipped.NONE, expired);
+                }));
+  }
+
+  private PollService.Result read(VersionVector start, List<EntryRef> replay) {
+    PollService.Request request =
+        new PollService.Request(
+            parts.self(), null, new TreeMap<>(Map.of(0, start)), replay, PAGE, Duration.ZERO);
+    PollService polls = target.choosesCopies() ? parts.polls().withEveryCopy() : parts.polls();
+    return polls
+        .withCorrections(target.corrections() != Target.Corrections.SKIPPED)
+        .open(() -> group, request, parts.time())
+        .read();
+  }
+
+  /**
+   * Ask after the read. Besides a hard limit, a table that was restored or dropped can cause it.
+   */
+  private boolean hasExpired(VersionVector start, long from, long since) {
+    EntryFilter filter = group.definition().filter();
+    long latest =
+        parts
+            .views()
+            .removals()
+            .expiries()
+            .latest(
+                one ->
+                    one.timestamp() > since
+                        && filter.matchesStream(one.name())
+                        && !one.upTo().isCoveredBy(start));
+    return latest >= Math.max(1, from);
+  }
+
+  /** Halves what fails until one entry remains. Returns false if it has stopped early. */
+  private boolean send(List<Item> items) throws TargetException {
+    if (!wanted.getAsBoolean() || (progressed && parts.time().getAsLong() > deadline)) {
+      return false;
+    }
+    Target.Past past = new Target.Past(moved, parts.views().removals().erasures());
+    List<Message> messages = new ArrayList<>();
+    Map<Origin, Long> ends = new HashMap<>();
+    for (Item item : items) {
+      Entry entry = item.entry();
+      Absence absence = entry.absence();
+      if (absence != null) {
+        overrun |=
+            absence.cause() == Absence.Cause.LOST
+                || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
+      }
+      if (absence == null && !past.erasures().coversFirstWrite(entry) && isSelected(entry)) {
+        messages.add(messageOf(item));
+      } else {
+        voidOf(entry).ifPresent(messages::add);
+      }
+      if (!item.replay()) {
+        ends.put(entry.origin(), entry.version());
+      }
+    }
+    VersionVector next = cursor.merge(VersionVector.of(ends));
+    boolean setAside =
+        messages.stream().anyMatch(one -> EntryRef.of(one.entry()).equals(notes.aside()));
+    Entry first = items.get(0).entry();
+    if (items.size() == 1 && messages.size() == 1) {
+      blocker = new SinkStatus.Blocker(EntryRef.of(first), first.stream(), first.sequence());
+    }
+    try {
+      if (setAside) {
+        throw new TargetException(
+            TargetException.Kind.REFUSED,
+            "Set aside by an administrator"
+                + (notes.failure() == null ? "" : ". " + notes.failure().message()));
+      }
+      advance(messages, next, past);
+    } catch (TargetException e) {
+      boolean suspect =
+          searching
+              && items.size() > 1
+              && e.kind() == TargetException.Kind.OUTAGE
+              && e.retryAfter().isZero();
+      if (e.kind() != TargetException.Kind.REFUSED && !suspect) {
+        throw e;
+      }
+      if (items.size() > 1) {
+        int half = items.size() / 2;
+        return send(items.subList(0, half)) && send(items.subList(half, items.size()));
+      }
+      park(ref(items.get(0)), e.getMessage());
+      passParked(first, next, past);
+    }
+    blocker = null;
+    if (!partition.toReplay().isEmpty()) {
+      // The group ignores those that were not requested, or have failed again.
+      items.forEach(item -> replayed.add(ref(item)));
+    }
+    return true;
+  }
+
+  private boolean isSelected(Entry entry) {
+    return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())
+        && (target.corrections() != Target.Corrections.SKIPPED || Correction.in(entry).isEmpty());
+  }
+
+  private Message messageOf(Item item) {
+    Entry entry = item.entry();
+    if (Correction.in(entry).isEmpty()) {
+      return new Message(entry, item.conflict());
+    }
+    boolean sent = target.corrections() == Target.Corrections.SENT;
+    return new Message(
+        entry, false, false, sent ? new SinkLog(parts, null).idOfEvent(entry).orElse(null) : null);
+  }
+
+  /** A correction voids its event even if its replacement cannot be delivered. */
+  private Optional<Message> voidOf(Entry entry) {
+    return Optional.of(new Message(entry, false, true, null))
+        .filter(one -> target.corrections() == Target.Corrections.FOLLOWED && one.isCorrection());
+  }
+
+  private void passParked(Entry entry, VersionVector next, Target.Past past)
+      throws TargetException {
+    Message voiding =
+        voidOf(entry).filter(one -> !EntryRef.of(entry).equals(notes.aside())).orElse(null);
+    if (voiding != null) {
+      try {
+        advance(List.of(voiding), next, past);
+        return;
+      } catch (TargetException e) {
+        // The table may also refuse to delete the event's row.
+        if (e.kind() != TargetException.Kind.REFUSED) {
+          throw e;
+        }
+      }
+    }
+    advance(List.of(), next, past);
+  }
+
+  private void advance(List<Message> messages, VersionVector next, Target.Past past)
+      throws TargetException {
+    if (overrun) {
+      // Before the cursor passes the entries, so that no crash can hide it.
+      parts.commit(batch -> Notes.overrun(batch, sink));
+      overrun = false;
+    }
+    target.send(messages, next, past);
+    cursor = next;
+    progressed = true;
+    delivered += (int) messages.stream().filter(one -> !one.voidsOnly()).count();
+  }
+
+  private void park(EntryRef entry, String error) throws TargetException {
+    Operation<FailedEntry> failing =
+        parts.groups().failing(group, group.epoch().toString(), parts.self(), entry, error);
+    try {
+      parts.commit(
+          batch -> {
+            failing.stage(batch);
+            if (entry.equals(notes.aside())) {
+              Notes.setAside(batch, sink, null);
+            }
+          });
+    } catch (GroupRefusedException e) {
+      if (e.reason() != GroupRefusedException.Reason.TOO_MANY) {
+        throw e;
+      }
+      throw TargetException.outage(
+          "The target has refused %d entries, which is the limit. Replay or discard the parked ones"
+              .formatted(PartitionCheckpoint.MAX_FAILED),
+          e);
+    }
+    target.parked(entry);
+  }
+
+  private void acknowledge(VersionVector before) {
+    // A table's cursor may be ahead of this node.
+    VersionVector here = cursor.minimum(parts.writer().state().version());
+    if (before.covers(here) && replayed.isEmpty() && partition.toDiscard().isEmpty()) {
+      return;
+    }
+    parts.commit(
+        batch ->
+            parts
+                .groups()
+                .progress(batch, group.name(), group.epoch().toString(), parts.self())
+                .acknowledge(Map.of(0, here), replayed));
+  }
+
+  private static EntryRef ref(Item item) {
+    return EntryRef.of(item.entry());
+  }
+
+  private static Set<EntryRef> refs(List<FailedEntry> entries) {
+    return entries.stream().map(FailedEntry::ref).collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,170 @@
+package io.parley.app.sink.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.entry.Original;
+import io.parley.json.DefinitionJson;
+import io.parley.merkle.Hash;
+import io.parley.node.state.DefinitionService;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.retention.internal.RowQuery;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers that an erasure could not search a table because its sink was deleted. The hash that
+ * finds the rows is dropped when the erasure is finished, so a sink that takes the table over can
+ * only warn. The notes outlive the sink, and are named after its table. A site's sink also warns of
+ * another site's erasure, which cannot search its table either.
+ */
+record MissedSearches(Sinks.Parts parts) {
+  /** Has the streams of a deleted sink, and no streams once that is defined again. */
+  private static final String DELETED = ".deleted";
+
+  private static final String MISSED = ".missed";
+  private static final String DEFINED = "{}";
+
+  /** Only a sink with the same name and the same kind of rows can take a table over. */
+  private static String table(String sink, SinkDefinition definition, SinkDefinition.Sql sql) {
+    ViewDefinition view = definition.reads();
+    List<String> names =
+        List.of(
+            sink,
+            sql.dataSource(),
+            Objects.toString(sql.schema(), ""),
+            sql.table(),
+            view == null ? "" : SinkDefinition.first(view).json().toString());
+    return Hash.sha256(String.join("\n", names).getBytes(UTF_8)).hex();
+  }
+
+  private static Optional<String> table(String sink, @Nullable SinkDefinition definition) {
+    return definition != null && definition.destination() instanceof SinkDefinition.Sql sql
+        ? Optional.of(table(sink, definition, sql))
+        : Optional.empty();
+  }
+
+  /** Stages the notes of a sink's deletion. */
+  static void deleted(WriteBatch batch, String sink, SinkDefinition definition, long epoch) {
+    String table = table(sink, definition).orElse(null);
+    if (table == null) {
+      return;
+    }
+    Function<String, Optional<Definition>> notes =
+        name -> DefinitionService.present(batch, Notes.KIND, name);
+    if (notes.apply(table + MISSED).isPresent() && !hasMissed(notes, table, epoch)) {
+      DefinitionService.record(batch, Notes.KIND, table + MISSED, null);
+    }
+    JsonObjectBuilder json =
+        DefinitionJson.object().add("streams", DefinitionJson.strings(definition.patterns()));
+    DefinitionService.record(batch, Notes.KIND, table + DELETED, json.build().toString());
+  }
+
+  /** Stages the note of a sink's definition. It must follow the creation of the sink's group. */
+  static void defined(WriteBatch batch, String sink, SinkDefinition definition) {
+    table(sink, definition)
+        .flatMap(table -> DefinitionService.present(batch, Notes.KIND, table + DELETED))
+        .filter(note -> !note.json().equals(DEFINED))
+        .ifPresent(note -> DefinitionService.record(batch, Notes.KIND, note.name(), DEFINED));
+  }
+
+  /** Notes which tables these queries do not reach. Returns false if it must be repeated. */
+  boolean record(List<RowQuery> queries) {
+    List<String> due =
+        parts.views().definitions().all(Notes.KIND).stream()
+            .filter(note -> note.name().endsWith(DELETED) && isAsked(note, queries))
+            .map(note -> note.name().replace(DELETED, MISSED))
+            .filter(name -> note(name).isEmpty())
+            .toList();
+    try {
+      if (!due.isEmpty()) {
+        parts
+            .submit(
+                batch ->
+                    due.forEach(name -> DefinitionService.record(batch, Notes.KIND, name, "true")))
+            .join();
+      }
+      return true;
+    } catch (CompletionException e) {
+      // Readiness reports a node that takes no writes.
+      return false;
+    }
+  }
+
+  private static boolean isAsked(Definition deleted, List<RowQuery> queries) {
+    if (deleted.json().equals(DEFINED)) {
+      return false;
+    }
+    return DefinitionJson.streams(DefinitionJson.parse(deleted.json()).get("streams")).stream()
+        .anyMatch(
+            pattern ->
+                queries.stream().anyMatch(one -> Patterns.covers(pattern.text(), one.stream())));
+  }
+
+  private Optional<Definition> note(String name) {
+    return parts.views().definitions().all(Notes.KIND).stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst();
+  }
+
+  /** A rewind begins a new epoch, and so confirms that the administrator has dealt with it. */
+  private static boolean hasMissed(
+      Function<String, Optional<Definition>> notes, String table, long epoch) {
+    Optional<Definition> deleted = notes.apply(table + DELETED);
+    return notes
+        .apply(table + MISSED)
+        .filter(
+            missed ->
+                missed.time() >= epoch
+                    || deleted
+                        .filter(one -> one.time() >= epoch || !one.json().equals(DEFINED))
+                        .isPresent())
+        .isPresent();
+  }
+
+  /** Says which rows a sink's table may have kept. */
+  Optional<String> warning(Setup setup, long epoch) {
+    SinkDefinition definition = setup.definition();
+    String table = table(setup.stored().name(), definition).orElse(null);
+    if (definition == null || table == null) {
+      return Optional.empty();
+    }
+    if (hasMissed(this::note, table, epoch)) {
+      return Optional.of(
+          "Single entries were erased while it was deleted, so its table may still have the rows of equal entries that had expired. Erase their keys or delete those rows, and then rewind the sink");
+    }
+    boolean takenOver = note(table + DELETED).filter(one -> one.time() >= epoch).isPresent();
+    return otherSite(definition.patterns(), takenOver ? 0 : epoch)
+        .map(
+            "Site %s has erased entries whose copies may have expired here, and their rows cannot be told from others. Erase their keys at headquarters or delete those rows, and then rewind the sink"
+                ::formatted);
+  }
+
+  /** A site whose erasure headquarters has passed on to this one since a time. */
+  private Optional<String> otherSite(List<String> streams, long since) {
+    RemovalSet removals = parts.views().removals();
+    if (removals.erasures().latest < since
+        || removals.expiries().latest(one -> Patterns.anyCovers(streams, one.name())) == 0) {
+      return Optional.empty();
+    }
+    String headquarters = Original.writer(Provenance.HQ);
+    return removals.erasures().all().stream()
+        .filter(one -> one.timestamp() >= since && headquarters.equals(one.by()))
+        .filter(one -> one.stream() == null || Patterns.anyCovers(streams, one.stream()))
+        .flatMap(one -> Stream.ofNullable(one.scope()))
+        .map(Provenance.Scope::site)
+        .filter(site -> !site.equals(Provenance.HQ))
+        .findFirst();
+  }
+}

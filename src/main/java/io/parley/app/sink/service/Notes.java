@@ -1,0 +1,198 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.Target;
+import io.parley.json.DefinitionJson;
+import io.parley.node.state.DefinitionService;
+import io.parley.replica.EntryRef;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cluster records about a sink beside its definition, so that every node shows it and the
+ * next sender respects it. Each note is a cell of its own, because different nodes write them.
+ *
+ * @param switched when it was last paused or resumed, or an entry was set aside
+ * @param overrun when a sender last found that entries were gone before it had delivered them; or 0
+ * @param aside the entry that an administrator has asked the sender to park
+ */
+record Notes(
+    boolean paused,
+    long switched,
+    SinkStatus.@Nullable Failure failure,
+    long overrun,
+    @Nullable EntryRef aside,
+    Rewinds rewinds,
+    @Nullable LateSkips lateSkips,
+    Target.Loss loss) {
+  static final String KIND = "sink-note";
+  private static final String PAUSE = ".pause";
+  private static final String FAILURE = ".failure";
+  private static final String OVERRUN = ".overrun";
+  private static final String ASIDE = ".aside";
+  private static final String REWINDS = ".rewinds";
+  private static final String LATE_SKIPS = ".late-skips";
+  private static final String LOST_ROWS = ".lost-rows";
+  private static final String LOST_ERASURES = ".lost-erasures";
+  private static final int MAX_ERROR_CHARS = 1500;
+
+  /**
+   * @param epoch failures and overruns before this time are of an earlier epoch, or an earlier sink
+   */
+  static Notes of(DefinitionService definitions, String sink, long epoch) {
+    Map<String, Definition> all =
+        definitions.all(KIND).stream().collect(Collectors.toMap(Definition::name, one -> one));
+    Definition pause = all.get(sink + PAUSE);
+    Definition failure = all.get(sink + FAILURE);
+    Definition overrun = all.get(sink + OVERRUN);
+    Definition aside = all.get(sink + ASIDE);
+    Definition rewinds = all.get(sink + REWINDS);
+    Definition late = all.get(sink + LATE_SKIPS);
+    Definition rows = all.get(sink + LOST_ROWS);
+    Definition erasures = all.get(sink + LOST_ERASURES);
+    return new Notes(
+        pause != null && pause.json().equals("true"),
+        Math.max(pause == null ? 0 : pause.time(), aside == null ? 0 : aside.time()),
+        failure == null || failure.time() < epoch ? null : failure(failure.json()),
+        overrun == null || overrun.time() < epoch ? 0 : overrun.time(),
+        aside == null || aside.time() < epoch
+            ? null
+            : EntryRef.parse(String.valueOf(DefinitionJson.parse(aside.json()).get("ref"))),
+        rewinds == null ? Rewinds.NONE : Rewinds.read(rewinds.json()),
+        late == null ? null : LateSkips.read(late.json()),
+        new Target.Loss(
+            rows == null ? 0 : Long.parseLong(rows.json()),
+            erasures != null && erasures.time() >= epoch));
+  }
+
+  private static SinkStatus.Failure failure(String json) {
+    Map<String, @Nullable Object> all = DefinitionJson.parse(json);
+    ToLongFunction<String> number = name -> Long.parseLong(String.valueOf(all.get(name)));
+    return new SinkStatus.Failure(
+        String.valueOf(all.get("message")),
+        String.valueOf(all.get("node")),
+        number.applyAsLong("time"),
+        number.applyAsLong("since"),
+        number.applyAsLong("tries"),
+        number.applyAsLong("retry"),
+        all.get("ref") == null
+            ? null
+            : new SinkStatus.Blocker(
+                EntryRef.parse(String.valueOf(all.get("ref"))),
+                String.valueOf(all.get("stream")),
+                number.applyAsLong("sequence")));
+  }
+
+  static void pause(WriteBatch batch, String sink, boolean paused) {
+    DefinitionService.record(batch, KIND, sink + PAUSE, Boolean.toString(paused));
+  }
+
+  static void fail(WriteBatch batch, String sink, SinkStatus.Failure failure) {
+    StringBuilder message = new StringBuilder();
+    failure.message().codePoints().limit(MAX_ERROR_CHARS).forEach(message::appendCodePoint);
+    JsonObjectBuilder json =
+        DefinitionJson.object()
+            .add("message", message.toString())
+            .add("node", failure.node())
+            .add("time", failure.time())
+            .add("since", failure.since())
+            .add("tries", failure.tries())
+            .add("retry", failure.retry());
+    SinkStatus.Blocker entry = failure.entry();
+    if (entry != null) {
+      json.add("ref", entry.ref().toString())
+          .add("stream", entry.stream())
+          .add("sequence", entry.sequence());
+    }
+    DefinitionService.record(batch, KIND, sink + FAILURE, json.build().toString());
+  }
+
+  static void overrun(WriteBatch batch, String sink) {
+    DefinitionService.record(batch, KIND, sink + OVERRUN, "true");
+  }
+
+  /**
+   * @param entry null: the request is settled
+   */
+  static void setAside(WriteBatch batch, String sink, @Nullable EntryRef entry) {
+    String json =
+        entry == null
+            ? null
+            : DefinitionJson.object().add("ref", entry.toString()).build().toString();
+    DefinitionService.record(batch, KIND, sink + ASIDE, json);
+  }
+
+  static void rewound(WriteBatch batch, String sink, UnaryOperator<Rewinds> change) {
+    Rewinds before =
+        DefinitionService.present(batch, KIND, sink + REWINDS)
+            .map(note -> Rewinds.read(note.json()))
+            .orElse(Rewinds.NONE);
+    DefinitionService.record(batch, KIND, sink + REWINDS, change.apply(before).json());
+  }
+
+  static void lateSkips(WriteBatch batch, String sink, LateSkips more) {
+    LateSkips all =
+        DefinitionService.present(batch, KIND, sink + LATE_SKIPS)
+            .map(note -> LateSkips.read(note.json()).plus(more))
+            .orElse(more);
+    DefinitionService.record(batch, KIND, sink + LATE_SKIPS, all.json());
+  }
+
+  /** Deletes the note, and returns whether there was one. */
+  static boolean takeLateSkips(WriteBatch batch, String sink) {
+    boolean present = DefinitionService.present(batch, KIND, sink + LATE_SKIPS).isPresent();
+    if (present) {
+      DefinitionService.record(batch, KIND, sink + LATE_SKIPS, null);
+    }
+    return present;
+  }
+
+  static void lost(WriteBatch batch, String sink, Target.Loss loss) {
+    DefinitionService.record(batch, KIND, sink + LOST_ROWS, Long.toString(loss.rows()));
+    if (loss.erasures()) {
+      DefinitionService.record(batch, KIND, sink + LOST_ERASURES, "true");
+    }
+  }
+
+  static void delete(WriteBatch batch, String sink) {
+    for (String note :
+        List.of(PAUSE, FAILURE, OVERRUN, ASIDE, REWINDS, LATE_SKIPS, LOST_ROWS, LOST_ERASURES)) {
+      if (DefinitionService.present(batch, KIND, sink + note).isPresent()) {
+        DefinitionService.record(batch, KIND, sink + note, null);
+      }
+    }
+  }
+
+  /** Says how the table differs from a log that has lost writes. */
+  Optional<String> lossWarning() {
+    List<String> parts = new ArrayList<>();
+    if (loss.rows() > 0) {
+      parts.add(
+          "The log has lost the entries of %s of its table's rows, which have _version 0. Append them again, or delete the rows"
+              .formatted(loss.rows()));
+    }
+    if (loss.erasures()) {
+      parts.add(
+          "The log has lost erasures that its table has had. Repeat them, and then rewind the sink");
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(". ", parts));
+  }
+
+  /** The failure, unless a delivery has succeeded since. */
+  Optional<SinkStatus.Failure> outage() {
+    return Optional.ofNullable(failure).filter(SinkStatus.Failure::isCurrent);
+  }
+
+  /** The outage, unless an administrator has asked for another try by changing or resuming it. */
+  Optional<SinkStatus.Failure> backoff(Definition definition) {
+    return outage().filter(one -> one.time() > Math.max(switched, definition.time()));
+  }
+}

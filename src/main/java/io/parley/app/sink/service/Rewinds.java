@@ -1,0 +1,115 @@
+package io.parley.app.sink.service;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.json.DefinitionJson;
+import io.parley.node.group.GroupService;
+import io.parley.node.group.Skipped;
+import io.parley.replica.CursorText;
+import io.parley.replica.WriteBatch;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a sink's rewinds have left before its present start. Its group forgets that.
+ *
+ * @param earliest the earliest start from which it has delivered anything
+ * @param delivered its cursor in the last epoch in which it has delivered anything
+ * @param skipped the entries that rewinds have passed over
+ * @param skippedBefore a timestamp after all of those
+ */
+public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, long skippedBefore) {
+  static final Rewinds NONE = new Rewinds(Long.MAX_VALUE, VersionVector.EMPTY, Skipped.NONE, 0);
+
+  private static final int MAX_ORIGINS = 64;
+
+  /**
+   * Call it in the batch of a rewind, with the group and its cursor from before. It ignores other
+   * groups.
+   *
+   * @param overrun whether a hard limit has overtaken that cursor, which no sender will notice now
+   */
+  public static void record(
+      WriteBatch batch,
+      Group ended,
+      VersionVector cursor,
+      long start,
+      Skipped skipped,
+      boolean overrun) {
+    GroupService.sinkOf(batch::named, ended.name())
+        .ifPresent(
+            sink -> {
+              Notes.rewound(batch, sink, before -> before.after(ended, cursor, start, skipped));
+              if (start > ended.definition().from()) {
+                Notes.lateSkips(
+                    batch,
+                    sink,
+                    new LateSkips(
+                        ended.definition().from(), batch.result().version().merge(cursor)));
+              }
+              if (overrun) {
+                Notes.overrun(batch, sink);
+              }
+            });
+  }
+
+  private Rewinds after(Group ended, VersionVector cursor, long start, Skipped more) {
+    boolean progressed = cursor.size() > 0;
+    // Those from the new start on are delivered after all. Their number is unknown.
+    Skipped left =
+        start <= skipped.oldest()
+            ? Skipped.NONE
+            : new Skipped(
+                skipped.entries(), skipped.exact() && start >= skippedBefore, skipped.oldest());
+    return new Rewinds(
+        progressed ? Math.min(earliest, ended.definition().from()) : earliest,
+        progressed ? cursor : delivered,
+        left.plus(more),
+        more.entries() > 0 ? start : Math.min(start, skippedBefore));
+  }
+
+  /** With further skipped entries, all of which are before a time. */
+  Rewinds plus(Skipped more, long before) {
+    return new Rewinds(earliest, delivered, skipped.plus(more), Math.max(skippedBefore, before));
+  }
+
+  static Rewinds read(String json) {
+    Map<String, @Nullable Object> all = DefinitionJson.parse(json);
+    ToLongFunction<String> number = name -> Long.parseLong(String.valueOf(all.get(name)));
+    byte[] delivered = Base64.getUrlDecoder().decode(String.valueOf(all.get("delivered")));
+    return new Rewinds(
+        number.applyAsLong("earliest"),
+        CursorText.decode(ByteBuffer.wrap(delivered)),
+        new Skipped(
+            number.applyAsLong("skipped"),
+            Boolean.parseBoolean(String.valueOf(all.get("exact"))),
+            number.applyAsLong("oldest")),
+        number.applyAsLong("before"));
+  }
+
+  String json() {
+    return DefinitionJson.object()
+        .add("earliest", earliest)
+        .add("delivered", CursorText.encode(sample(delivered)))
+        .add("skipped", skipped.entries())
+        .add("exact", skipped.exact())
+        .add("oldest", skipped.oldest())
+        .add("before", skippedBefore)
+        .build()
+        .toString();
+  }
+
+  /** A note is small. The origins with the most writes show best whether a table is older. */
+  static VersionVector sample(VersionVector cursor) {
+    return VersionVector.of(
+        cursor.asMap().entrySet().stream()
+            .sorted(Map.Entry.<Origin, Long>comparingByValue().reversed())
+            .limit(MAX_ORIGINS)
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+}

@@ -1,0 +1,379 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.service.ViewBehindException;
+import io.parley.concurrent.SerialTask;
+import io.parley.group.Group;
+import io.parley.group.GroupRefusedException;
+import io.parley.group.Partition;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.group.GroupLag;
+import io.parley.node.group.SoleLease;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.StoreException;
+import io.parley.replica.internal.Patterns;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One sink at this node. {@link #supervise} keeps its lease and never waits for the target, and a
+ * task with a thread of its own delivers and erases. Thread-safe.
+ */
+final class Sink {
+  private static final System.Logger LOG = System.getLogger(Sink.class.getName());
+
+  private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+  private static final long MAX_BACKOFF = 60 * SECOND;
+
+  /** How often an idle sink stores its cursor, and a failed erasure is tried again. */
+  private static final long IDLE = 5 * SECOND;
+
+  /** After so many failures a node lets the others try first, because the fault may be its own. */
+  private static final int TRIES_AT_ONE_NODE = 3;
+
+  private static final long HEAD_START = 3 * SECOND;
+
+  private final Sinks.Parts parts;
+  private final String name;
+  private final SerialTask task;
+  private final AtomicLong delivered = new AtomicLong();
+  private final AtomicLong failures = new AtomicLong();
+  private volatile Setup setup;
+  private volatile boolean sending;
+  private volatile boolean retired;
+  private volatile @Nullable String warning;
+  private volatile @Nullable String erasureProblem;
+  private volatile @Nullable String searchProblem;
+  private volatile RemovalSet.Erasures erased = RemovalSet.Erasures.NONE;
+
+  /**
+   * Whether this node has compared the table with its log since it started. After a restore, only a
+   * node itself knows that writes of its own are lost, and not merely under way.
+   */
+  private volatile boolean compared;
+
+  /** For {@link #supervise} alone. */
+  private final SoleLease lease;
+
+  // For the task alone.
+  private long nextIdle;
+  private long nextErasure;
+
+  /** The log's entries and the group when nothing was left to deliver. */
+  private List<?> idleAt = List.of();
+
+  Sink(Sinks.Parts parts, Setup setup, Executor threads) {
+    this.parts = parts;
+    this.name = setup.stored().name();
+    this.setup = setup;
+    this.lease = new SoleLease(parts::submit);
+    // Readiness reports a store that fails and a node that takes no writes.
+    this.task =
+        new SerialTask(
+            threads,
+            this::work,
+            e -> LOG.log(System.Logger.Level.DEBUG, "Sink " + name + " will go on later", e));
+  }
+
+  Setup setup() {
+    return setup;
+  }
+
+  /** Takes a definition of the same entries for the same table or kind of target. */
+  void change(Setup next) {
+    setup = next;
+  }
+
+  Optional<Group> group() {
+    return Group.find(parts.store()::named, Sinks.groupOf(name), parts.time().getAsLong());
+  }
+
+  private Notes notes(@Nullable Group group) {
+    return Notes.of(parts.views().definitions(), name, epoch(group));
+  }
+
+  /** When the sink was created or last rewound; 0 without a group. */
+  static long epoch(@Nullable Group group) {
+    return group == null ? 0 : group.cell().began();
+  }
+
+  private Optional<String> missedRows(@Nullable Group group) {
+    return new MissedSearches(parts).warning(setup, epoch(group));
+  }
+
+  /** Only one thread at a time may call it. */
+  void supervise() {
+    Group group = group().orElse(null);
+    Notes notes = notes(group);
+    String problem = setup.problem(group, parts.views());
+    warning =
+        Optional.ofNullable(problem)
+            .or(() -> Optional.ofNullable(erasureProblem))
+            .or(() -> Optional.ofNullable(searchProblem))
+            .or(
+                () ->
+                    notes.outage().filter(one -> !notes.paused()).map(SinkStatus.Failure::message))
+            .or(notes::lossWarning)
+            .or(this::blindSpot)
+            .or(() -> missedRows(group))
+            .map(text -> "sink \"" + name + "\": " + text)
+            .orElse(null);
+    sending =
+        group != null
+            && lease.keep(
+                group, parts.self(), problem == null && !notes.paused() && isMyTurn(group, notes));
+    if (sending || needsUpkeep()) {
+      task.ask();
+    }
+  }
+
+  /** Only a table that has rows of expired entries can keep one that an erasure concerns. */
+  private Optional<String> blindSpot() {
+    Target target = setup.target();
+    SinkDefinition definition = setup.definition();
+    if (!sending || target == null || definition == null) {
+      return Optional.empty();
+    }
+    return target
+        .blindSpot()
+        .filter(text -> !erased.all().isEmpty() && hasExpiries(definition.patterns()));
+  }
+
+  private boolean hasExpiries(List<String> streams) {
+    return parts
+            .views()
+            .removals()
+            .expiries()
+            .latest(one -> Patterns.anyCovers(streams, one.name()))
+        > 0;
+  }
+
+  private boolean isMyTurn(Group group, Notes notes) {
+    return notes
+        .backoff(setup.stored())
+        .filter(one -> one.tries() >= TRIES_AT_ONE_NODE)
+        .map(one -> group.now() >= one.retry() + (one.node().equals(parts.self()) ? HEAD_START : 0))
+        .orElse(true);
+  }
+
+  private boolean hasErasuresToApply() {
+    return setup.mayHaveTable() && !erased.includes(parts.views().removals().erasures());
+  }
+
+  private boolean needsUpkeep() {
+    return hasErasuresToApply() || (!compared && setup.mayHaveTable() && setup.target() != null);
+  }
+
+  private void work() {
+    do {
+      erase();
+    } while (isSending() && deliver());
+  }
+
+  private boolean isSending() {
+    return sending && !retired;
+  }
+
+  /** Every node erases, because only it knows that it will not send those entries any more. */
+  private void erase() {
+    Target target = setup.target();
+    if (target == null || retired || !needsUpkeep() || !isDue(nextErasure)) {
+      return;
+    }
+    Target.Past past = parts.past();
+    try {
+      target.erase(past);
+      erased = past.erasures();
+      compared = true;
+      erasureProblem = null;
+    } catch (TargetException e) {
+      erasureProblem =
+          hasErasuresToApply() ? "This node cannot erase rows. " + e.getMessage() : null;
+      nextErasure = parts.time().getAsLong() + IDLE;
+    }
+    recordLoss(target);
+  }
+
+  private void recordLoss(Target target) {
+    target
+        .takeLoss()
+        .filter(loss -> loss.erasures() || loss.rows() != notes(null).loss().rows())
+        .ifPresent(loss -> parts.commit(batch -> Notes.lost(batch, name, loss)));
+  }
+
+  /** Also if the clock has gone back. */
+  private boolean isDue(long time) {
+    long now = parts.time().getAsLong();
+    return now >= time || now < time - IDLE;
+  }
+
+  private boolean deliver() {
+    Setup used = setup;
+    Target target = used.target();
+    Group group = group().orElse(null);
+    if (target == null || group == null || used.problem(group, parts.views()) != null) {
+      return false;
+    }
+    Notes notes = notes(group);
+    Optional<SinkStatus.Failure> outage = notes.outage();
+    if (notes.paused()
+        || !group.placement().owner(0).equals(Optional.of(parts.self()))
+        || notes.backoff(used.stored()).filter(one -> group.now() < one.retry()).isPresent()) {
+      return false;
+    }
+    boolean storeIdle = isDue(nextIdle);
+    List<?> seen = List.of(parts.writer().state().entries(), group.cell().stamp());
+    Partition partition = group.partition(0);
+    if (!storeIdle
+        && seen.equals(idleAt)
+        && partition.toReplay().isEmpty()
+        && partition.toDiscard().isEmpty()) {
+      return false;
+    }
+    idleAt = List.of();
+    nextIdle = storeIdle ? group.now() + IDLE : nextIdle;
+    Delivery delivery =
+        new Delivery(parts, name, group, notes, target, () -> isSending() && setup.equals(used));
+    try {
+      boolean more = delivery.run(storeIdle);
+      idleAt = more ? List.of() : seen;
+      // Unless it was stopped before its first request.
+      if (!more || delivery.delivered() > 0) {
+        outage.ifPresent(this::recovered);
+      }
+      return more;
+    } catch (TargetException e) {
+      if (e.kind() == TargetException.Kind.EMPTIED) {
+        delivery.refill();
+      } else if (e.kind() != TargetException.Kind.OVERTAKEN) {
+        failed(
+            e.getMessage(),
+            e.retryAfter(),
+            outage.filter(one -> delivery.delivered() == 0),
+            delivery.blocker());
+      }
+    } catch (ViewBehindException e) {
+      // A table waits for its view, whose own status says how far it is.
+      return false;
+    } catch (GroupRefusedException | ReplicationException | StoreException e) {
+      // The group has changed meanwhile, or readiness reports the cause.
+      throw e;
+    } catch (RuntimeException e) {
+      if (outage.isEmpty()) {
+        LOG.log(System.Logger.Level.WARNING, "Sink " + name + " has failed", e);
+      }
+      failed(
+          Objects.toString(e.getMessage(), e.toString()),
+          Duration.ZERO,
+          outage,
+          delivery.blocker());
+    } finally {
+      delivered.addAndGet(delivery.delivered());
+      recordLoss(target);
+    }
+    return false;
+  }
+
+  private void failed(
+      String message,
+      Duration retryAfter,
+      Optional<SinkStatus.Failure> before,
+      SinkStatus.@Nullable Blocker entry) {
+    if (retired) {
+      return;
+    }
+    failures.incrementAndGet();
+    long now = parts.time().getAsLong();
+    long tries = before.map(SinkStatus.Failure::tries).orElse(0L) + 1;
+    long wait =
+        Math.max(
+            Math.min(MAX_BACKOFF, SECOND << Math.min(tries - 1, 10)),
+            TimeUnit.MICROSECONDS.convert(retryAfter));
+    long since = before.map(SinkStatus.Failure::since).orElse(now);
+    record(new SinkStatus.Failure(message, parts.self(), now, since, tries, now + wait, entry));
+  }
+
+  private void recovered(SinkStatus.Failure last) {
+    record(
+        new SinkStatus.Failure(last.message(), last.node(), last.time(), last.since(), 0, 0, null));
+  }
+
+  private void record(SinkStatus.Failure failure) {
+    parts.commit(batch -> Notes.fail(batch, name, failure));
+  }
+
+  boolean hasApplied(ErasureCell erasure) {
+    return !setup.mayHaveTable() || erased.has(erasure);
+  }
+
+  /** Whether this node has reached the table since the last erasure, and since a failed search. */
+  boolean isUpToDate() {
+    return compared && !hasErasuresToApply();
+  }
+
+  /** Takes the outcome of a search for rows. */
+  void searched(@Nullable TargetException failure) {
+    searchProblem =
+        failure == null ? null : "This node cannot find the rows to erase. " + failure.getMessage();
+    if (failure != null) {
+      compared = false;
+    }
+  }
+
+  /** Whether its table may have a row that was written and then erased. */
+  boolean owesErasures() {
+    return parts.views().removals().erasures().all().stream()
+        .anyMatch(one -> one.timestamp() > setup.stored().time() && !hasApplied(one));
+  }
+
+  /** As of the last {@link #supervise}. */
+  Optional<String> warning() {
+    return Optional.ofNullable(warning);
+  }
+
+  SinkStatus status() {
+    Setup now = setup;
+    Group group = group().orElse(null);
+    Notes notes = notes(group);
+    String node = group == null ? null : group.placement().owner(0).orElse(null);
+    String problem = now.problem(group, parts.views());
+    SinkStatus.State state = node == null ? SinkStatus.State.WAITING : SinkStatus.State.RUNNING;
+    if (notes.paused()) {
+      state = SinkStatus.State.PAUSED;
+    } else if (notes.outage().isPresent() || (problem != null && node == null)) {
+      state = SinkStatus.State.FAILING;
+    }
+    return new SinkStatus(
+        now.stored(),
+        now.definition(),
+        group,
+        state,
+        node,
+        group == null ? new GroupLag.Lag(0, 0, false) : parts.lag().of(group).total(),
+        group == null ? 0 : group.partition(0).parked().size(),
+        notes.failure(),
+        Optional.ofNullable(problem)
+            .or(() -> Optional.ofNullable(erasureProblem))
+            .or(() -> missedRows(group))
+            .orElse(null),
+        notes.overrun(),
+        notes.rewinds().skipped(),
+        notes.loss(),
+        delivered.get(),
+        failures.get());
+  }
+
+  /** Lets the request that is under way end, and begins no other. */
+  void retire() {
+    retired = true;
+  }
+}

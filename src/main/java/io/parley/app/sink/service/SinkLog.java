@@ -1,0 +1,193 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.Correction;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.ViewReader;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.ArchiveStartCell;
+import io.parley.replica.Deduplicator;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.LogIndex;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.IdWindow;
+import io.parley.retention.internal.Originals;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's log, as a sink's table reads it.
+ *
+ * @param view null: the sink has whole entries
+ */
+record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
+  @Override
+  public RemovalSet removals() {
+    return parts.views().removals();
+  }
+
+  @Override
+  public <T> T read(Function<ViewReader, T> query) {
+    return parts
+        .reads()
+        .read(parts.views().get(Objects.requireNonNull(view)), false, query)
+        .value();
+  }
+
+  @Override
+  public ReplicaState state() {
+    return parts.writer().state();
+  }
+
+  @Override
+  public ClosedBounds closedBounds() {
+    return parts.views().all().stream()
+        .filter(one -> one.name().equals(view) && one.isServed())
+        .findFirst()
+        .map(one -> one.definition().closed())
+        .orElse(ClosedBounds.NONE);
+  }
+
+  @Override
+  public boolean hasLost(Origin origin, long upTo) {
+    ReplicaState state = state();
+    long version = state.version(origin);
+    return upTo > version
+        && (origin.equals(state.current())
+            || parts.writer().lostWrites().isLost(origin, version, upTo));
+  }
+
+  @Override
+  public boolean isForked() {
+    return parts.writer().forked().isPresent();
+  }
+
+  @Override
+  public Optional<Entry> header(EntryRef ref) {
+    return first(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version());
+  }
+
+  @Override
+  public Optional<Entry> entry(EntryRef ref) {
+    return ref.isCoveredBy(state().cuts())
+        ? Optional.empty()
+        : entryIn(parts.groups().log().local(), ref);
+  }
+
+  @Override
+  public List<Entry> withIdentities(Set<Hash> identities) {
+    LogIndex index = parts.groups().log().local();
+    return identities.isEmpty()
+        ? List.of()
+        : index.locate(identities).values().stream()
+            .flatMap(List::stream)
+            .flatMap(at -> entry(new EntryRef(at.origin(), at.version())).stream())
+            .toList();
+  }
+
+  /**
+   * The {@link Message#id} of a correction's event. Empty if that depends on a body that is gone.
+   */
+  Optional<String> idOfEvent(Entry correction) {
+    Correction event = Correction.in(correction).orElseThrow();
+    Predicate<Entry> isEvent =
+        one ->
+            one.hasBody()
+                && one.stream().equals(correction.stream())
+                && Originals.subject(one).equals(event.subject())
+                && event.covers(one);
+    return Message.idOfPlainEvent(correction)
+        .or(
+            () ->
+                Optional.ofNullable(event.original())
+                    .flatMap(ref -> entryIn(parts.groups().log().index(), ref))
+                    .filter(isEvent)
+                    .or(
+                        () ->
+                            withIdentities(Set.of(event.subject())).stream()
+                                .filter(isEvent)
+                                .findFirst())
+                    .map(one -> new Message(one, false).id()));
+  }
+
+  private Optional<Entry> entryIn(LogIndex index, EntryRef ref) {
+    return ref.isCoveredBy(state().version())
+        ? index
+            .entries(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1, 1)
+            .stream()
+            .findFirst()
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<Entry> firstAfter(Origin origin, long time, long upTo) {
+    EntryFilter later = new EntryFilter(List.of(), null, time + 1, Long.MAX_VALUE);
+    return first(later, origin, state().cuts().get(origin), upTo);
+  }
+
+  @Override
+  public Optional<Entry> anyFirstAfter(Origin origin, long time, long upTo) {
+    EntryFilter later = new EntryFilter(List.of(), null, time + 1, Long.MAX_VALUE);
+    long start = startSince(origin, time);
+    return start >= upTo || upTo > state().version(origin)
+        ? Optional.empty()
+        : parts.groups().log().index().headers(later, origin, start, upTo, 1).stream().findFirst();
+  }
+
+  @Override
+  public long startSince(Origin origin, long time) {
+    return isCutAfter(origin, time)
+        ? parts.groups().log().index().cuts(state(), EntryFilter.ALL).get(origin)
+        : state().cuts().get(origin);
+  }
+
+  @Override
+  public boolean isCutAfter(Origin origin, long time) {
+    return parts.store().start(origin).filter(cut -> cut.timestamp() > time).isPresent();
+  }
+
+  @Override
+  public long expiredAfter(Origin origin, long time) {
+    // The records that move an archive's start have that start's timestamp, and not their entry's.
+    long after =
+        parts.store().all(ArchiveStartCell.KIND).stream()
+            .filter(cell -> cell.name().equals(origin.toString()))
+            .mapToLong(cell -> cell.start().timestamp())
+            .reduce(time, Math::max);
+    return removals().expiries().firstAfter(origin, after);
+  }
+
+  @Override
+  public Optional<Entry> anyHeader(EntryRef ref) {
+    return ref.isCoveredBy(state().cuts())
+        ? parts
+            .groups()
+            .log()
+            .index()
+            .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+            .stream()
+            .findFirst()
+        : header(ref);
+  }
+
+  @Override
+  public IdWindow windowOf(Entry entry) {
+    return new Deduplicator(parts.groups().log().index()).windows().apply(entry);
+  }
+
+  private Optional<Entry> first(EntryFilter filter, Origin origin, long after, long upTo) {
+    return after >= upTo || upTo > state().version(origin)
+        ? Optional.empty()
+        : parts.groups().log().local().headers(filter, origin, after, upTo, 1).stream().findFirst();
+  }
+}

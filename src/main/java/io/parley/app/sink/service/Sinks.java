@@ -1,0 +1,396 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.sink.sql.TableCheck;
+import io.parley.app.sink.sql.TableReport;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.Views;
+import io.parley.crdt.InvalidInputException;
+import io.parley.group.Group;
+import io.parley.group.Groups;
+import io.parley.json.DefinitionJson;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.group.GroupLag;
+import io.parley.node.group.GroupService;
+import io.parley.node.group.PollService;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Feed;
+import io.parley.replica.GroupCell;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import io.parley.retention.internal.RowQuery;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** The sinks of one node. Thread-safe. */
+public final class Sinks {
+  /** The kind of a sink's {@link Definition}. */
+  public static final String KIND = SinkDefinition.KIND;
+
+  private static final int MAX = 32;
+
+  /** Leaves room for what the names of its group and its notes add. */
+  private static final int MAX_NAME_CHARS = 100;
+
+  private static final Duration LEASE = Duration.ofSeconds(15);
+  private static final int WEIGHT = 2000;
+
+  /**
+   * What the sinks need of the node.
+   *
+   * @param time in microseconds since the epoch
+   */
+  public record Parts(
+      Views views,
+      BilledPeriods reads,
+      Writes writer,
+      Store store,
+      GroupService groups,
+      PollService polls,
+      GroupLag lag,
+      LongSupplier time) {
+
+    String self() {
+      return writer.state().current().node();
+    }
+
+    Target.Past past() {
+      return new Target.Past(Feed.moved(store::named), views.removals().erasures());
+    }
+
+    CompletableFuture<?> submit(Consumer<WriteBatch> change) {
+      return writer.submit(
+          batch -> {
+            change.accept(batch);
+            return true;
+          },
+          WEIGHT);
+    }
+
+    /** Waits for the commit. */
+    void commit(Consumer<WriteBatch> change) {
+      try {
+        submit(change).join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      }
+    }
+  }
+
+  /** The result of a test. */
+  public record Tested(boolean ok, String message, long millis) {}
+
+  final Parts parts;
+  private final DefinitionService definitions;
+  private final Targets targets;
+  private final Executor threads;
+  private volatile Map<String, Sink> sinks = Map.of();
+  private boolean stopped;
+
+  /**
+   * @param threads gives each task a thread at once, because a target may block it
+   */
+  public Sinks(Parts parts, Targets targets, Executor threads) {
+    this.parts = parts;
+    this.definitions = parts.views().definitions();
+    this.targets = targets;
+    this.threads = threads;
+  }
+
+  /** The name of the consumer group that has a sink's cursor, lease and parked entries. */
+  public static String groupOf(String sink) {
+    return GroupService.OF_SINK + sink;
+  }
+
+  static boolean fits(Group group, SinkDefinition definition) {
+    return group.definition().streams().equals(definition.patterns())
+        && group.definition().partitions() == 1
+        && group.definition().maxTries() == 1;
+  }
+
+  private synchronized Map<String, Sink> refresh() {
+    if (stopped) {
+      return sinks;
+    }
+    Map<String, Sink> next = new LinkedHashMap<>();
+    for (Definition one : definitions.all(KIND)) {
+      Sink sink = sinks.get(one.name());
+      if (sink == null
+          || !sink.setup().stored().equals(one)
+          || sink.setup().isOutdated(parts.views())) {
+        Setup setup = Setup.of(one, targets, parts);
+        // A table that is another one now has had no erasure yet.
+        if (sink == null || setup.mayHaveTable()) {
+          sink = new Sink(parts, setup, threads);
+        } else {
+          sink.change(setup);
+        }
+      }
+      next.put(one.name(), sink);
+    }
+    sinks.values().stream().filter(one -> !next.containsValue(one)).forEach(Sink::retire);
+    sinks = next;
+    return next;
+  }
+
+  private Sink get(String name) {
+    Sink sink = refresh().get(GroupCell.requireName(KIND, name));
+    if (sink == null) {
+      throw DefinitionService.unknown(KIND, name);
+    }
+    return sink;
+  }
+
+  /**
+   * Keeps the leases, and starts the work that is due. Call it once a second, from one thread at a
+   * time. Without sinks it costs no query.
+   */
+  public void supervise() {
+    refresh().values().forEach(Sink::supervise);
+  }
+
+  /** By name. It reads the store. */
+  public List<SinkStatus> all() {
+    return refresh().values().stream().map(Sink::status).toList();
+  }
+
+  /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
+  public SinkStatus status(String name) {
+    return get(name).status();
+  }
+
+  /** Validates a definition, and returns the write that creates or changes the sink. */
+  public Write<DefinitionService.Stored> putting(String name, String json) {
+    if (GroupCell.requireName(KIND, name).length() > MAX_NAME_CHARS) {
+      throw new InvalidInputException(
+          "sink: got %d characters, want at most %d".formatted(name.length(), MAX_NAME_CHARS));
+    }
+    SinkDefinition.Request request = SinkDefinition.Request.parse(json, this::view);
+    SinkDefinition definition = request.definition();
+    targets.check(name, definition, parts);
+    requireNoConflict(name, definition);
+    Write<DefinitionService.Stored> put = definitions.putting(KIND, name, definition.stored(), MAX);
+    return new Write<>(
+        batch -> {
+          List<DefinitionService.Stored> stored = new ArrayList<>();
+          batch.together(
+              () -> {
+                stored.add(put.operation().stage(batch));
+                boolean created = stored.get(0).created();
+                createGroup(batch, name, request, created);
+                MissedSearches.defined(batch, name, definition);
+                if (created) {
+                  // An older release may have deleted a sink of this name, and left notes.
+                  Notes.delete(batch, name);
+                  Notes.pause(batch, name, request.paused());
+                }
+              });
+          return stored.get(0);
+        },
+        WEIGHT + put.bytes());
+  }
+
+  private ViewDefinition view(String name) {
+    return parts.views().all().stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> DefinitionJson.wrong("view", name, "the name of a view at this node"))
+        .definition();
+  }
+
+  private void requireNoConflict(String name, SinkDefinition next) {
+    for (Sink sink : refresh().values()) {
+      SinkDefinition present = sink.setup().definition();
+      String other = sink.setup().stored().name();
+      if (present == null) {
+        continue;
+      }
+      boolean sameTarget = present.destination().equals(next.destination());
+      if (!other.equals(name)) {
+        if (sameTarget && sink.setup().mayHaveTable()) {
+          throw new MergeConflictException(
+              "sql.table: sink \"%s\" fills it already".formatted(other));
+        }
+      } else if (!present.patterns().equals(next.patterns())
+          || !Objects.equals(present.view(), next.view())
+          || !Objects.equals(present.reads(), next.reads())
+          || !(sameTarget || (isWebhook(present) && isWebhook(next)))) {
+        throw new MergeConflictException(
+            "sink \"%s\": its streams, view and table cannot change. Delete it first, or use another name"
+                .formatted(name));
+      }
+    }
+  }
+
+  private static boolean isWebhook(SinkDefinition definition) {
+    return definition.destination() instanceof SinkDefinition.Webhook;
+  }
+
+  private void createGroup(
+      WriteBatch batch, String name, SinkDefinition.Request request, boolean newSink) {
+    String group = groupOf(name);
+    Optional<Group> present = Group.find(batch::named, group, batch.now());
+    if (present.isPresent()) {
+      if (newSink) {
+        throw new MergeConflictException(
+            "sink \"%s\": it needs the name of the consumer group \"%s\". Delete that, or use another name"
+                .formatted(name, group));
+      }
+      if (fits(present.get(), request.definition())) {
+        return;
+      }
+      Groups.delete(batch, group);
+    }
+    Groups.Options options =
+        new Groups.Options(
+            request.definition().patterns(),
+            1,
+            request.start().orElse(batch.nextTimestamp()),
+            LEASE,
+            1,
+            1);
+    parts.groups().putting(group, null, any -> {}, any -> options).operation().stage(batch);
+  }
+
+  /**
+   * Deletes a sink with its cursor and parked entries. Its table stays.
+   *
+   * @param force confirms that erasures will no longer reach its table
+   */
+  public Write<Definition> deleting(String name, boolean force) {
+    Sink sink = refresh().get(name);
+    if (!force && sink != null && sink.setup().mayHaveTable()) {
+      throw new MergeConflictException(
+          "sink \"%s\": its table stays, and later erasures will not reach it.%s Force the deletion, and then drop the table or erase its rows yourself"
+              .formatted(
+                  name, sink.owesErasures() ? " It may still have rows of erased entries." : ""));
+    }
+    SinkDefinition definition = sink == null ? null : sink.setup().definition();
+    Write<Definition> delete = definitions.deleting(KIND, name);
+    return new Write<>(
+        batch -> {
+          List<Definition> deleted = new ArrayList<>();
+          batch.together(
+              () -> {
+                deleted.add(delete.operation().stage(batch));
+                Notes.delete(batch, name);
+                Optional<Group> group = Group.find(batch::named, groupOf(name), batch.now());
+                if (definition != null) {
+                  MissedSearches.deleted(batch, name, definition, Sink.epoch(group.orElse(null)));
+                }
+                if (group.isPresent()) {
+                  Groups.delete(batch, groupOf(name));
+                }
+              });
+          return deleted.get(0);
+        },
+        WEIGHT);
+  }
+
+  /** Pauses or resumes a sink. Resuming also ends a backoff. The result is {@code paused}. */
+  public Write<Boolean> pausing(String name, boolean paused) {
+    get(name);
+    return new Write<>(
+        batch -> {
+          Notes.pause(batch, name, paused);
+          return paused;
+        },
+        WEIGHT);
+  }
+
+  /** Asks the sender to park the entry at which the sink has stopped, and to go on at once. */
+  public Write<EntryRef> settingAside(String name, EntryRef entry) {
+    SinkStatus status = status(name);
+    return new Write<>(
+        batch -> {
+          if (status.blocker().filter(one -> one.ref().equals(entry)).isEmpty()) {
+            throw new MergeConflictException(
+                "sink \"%s\": it has not stopped at entry %s. Only the entry that its status names can be set aside"
+                    .formatted(name, entry));
+          }
+          if (status.parked() >= PartitionCheckpoint.MAX_FAILED) {
+            throw new MergeConflictException(
+                "sink \"%s\": it has %d parked entries, which is the limit. Replay or discard some first"
+                    .formatted(name, status.parked()));
+          }
+          Notes.setAside(batch, name, entry);
+          return entry;
+        },
+        WEIGHT);
+  }
+
+  /** Sends an entry that is not in the log from this node, also while the sink is paused. */
+  public CompletableFuture<Tested> test(String name) {
+    Setup setup = Setup.of(get(name).setup().stored(), targets, parts);
+    Target target = setup.target();
+    if (target == null) {
+      return CompletableFuture.completedFuture(
+          new Tested(false, String.valueOf(setup.refusal()), 0));
+    }
+    return CompletableFuture.supplyAsync(() -> test(name, target), threads);
+  }
+
+  private Tested test(String name, Target target) {
+    long start = System.nanoTime();
+    boolean ok = false;
+    String message;
+    try {
+      message = target.test(Sample.of(name, parts.self(), parts.time().getAsLong()));
+      ok = true;
+    } catch (TargetException e) {
+      message = e.getMessage();
+    }
+    return new Tested(ok, message, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+  }
+
+  /** Compares a sink's table with its view at this node, also while the sink is paused. */
+  public CompletableFuture<TableReport> check(String name) {
+    TableCheck check = Checks.of(get(name), parts, targets);
+    return CompletableFuture.supplyAsync(() -> Checks.run(name, check), threads);
+  }
+
+  /** Whether no table has a row that the erasure covers, nor will get one from this node. */
+  public boolean hasApplied(ErasureCell erasure) {
+    return refresh().values().stream().allMatch(sink -> sink.hasApplied(erasure));
+  }
+
+  /** The rows of expired entries that erasures ask for; empty if a table cannot be asked now. */
+  public Optional<List<RowQuery.Found>> findRows(List<RowQuery> queries) {
+    return new TableSearch(parts, targets).find(refresh().values(), queries);
+  }
+
+  /** One for each sink that fails, or that this node cannot serve. It does not read the store. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    sinks.values().forEach(sink -> sink.warning().ifPresent(warnings::add));
+    return warnings;
+  }
+
+  /** Begins no further request. */
+  synchronized void stop() {
+    stopped = true;
+    for (Sink sink : sinks.values()) {
+      sink.retire();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.parley.app.sink.service;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.TargetException;
+import io.parley.app.sink.sql.RowSearch;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.replica.internal.Patterns;
+import io.parley.retention.internal.RowQuery;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Asks the tables of all sinks for the rows of expired entries. */
+record TableSearch(Sinks.Parts parts, Targets targets) {
+  /** Empty if a table cannot be asked now. It connects only if one of the streams has expiries. */
+  Optional<List<RowQuery.Found>> find(Collection<Sink> sinks, List<RowQuery> all) {
+    RemovalSet.Expiries expiries = parts.views().removals().expiries();
+    List<RowQuery> queries =
+        all.stream()
+            .filter(query -> expiries.latest(one -> one.name().equals(query.stream())) > 0)
+            .toList();
+    if (!new MissedSearches(parts).record(queries)) {
+      return Optional.empty();
+    }
+    Set<RowQuery.Found> found = new LinkedHashSet<>();
+    for (Sink sink : sinks) {
+      SinkDefinition definition = sink.setup().definition();
+      List<RowQuery> own =
+          queries.stream()
+              .filter(
+                  query ->
+                      definition == null
+                          || Patterns.anyCovers(definition.patterns(), query.stream()))
+              .toList();
+      if (own.isEmpty() || !sink.setup().mayHaveTable()) {
+        continue;
+      }
+      // The caller must not wait for a database that the sink's own thread cannot reach.
+      if (definition == null || !sink.isUpToDate()) {
+        return Optional.empty();
+      }
+      SinkDefinition.Sql sql = (SinkDefinition.Sql) definition.destination();
+      String name = sink.setup().stored().name();
+      try {
+        found.addAll(new RowSearch(name, sql, definition.reads(), targets.dataSources()).find(own));
+        sink.searched(null);
+      } catch (TargetException e) {
+        sink.searched(e);
+        return Optional.empty();
+      }
+    }
+    return Optional.of(List.copyOf(found));
+  }
+}

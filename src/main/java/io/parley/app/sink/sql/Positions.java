@@ -1,0 +1,218 @@
+package io.parley.app.sink.sql;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.CursorText;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.MovedRanges;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One table's rows in {@code parley_sinks}, within the caller's transaction. Each epoch of the sink
+ * has its own cursor, so senders that disagree about a rewind do not reset each other.
+ */
+record Positions(Session session, String table) {
+  private static final String NAME = "parley_sinks";
+
+  /** The epoch of the row that belongs to the whole table. */
+  private static final long OWNER = 0;
+
+  /**
+   * @param refused covers the entries that were parked
+   * @param times for each origin, a timestamp that no write up to {@code reached} exceeds. Older
+   *     releases store none
+   */
+  record Cursor(VersionVector reached, VersionVector refused, VersionVector times) {
+    /** Goes back to a version, up to which no write is later than {@code time}. */
+    Cursor lowered(Origin origin, long version, long time) {
+      return new Cursor(
+          MovedRanges.lowered(reached, origin, version),
+          MovedRanges.lowered(refused, origin, version),
+          times.merge(VersionVector.EMPTY.with(origin, Math.max(1, time))));
+    }
+  }
+
+  /**
+   * @param sink the sink's name and the kind of its rows
+   * @param erased no row is covered by an erasure whose stamp this and {@code times} cover
+   * @param times the timestamps of those erasures, because a restored node uses versions again
+   * @param moves how many forks and restampings {@code erased} takes into account
+   */
+  record Owner(String sink, VersionVector erased, VersionVector times, int moves) {
+    boolean hasHad(ErasureCell erasure) {
+      return erasure.version() <= erased.get(erasure.origin())
+          && erasure.timestamp() <= times.get(erasure.origin());
+    }
+  }
+
+  /** The kinds of further records. Their names are stored. */
+  enum Annex {
+    VOIDS,
+    VIEW
+  }
+
+  record State(Owner owner, SortedMap<Long, Cursor> cursors) {}
+
+  /** Older releases ignore the owner's {@code refused} and a cursor's {@code sink}. */
+  private record Row(
+      long epoch, String sink, VersionVector reached, VersionVector refused, int moves) {}
+
+  private String sql(String statement) {
+    return statement.replace("#", session.qualified(NAME));
+  }
+
+  void createIfMissing() throws SQLException {
+    if (Schema.read(session, NAME).isEmpty()) {
+      session.update(
+          sql(
+              "CREATE TABLE IF NOT EXISTS # (target VARCHAR(128), epoch BIGINT, sink VARCHAR NOT NULL,"
+                  + " reached VARCHAR NOT NULL, refused VARCHAR NOT NULL, moves INTEGER NOT NULL,"
+                  + " PRIMARY KEY (target, epoch))"));
+    }
+  }
+
+  /** As {@link #read}, also where no sink has ever written. */
+  Optional<State> readIfCreated() throws SQLException {
+    return Schema.read(session, NAME).isEmpty() ? Optional.empty() : read();
+  }
+
+  /** Empty if no sink has claimed the table. */
+  Optional<State> read() throws SQLException {
+    List<Row> rows = rows();
+    SortedMap<Long, Cursor> cursors = cursorsIn(rows);
+    return rows.stream()
+        .filter(one -> one.epoch() == OWNER)
+        .findFirst()
+        .map(one -> new Owner(one.sink(), one.reached(), one.refused(), one.moves()))
+        .map(owner -> new State(owner, cursors));
+  }
+
+  SortedMap<Long, Cursor> cursors() throws SQLException {
+    return cursorsIn(rows());
+  }
+
+  private static SortedMap<Long, Cursor> cursorsIn(List<Row> rows) throws SQLException {
+    SortedMap<Long, Cursor> cursors = new TreeMap<>();
+    for (Row one : rows) {
+      if (one.epoch() != OWNER) {
+        VersionVector times = one.sink().isEmpty() ? VersionVector.EMPTY : decode(one.sink());
+        cursors.put(one.epoch(), new Cursor(one.reached(), one.refused(), times));
+      }
+    }
+    return cursors;
+  }
+
+  private List<Row> rows() throws SQLException {
+    return session.query(
+        sql("SELECT epoch, sink, reached, refused, moves FROM # WHERE target = ?"),
+        row ->
+            new Row(
+                row.getLong(1),
+                row.getString(2),
+                decode(row.getString(3)),
+                decode(row.getString(4)),
+                row.getInt(5)),
+        table);
+  }
+
+  /** It is 0 if there is no cursor. */
+  long lastEpoch() throws SQLException {
+    String query = "SELECT COALESCE(MAX(epoch), 0) FROM # WHERE target = ?";
+    return session.query(sql(query), row -> row.getLong(1), table).get(0);
+  }
+
+  /** Further records of this table, under a name that no table can have. */
+  Positions annex(Annex kind) {
+    return new Positions(session, table + "\t" + kind.name());
+  }
+
+  /** The stored definition that the rows follow. Empty if that is the view's first. */
+  Optional<String> view() throws SQLException {
+    return annex(Annex.VIEW).rows().stream().map(Row::sink).findFirst();
+  }
+
+  void putView(String stored) throws SQLException {
+    annex(Annex.VIEW).put(new Row(OWNER, stored, VersionVector.EMPTY, VersionVector.EMPTY, 0));
+  }
+
+  /** Sets the cursors back, so that each origin's entries come again from a version on. */
+  void rewind(Map<Origin, Long> again) throws SQLException {
+    for (Map.Entry<Long, Cursor> one : cursors().entrySet()) {
+      Cursor cursor = one.getValue();
+      for (Map.Entry<Origin, Long> first : again.entrySet()) {
+        if (cursor.reached().get(first.getKey()) >= first.getValue()) {
+          cursor = cursor.lowered(first.getKey(), first.getValue() - 1, 0);
+        }
+      }
+      put(one.getKey(), cursor);
+    }
+  }
+
+  private static VersionVector decode(String text) throws SQLException {
+    try {
+      return CursorText.decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(text)));
+    } catch (IllegalArgumentException | BufferUnderflowException e) {
+      throw new SQLException(
+          NAME + " has an invalid cursor; delete the rows of this table there", e);
+    }
+  }
+
+  /** As {@link #read}. No other node changes the table or these rows until the transaction ends. */
+  Optional<State> lock() throws SQLException {
+    session.limitIdleTime();
+    return session.update(
+                sql("UPDATE # SET moves = moves WHERE target = ? AND epoch = ?"), table, OWNER)
+            == 0
+        ? Optional.empty()
+        : read();
+  }
+
+  /** Forgets all about the table, and gives it to a sink. */
+  void claim(String sink) throws SQLException {
+    session.update(sql("DELETE FROM # WHERE target = ?"), table);
+    for (Annex kind : Annex.values()) {
+      session.update(sql("DELETE FROM # WHERE target = ?"), annex(kind).table());
+    }
+    put(new Owner(sink, VersionVector.EMPTY, VersionVector.EMPTY, 0));
+  }
+
+  void put(Owner owner) throws SQLException {
+    put(new Row(OWNER, owner.sink(), owner.erased(), owner.times(), owner.moves()));
+  }
+
+  void put(long epoch, Cursor cursor) throws SQLException {
+    put(new Row(epoch, CursorText.encode(cursor.times()), cursor.reached(), cursor.refused(), 0));
+  }
+
+  private void put(Row row) throws SQLException {
+    Object[] values = {
+      row.sink(),
+      CursorText.encode(row.reached()),
+      CursorText.encode(row.refused()),
+      row.moves(),
+      table,
+      row.epoch()
+    };
+    String update =
+        "UPDATE # SET sink = ?, reached = ?, refused = ?, moves = ? WHERE target = ? AND epoch = ?";
+    if (session.update(sql(update), values) == 0) {
+      session.update(
+          sql(
+              "INSERT INTO # (sink, reached, refused, moves, target, epoch) VALUES (?, ?, ?, ?, ?, ?)"),
+          values);
+    }
+  }
+
+  void deleteBefore(long epoch) throws SQLException {
+    session.update(
+        sql("DELETE FROM # WHERE target = ? AND epoch > ? AND epoch < ?"), table, OWNER, epoch);
+  }
+}

@@ -1,0 +1,201 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.sql.Positions.Cursor;
+import io.parley.app.sink.sql.Positions.State;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ReplicaState;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Notices that the log has lost writes that a table has seen, as after a restore. A restored node
+ * may even use their versions again, so the table's cursor must go back. The rows of the lost
+ * entries stay, because they may be the only copy, and are taken over if the entries come again.
+ *
+ * <p>A log changes its history only while its node is stopped, so each origin is compared once.
+ */
+final class Restores {
+  private static final int ROWS_AT_ONCE = 200;
+
+  /**
+   * The result of a comparison, to be {@link #committed}.
+   *
+   * @param lostErasures whether the table has had erasures that the log has lost
+   */
+  record Finding(Set<Origin> compared, boolean lostErasures) {}
+
+  private final NodeLog log;
+  private final Set<Origin> compared = new HashSet<>();
+
+  Restores(NodeLog log) {
+    this.log = log;
+  }
+
+  /** Every origin that the table may have rows of. */
+  Set<Origin> origins(State state) {
+    Set<Origin> origins = new TreeSet<>(log.state().version().asMap().keySet());
+    for (Cursor cursor : state.cursors().values()) {
+      origins.addAll(cursor.reached().merge(cursor.times()).asMap().keySet());
+    }
+    return origins;
+  }
+
+  /** The origins to compare now. It costs no query. */
+  Set<Origin> due(State state) {
+    VersionVector reached = reached(state);
+    Set<Origin> ahead = reached.above(log.state().version()).keySet();
+    compared.removeAll(ahead);
+    Set<Origin> due = log.isForked() ? new TreeSet<>() : origins(state);
+    due.removeAll(compared);
+    due.removeIf(origin -> ahead.contains(origin) && !log.hasLost(origin, reached.get(origin)));
+    return due;
+  }
+
+  private static VersionVector reached(State state) {
+    return state.cursors().values().stream()
+        .map(Cursor::reached)
+        .reduce(VersionVector.EMPTY, VersionVector::merge);
+  }
+
+  /** Call it under the lock, once the table has followed all resolved forks. */
+  Finding compare(Table table, Positions positions, Target.Past past) throws SQLException {
+    State state = positions.read().orElseThrow();
+    boolean lostErasures = false;
+    Set<Origin> due = due(state);
+    for (Origin origin : List.copyOf(due)) {
+      List<Table.Mark> last = table.marks(origin, Long.MAX_VALUE, 1);
+      // After a rewind, the table has rows beyond its cursor, which this node may yet receive.
+      if (!last.isEmpty() && isAwaited(origin, last.get(0).version(), reached(state))) {
+        due.remove(origin);
+        last = List.of();
+      }
+      if (repair(origin, last, table, positions)) {
+        long erased = state.owner().times().get(origin);
+        lostErasures |=
+            erased > 0
+                && past.erasures().all().stream()
+                    .noneMatch(one -> one.origin().equals(origin) && one.timestamp() == erased);
+      }
+    }
+    return new Finding(due, lostErasures);
+  }
+
+  void committed(Finding finding) {
+    compared.addAll(finding.compared());
+  }
+
+  private boolean isAwaited(Origin origin, long version, VersionVector reached) {
+    return version > log.state().version(origin)
+        && !log.hasLost(origin, Math.max(version, reached.get(origin)));
+  }
+
+  /** Whether the cursor covers writes that are lost by now. It costs no query. */
+  boolean isOverdue(State state) {
+    return !log.isForked()
+        && reached(state).above(log.state().version()).entrySet().stream()
+            .anyMatch(one -> log.hasLost(one.getKey(), one.getValue()));
+  }
+
+  /**
+   * Returns whether the table had seen another history of the origin.
+   *
+   * @param last the origin's last row, if there is one to compare
+   */
+  private boolean repair(Origin origin, List<Table.Mark> last, Table table, Positions positions)
+      throws SQLException {
+    ReplicaState here = log.state();
+    long end = here.version(origin);
+    long seen =
+        positions.read().orElseThrow().cursors().values().stream()
+            .mapToLong(cursor -> cursor.times().get(origin))
+            .filter(time -> time > 0)
+            .max()
+            .orElse(Long.MAX_VALUE);
+    boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), here, seen);
+    if (lostRows) {
+      end = lastInLog(origin, table, here, seen);
+      table.detach(origin, end, Long.MAX_VALUE, Table.LOST);
+      // An entry may have come again and been erased before its earlier row was known to be lost.
+      Positions.Owner owner = positions.read().orElseThrow().owner();
+      positions.put(
+          new Positions.Owner(owner.sink(), VersionVector.EMPTY, owner.times(), owner.moves()));
+    }
+    boolean found = lostRows;
+    long certain = end;
+    for (Map.Entry<Long, Cursor> one : positions.read().orElseThrow().cursors().entrySet()) {
+      Cursor cursor = one.getValue();
+      long valid = Math.min(end, cursor.reached().get(origin));
+      long time = cursor.times().get(origin);
+      if (time > 0 && time < here.of(origin).timestamp()) {
+        valid =
+            log.anyFirstAfter(origin, time, valid).map(entry -> entry.version() - 1).orElse(valid);
+        valid = Math.min(valid, log.expiredAfter(origin, time) - 1);
+      }
+      if (lostRows || valid < cursor.reached().get(origin)) {
+        positions.put(one.getKey(), cursor.lowered(origin, valid, here.of(origin).timestamp()));
+        found = true;
+      }
+      certain = Math.min(certain, valid);
+    }
+    // A correction beyond the cursor may be lost too, and has kept its event out already.
+    new Voids(positions).undo(origin, certain);
+    return found;
+  }
+
+  /** The version of the last row whose entry the log has. It then has all earlier ones too. */
+  private long lastInLog(Origin origin, Table table, ReplicaState here, long seen)
+      throws SQLException {
+    for (long upTo = here.version(origin); upTo > 0; ) {
+      List<Table.Mark> rows = table.marks(origin, upTo, ROWS_AT_ONCE);
+      for (Table.Mark row : rows) {
+        if (isInLog(origin, row, here, seen)) {
+          return row.version();
+        }
+      }
+      upTo = rows.isEmpty() ? 0 : rows.get(rows.size() - 1).version() - 1;
+    }
+    return 0;
+  }
+
+  /**
+   * The archive is asked only if entries were cut that the table has not seen, because only those
+   * can have taken the versions of lost ones.
+   *
+   * @param seen the origin's time when the table last heard of it
+   */
+  private boolean isInLog(Origin origin, Table.Mark row, ReplicaState here, long seen) {
+    if (row.version() > here.version(origin)) {
+      return false;
+    }
+    EntryRef ref = new EntryRef(origin, row.version());
+    return log.header(ref)
+        .or(
+            () ->
+                row.version() > log.startSince(origin, seen)
+                    ? log.anyHeader(ref)
+                    : Optional.empty())
+        .map(entry -> entry.digest().hex().equals(row.digest()))
+        .orElseGet(() -> row.version() <= log.startSince(origin, seen) && mayBeCut(ref, row, seen));
+  }
+
+  /** A cut takes only entries that have expired, were erased, or are in the archive. */
+  private boolean mayBeCut(EntryRef ref, Table.Mark row, long seen) {
+    if (!log.isCutAfter(ref.origin(), seen)) {
+      return true;
+    }
+    RemovalSet removals = log.removals();
+    return row.version() < log.expiredAfter(ref.origin(), Math.max(seen, row.appended()))
+        && (removals.expiries().covers(ref, row.stream())
+            || removals.erasures().latest > row.appended());
+  }
+}

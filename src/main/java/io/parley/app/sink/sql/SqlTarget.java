@@ -1,0 +1,424 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.sink.sql.Positions.Cursor;
+import io.parley.app.sink.sql.Positions.State;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Corrections;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers exactly once (I26). Rows commit together with the cursor, which a sender compares under
+ * a lock. The primary key also makes a rewind and a second copy of an identity harmless.
+ */
+public final class SqlTarget implements Target {
+  private static final int BATCH = 1000;
+
+  /** Finds a server's data source by its name. */
+  public interface DataSources {
+    DataSource get(String name) throws NamingException;
+  }
+
+  /**
+   * What one transaction writes.
+   *
+   * @param copies the view's rows with the identities of the events
+   * @param revisions null if no correction concerns the table
+   */
+  private record Batch(
+      List<Rows.Source> events,
+      List<Message> corrections,
+      Map<Key, List<ViewRow>> copies,
+      @Nullable Revisions revisions) {}
+
+  private final SinkDefinition.Sql sql;
+  private final TableAccess access;
+  private final Rows rows;
+  private final NodeLog log;
+  private final Restores restores;
+
+  private long epoch;
+  private Cursor expected =
+      new Cursor(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY);
+  private VersionVector refused = VersionVector.EMPTY;
+
+  /** Whether ids were taken last time, so that the next rows look for theirs first. */
+  private boolean overlaps;
+
+  /**
+   * Whether the primary key rules out a second row with an id. That of a partitioned table cannot.
+   */
+  private boolean uniqueIds;
+
+  private VersionVector deliveredEarlier = VersionVector.EMPTY;
+
+  /** Whether the table's detached rows must be counted again. */
+  private boolean detached = true;
+
+  /** Whether the table has rows of a fork's given-up side. */
+  private boolean moved;
+
+  /** Whether corrections concern the table. Until they do, no event is looked up for them. */
+  private boolean corrected;
+
+  private @Nullable Loss loss;
+
+  /**
+   * @param view null: whole entries
+   */
+  public SqlTarget(
+      String name,
+      SinkDefinition.Sql sql,
+      @Nullable ViewDefinition view,
+      DataSources sources,
+      NodeLog log) {
+    this.sql = sql;
+    this.rows = new Rows(view);
+    this.access = new TableAccess(name, sql, rows, sources);
+    this.log = log;
+    this.restores = new Restores(log);
+  }
+
+  @Override
+  public int batch() {
+    return BATCH;
+  }
+
+  @Override
+  public boolean choosesCopies() {
+    return rows.areOfView();
+  }
+
+  @Override
+  public Corrections corrections() {
+    return Corrections.FOLLOWED;
+  }
+
+  @Override
+  public void expectEntriesUpTo(VersionVector delivered) {
+    deliveredEarlier = delivered;
+  }
+
+  @Override
+  public VersionVector open(long epoch, VersionVector acknowledged, Past past)
+      throws TargetException {
+    this.epoch = epoch;
+    expected =
+        access.connected(
+            session -> {
+              State state = access.open(session);
+              uniqueIds = Schema.primaryKey(session, sql.table()).size() == 1;
+              state = keepUp(session, state, past);
+              if (!state.cursors().containsKey(epoch)) {
+                state = beginEpoch(session, past);
+              }
+              state = followView(session, state);
+              Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
+              if (detached || !cursor.equals(expected)) {
+                countDetached(session, state);
+              }
+              corrected = new Voids(access.positions(session)).exist();
+              return cursor;
+            });
+    refused = expected.refused();
+    // The node that has parked an entry may be gone before its peers have heard of that.
+    return acknowledged.covers(refused)
+        ? expected.reached()
+        : expected.reached().minimum(acknowledged);
+  }
+
+  /** Follows forks, restores and erasures, with a commit for each step. Returns the new state. */
+  private State keepUp(Session session, State before, Past past)
+      throws SQLException, TargetException {
+    Positions positions = access.positions(session);
+    State state = before;
+    // First, because an erasure must find the rows whose versions now name other entries.
+    if (Upkeep.hasFollowedForks(state, past)) {
+      state = followRestores(session, state, past);
+    }
+    while (!Upkeep.isDone(state, past)) {
+      Upkeep.step(
+          access.locked(session), past, access.table(session), positions, log, rows.areOfView());
+      state = positions.read().orElseThrow();
+      session.connection.commit();
+      if (detached || !past.moved().all().isEmpty()) {
+        countDetached(session, state);
+      }
+    }
+    state = followRestores(session, state, past);
+    return Upkeep.isDone(state, past) ? state : keepUp(session, state, past);
+  }
+
+  private State followRestores(Session session, State before, Past past)
+      throws SQLException, TargetException {
+    if (restores.due(before).isEmpty()) {
+      return before;
+    }
+    access.locked(session);
+    Restores.Finding finding =
+        restores.compare(access.table(session), access.positions(session), past);
+    State state = access.positions(session).read().orElseThrow();
+    session.connection.commit();
+    restores.committed(finding);
+    if (finding.lostErasures()) {
+      loss = new Loss(0, true);
+    }
+    countDetached(session, state);
+    return state;
+  }
+
+  /** Goes back to the entries that a change of the view concerns. Returns the new state. */
+  private State followView(Session session, State state) throws SQLException, TargetException {
+    if (!rows.areOfView()) {
+      return state;
+    }
+    ViewDefinition view = rows.follow(log.closedBounds());
+    ViewDefinition before = access.outdated(session).orElse(null);
+    if (before == null) {
+      return state;
+    }
+    Rewriting rewriting = new Rewriting(before, view, rows, log);
+    // Before the lock is taken, because the view has to fill again.
+    if (rewriting.firstEntries().entrySet().stream()
+        .anyMatch(first -> first.getValue() <= deliveredEarlier.get(first.getKey()))) {
+      throw new TargetException(
+          TargetException.Kind.EMPTIED, access.about("has rows to rewrite from before a rewind"));
+    }
+    VersionVector here = log.state().version();
+    if (!access.locked(session).cursors().values().stream()
+            .allMatch(one -> here.covers(one.reached()))
+        || !access.outdated(session).equals(Optional.of(before))) {
+      throw access.overtaken();
+    }
+    Positions positions = access.positions(session);
+    rewriting.run(access.table(session), positions);
+    positions.putView(view.stored());
+    State next = positions.read().orElseThrow();
+    session.connection.commit();
+    return next;
+  }
+
+  private void countDetached(Session session, State state) throws SQLException {
+    Set<Origin> origins = restores.origins(state);
+    long lost = access.table(session).countDetached(origins, Table.LOST);
+    moved = access.table(session).countDetached(origins, Table.MOVED) > 0;
+    detached = lost > 0;
+    loss = new Loss(lost, loss != null && loss.erasures());
+  }
+
+  @Override
+  public Optional<Loss> takeLoss() {
+    Optional<Loss> found = Optional.ofNullable(loss);
+    loss = null;
+    return found;
+  }
+
+  /** Deletes the rows of a fork's given-up side that no copy has taken over. */
+  @Override
+  public void caughtUp() throws TargetException {
+    if (moved) {
+      moved =
+          access.connected(
+              session -> {
+                access
+                    .table(session)
+                    .deleteDetached(restores.origins(access.locked(session)), Table.MOVED);
+                session.connection.commit();
+                return false;
+              });
+    }
+  }
+
+  private State beginEpoch(Session session, Past past) throws SQLException, TargetException {
+    Positions positions = access.positions(session);
+    State state = access.locked(session);
+    if (!state.cursors().containsKey(epoch)) {
+      VersionVector reached = VersionVector.EMPTY;
+      VersionVector times = VersionVector.EMPTY;
+      for (Cursor other : state.cursors().values()) {
+        reached = reached.merge(other.reached());
+        times = times.merge(other.times());
+      }
+      if (!reached.covers(deliveredEarlier)) {
+        throw new TargetException(
+            TargetException.Kind.EMPTIED, access.about("was dropped or restored from a backup"));
+      }
+      positions.deleteBefore(epoch);
+      positions.put(
+          epoch, new Cursor(past.moved().correct(VersionVector.EMPTY), VersionVector.EMPTY, times));
+      state = positions.read().orElseThrow();
+    }
+    session.connection.commit();
+    return state;
+  }
+
+  @Override
+  public void parked(EntryRef entry) {
+    refused = refused.merge(VersionVector.EMPTY.with(entry.origin(), entry.version()));
+  }
+
+  @Override
+  public void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException {
+    Cursor next = new Cursor(expected.reached().merge(cursor), refused, timesOf(cursor));
+    if (messages.isEmpty() && next.equals(expected)) {
+      return;
+    }
+    // Before the lock is taken, because the view may have to catch up.
+    Batch batch = batchOf(messages);
+    expected =
+        access.connected(
+            session -> {
+              while (!write(session, batch, next, past)) {
+                session.connection.rollback();
+              }
+              return next;
+            });
+  }
+
+  private Batch batchOf(List<Message> messages) throws TargetException {
+    // The table may have had a later correction that this node lacks.
+    VersionVector reached = expected.reached();
+    if (corrected
+        && !log.state().version().covers(reached)
+        && messages.stream()
+            .anyMatch(one -> one.isCorrection() || EntryRef.of(one.entry()).isCoveredBy(reached))) {
+      throw access.overtaken();
+    }
+    List<Message> corrections = messages.stream().filter(Message::isCorrection).toList();
+    List<Rows.Source> events =
+        messages.stream()
+            .filter(one -> !one.isCorrection())
+            .flatMap(one -> rows.of(one).stream())
+            .toList();
+    List<Entry> identified =
+        events.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
+    Map<Key, List<ViewRow>> copies =
+        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
+    corrected |=
+        !corrections.isEmpty()
+            || copies.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(row -> !row.voidedBy().isEmpty());
+    Revisions revisions = null;
+    if (corrected && !messages.isEmpty()) {
+      revisions =
+          rows.areOfView() ? Revisions.inView(log, messages) : Revisions.inLog(log, messages);
+    }
+    return new Batch(events, corrections, copies, revisions);
+  }
+
+  private VersionVector timesOf(VersionVector cursor) {
+    ReplicaState here = log.state();
+    Map<Origin, Long> times = cursor.above(expected.reached());
+    times.replaceAll((origin, version) -> here.of(origin).timestamp());
+    return expected.times().merge(VersionVector.of(times));
+  }
+
+  /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
+  private boolean write(Session session, Batch batch, Cursor next, Past past)
+      throws SQLException, TargetException {
+    State state = access.locked(session);
+    if (!expected.equals(state.cursors().get(epoch))
+        || restores.isOverdue(state)
+        || access.outdated(session).isPresent()) {
+      throw access.overtaken();
+    }
+    access.positions(session).put(epoch, next);
+    Upkeep.inserting(state.owner(), past, access.positions(session));
+    Table table = access.table(session);
+    boolean careful = overlaps || !uniqueIds || batch.events().stream().anyMatch(rows::hasRivals);
+    Revisions revisions = batch.revisions();
+    Correcting correcting =
+        revisions == null ? null : new Correcting(table, rows, revisions, past.moved());
+    try {
+      List<Rows.Source> all =
+          correcting == null ? batch.events() : correcting.admit(batch.events());
+      if (careful) {
+        Placing placing = new Placing(table, rows, log, batch.copies(), next.reached());
+        overlaps = placing.write(all);
+        // The row that has kept an entry out may be one that an erasure is about to delete.
+        if (placing.hasOverruledView()
+            && !Upkeep.isDone(state, new Past(past.moved(), log.removals().erasures()))) {
+          throw new TargetException(
+              TargetException.Kind.OVERTAKEN, access.about("must have an erasure first"));
+        }
+      } else {
+        table.insert(all.stream().filter(Rows.Source::isReadable).toList());
+      }
+      if (correcting != null) {
+        correcting.apply(batch.corrections(), next.reached());
+        new Voids(access.positions(session)).add(Objects.requireNonNull(revisions));
+      }
+      // Deferred constraints are checked only now.
+      session.connection.commit();
+      return true;
+    } catch (SQLException e) {
+      if (!careful && SqlErrors.isDuplicateKey(e)) {
+        overlaps = true;
+        return false;
+      }
+      if (SqlErrors.isRefusal(e)) {
+        throw new TargetException(
+            TargetException.Kind.REFUSED, SqlErrors.describe(e), Duration.ZERO, e);
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public void erase(Past past) throws TargetException {
+    access.connected(
+        session -> {
+          // A table that has lost one of the view's columns may still have rows to erase.
+          if (!access.inspect(session).containsKey(Rows.ID)) {
+            return false;
+          }
+          Positions positions = access.positions(session);
+          positions.createIfMissing();
+          State state = positions.lock().orElse(null);
+          if (state == null) {
+            positions.claim(access.sink);
+            state = access.locked(session);
+          }
+          if (state.owner().sink().equals(access.sink)) {
+            keepUp(session, state, past);
+          }
+          return true;
+        });
+  }
+
+  @Override
+  public Optional<String> blindSpot() {
+    return access.blindSpot();
+  }
+
+  @Override
+  public String test(Message sample) throws TargetException {
+    return access.connected(
+        session -> {
+          access.prepare(session);
+          access.table(session).insert(List.of(rows.sample(sample)));
+          return access.about("took a sample row, which was rolled back");
+        });
+  }
+}

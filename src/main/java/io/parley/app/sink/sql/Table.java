@@ -1,0 +1,327 @@
+package io.parley.app.sink.sql;
+
+import static io.parley.app.sink.sql.Session.quoted;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Patterns;
+import java.math.BigDecimal;
+import java.sql.PreparedStatement;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements on a sink's table, within the caller's transaction. A row that stays is changed in
+ * place, because its other columns and the rows that refer to it are not the sink's.
+ *
+ * @param columns the sink's own
+ * @param found all that the table has
+ */
+record Table(Session session, String name, List<Column> columns, Map<String, Schema.Found> found) {
+  /** The version of a row whose entry the log has lost. */
+  static final long LOST = 0;
+
+  /** The version of a row of a fork's given-up side, until its copy takes it over. */
+  static final long MOVED = -1;
+
+  private static final int LOOKUP_VALUES = 200;
+
+  /** What ties a row to its entry. */
+  record Mark(long version, @Nullable String digest, String stream, long appended) {}
+
+  String target() {
+    return session.qualified(name);
+  }
+
+  List<String> names() {
+    return columns.stream().map(Column::name).toList();
+  }
+
+  /** The SQL for the time at which a row's entry was first written, here or at another site. */
+  String firstWritten() {
+    return names().contains(Rows.WRITTEN)
+        ? "LEAST(%1$s, COALESCE(%2$s, %1$s))".formatted(quoted(Rows.APPENDED), quoted(Rows.WRITTEN))
+        : quoted(Rows.APPENDED);
+  }
+
+  boolean isEmpty() throws SQLException {
+    return session.query("SELECT 1 FROM " + target() + " FETCH FIRST ROW ONLY", row -> 1).isEmpty();
+  }
+
+  void insert(Collection<Rows.Source> rows) throws SQLException {
+    String sql = "INSERT INTO %s (%s) VALUES (%s)";
+    write(sql.formatted(target(), names(columns, ""), marks(columns.size())), columns, rows);
+  }
+
+  /** Sets the sink's columns in the rows with these ids. */
+  void update(Collection<Rows.Source> rows) throws SQLException {
+    List<Column> set = columns.stream().filter(one -> !one.name().equals(Rows.ID)).toList();
+    write(
+        "UPDATE %s SET %s WHERE %s = ?".formatted(target(), names(set, " = ?"), quoted(Rows.ID)),
+        Stream.concat(set.stream(), columns.stream().filter(one -> !set.contains(one))).toList(),
+        rows);
+  }
+
+  private static String names(List<Column> some, String suffix) {
+    return some.stream().map(one -> quoted(one.name()) + suffix).collect(Collectors.joining(", "));
+  }
+
+  private void write(String sql, List<Column> bound, Collection<Rows.Source> rows)
+      throws SQLException {
+    if (rows.isEmpty()) {
+      return;
+    }
+    List<Schema.Found> types =
+        bound.stream().map(one -> Objects.requireNonNull(found.get(one.name()))).toList();
+    try (PreparedStatement statement = session.prepare(sql)) {
+      for (Rows.Source row : rows) {
+        for (int i = 0; i < bound.size(); i++) {
+          Column column = bound.get(i);
+          bind(statement, i + 1, column.type(), types.get(i), column.value().apply(row));
+        }
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    }
+  }
+
+  private void bind(
+      PreparedStatement insert, int at, Column.Type type, Schema.Found to, @Nullable Object value)
+      throws SQLException {
+    if (value instanceof BigDecimal number && to.rounds(number)) {
+      throw new SQLDataException(
+          "column %s would round %s".formatted(quoted(to.name()), number.toPlainString()), "22003");
+    }
+    if (value instanceof String text && to.cuts(text)) {
+      throw new SQLDataException(
+          "column %s takes only %d characters".formatted(quoted(to.name()), to.size()), "22001");
+    }
+    if (session.postgres && value instanceof String text && text.indexOf('\0') >= 0) {
+      throw new SQLDataException(
+          "column %s cannot hold the character U+0000".formatted(quoted(to.name())), "22021");
+    }
+    if (to.isJson()) {
+      insert.setObject(at, value, Types.OTHER);
+    } else if (value == null) {
+      insert.setNull(at, type.jdbc);
+    } else {
+      insert.setObject(at, value);
+    }
+  }
+
+  private static String marks(int count) {
+    return String.join(", ", Collections.nCopies(count, "?"));
+  }
+
+  /** The rows with these ids. */
+  List<Stored> find(Collection<String> ids) throws SQLException {
+    return selectIn("", List.of(), Rows.ID, List.copyOf(ids));
+  }
+
+  /** The ids of all events of an identity. */
+  List<String> idsBeginning(String idInView) throws SQLException {
+    return session.query(
+        "SELECT %1$s FROM %2$s WHERE %1$s BETWEEN ? AND ? AND %1$s LIKE ?"
+            .formatted(quoted(Rows.ID), target()),
+        row -> row.getString(1),
+        idInView,
+        idInView + "g",
+        idInView + "%");
+  }
+
+  /** The rows whose ids {@link #idsBeginning} gives. */
+  List<Stored> withIdBeginning(String idInView) throws SQLException {
+    String where = "%1$s BETWEEN ? AND ? AND %1$s LIKE ?".formatted(quoted(Rows.ID));
+    return select(where, idInView, idInView + "g", idInView + "%");
+  }
+
+  /** The rows of these entries. */
+  Map<EntryRef, List<Stored>> rowsOf(List<EntryRef> entries) throws SQLException {
+    Map<Origin, List<Long>> versions =
+        entries.stream()
+            .distinct()
+            .collect(
+                Collectors.groupingBy(
+                    EntryRef::origin, Collectors.mapping(EntryRef::version, Collectors.toList())));
+    Map<EntryRef, List<Stored>> rows = new HashMap<>();
+    for (Map.Entry<Origin, List<Long>> one : versions.entrySet()) {
+      List<String> origin = List.of(one.getKey().toString());
+      for (Stored row :
+          selectIn(quoted(Rows.ORIGIN) + " = ? AND ", origin, Rows.VERSION, one.getValue())) {
+        rows.computeIfAbsent(
+                new EntryRef(one.getKey(), row.number(Rows.VERSION)), first -> new ArrayList<>())
+            .add(row);
+      }
+    }
+    return rows;
+  }
+
+  /** It may read the whole table. */
+  List<Stored> atTimes(List<OffsetDateTime> times) throws SQLException {
+    return selectIn("", List.of(), Rows.TIME, times);
+  }
+
+  /** The next rows in the order of their ids. */
+  List<Stored> after(String id, int max) throws SQLException {
+    return select(
+        "%1$s > ? ORDER BY %1$s FETCH FIRST %2$s ROWS ONLY".formatted(quoted(Rows.ID), max), id);
+  }
+
+  private List<Stored> selectIn(String condition, List<?> values, String column, List<?> all)
+      throws SQLException {
+    List<Stored> rows = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += LOOKUP_VALUES) {
+      List<?> some = all.subList(from, Math.min(all.size(), from + LOOKUP_VALUES));
+      rows.addAll(
+          select(
+              "%s%s IN (%s)".formatted(condition, quoted(column), marks(some.size())),
+              Stream.concat(values.stream(), some.stream()).toArray()));
+    }
+    return rows;
+  }
+
+  List<Stored> select(String where, Object... values) throws SQLException {
+    return session.query(
+        "SELECT %s FROM %s WHERE %s".formatted(names(columns, ""), target(), where),
+        row -> Stored.read(row, columns, found),
+        values);
+  }
+
+  /** An origin's last rows up to a version, the latest first. */
+  List<Mark> marks(Origin origin, long upTo, int max) throws SQLException {
+    return session.query(
+        "SELECT %1$s, %2$s, %6$s, %7$s FROM %3$s WHERE %4$s = ? AND %1$s BETWEEN 1 AND ? ORDER BY %1$s DESC FETCH FIRST %5$s ROWS ONLY"
+            .formatted(
+                quoted(Rows.VERSION),
+                quoted(Rows.DIGEST),
+                target(),
+                quoted(Rows.ORIGIN),
+                max,
+                quoted(Rows.STREAM),
+                quoted(Rows.APPENDED)),
+        row -> new Mark(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4)),
+        origin.toString(),
+        upTo);
+  }
+
+  /**
+   * Deletes the rows whose entries {@link ErasureCell#covers} would name. A key goes by the time of
+   * a copy's original.
+   *
+   * @param deleted is told their entries
+   */
+  void erase(ErasureCell erasure, @Nullable Consumer<Stamp> deleted) throws SQLException {
+    EntryRef entry = erasure.entry();
+    String hash = erasure.target().hex();
+    String where;
+    Object[] values;
+    if (entry == null) {
+      where = "%s = ? AND %s < ?".formatted(quoted(Rows.KEY_HASH), firstWritten());
+      values = new Object[] {hash, erasure.absence().time()};
+    } else {
+      where =
+          "%s = ? AND %s IN (?, ?, ?) AND %s = ?"
+              .formatted(quoted(Rows.ORIGIN), quoted(Rows.VERSION), quoted(Rows.DIGEST));
+      values = new Object[] {entry.origin().toString(), entry.version(), LOST, MOVED, hash};
+    }
+    String stream = quoted(Rows.STREAM);
+    String rows = " FROM " + target() + " WHERE " + where;
+    for (String one :
+        session.query("SELECT DISTINCT " + stream + rows, row -> row.getString(1), values)) {
+      if (!Patterns.anyCovers(erasure.except(), one)
+          && (entry != null || erasure.stream() == null || one.equals(erasure.stream()))) {
+        String ofStream = rows + " AND " + stream + " = ?";
+        Object[] all = Stream.concat(Arrays.stream(values), Stream.of(one)).toArray();
+        if (deleted != null) {
+          stamps(ofStream, all).forEach(deleted);
+        }
+        session.update("DELETE" + ofStream, all);
+      }
+    }
+  }
+
+  private List<Stamp> stamps(String from, Object... values) throws SQLException {
+    List<Column> naming =
+        columns.stream()
+            .filter(one -> Set.of(Rows.ORIGIN, Rows.VERSION, Rows.APPENDED).contains(one.name()))
+            .toList();
+    Map<String, Schema.Found> types = Schema.read(session, name);
+    return session
+        .query(
+            "SELECT %s%s ORDER BY 1, 2".formatted(names(naming, ""), from),
+            row -> Stored.read(row, naming, types).stamp(),
+            values)
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * Takes their versions from rows, because those may name other entries now.
+   *
+   * @param mark {@link #LOST} or {@link #MOVED}
+   */
+  void detach(Origin origin, long after, long upTo, long mark) throws SQLException {
+    session.update(
+        "UPDATE %1$s SET %2$s = ? WHERE %3$s = ? AND %2$s BETWEEN ? AND ?"
+            .formatted(target(), quoted(Rows.VERSION), quoted(Rows.ORIGIN)),
+        mark,
+        origin.toString(),
+        after + 1,
+        upTo);
+  }
+
+  long countDetached(Collection<Origin> origins, long mark) throws SQLException {
+    long count = 0;
+    for (Origin origin : origins) {
+      String sql = "SELECT COUNT(*)" + withMark();
+      count += session.query(sql, row -> row.getLong(1), origin.toString(), mark).get(0);
+    }
+    return count;
+  }
+
+  void deleteDetached(Collection<Origin> origins, long mark) throws SQLException {
+    for (Origin origin : origins) {
+      session.update("DELETE" + withMark(), origin.toString(), mark);
+    }
+  }
+
+  private String withMark() {
+    return " FROM %s WHERE %s = ? AND %s = ?"
+        .formatted(target(), quoted(Rows.ORIGIN), quoted(Rows.VERSION));
+  }
+
+  /** Deletes the detached rows of all events of an identity, whose ids begin alike. */
+  void deleteIfDetached(String idInView) throws SQLException {
+    // The range lets the primary key find them.
+    session.update(
+        "DELETE FROM %1$s WHERE %2$s BETWEEN ? AND ? AND %2$s LIKE ? AND %3$s <= ?"
+            .formatted(target(), quoted(Rows.ID), quoted(Rows.VERSION)),
+        idInView,
+        idInView + "g",
+        idInView + "%",
+        LOST);
+  }
+
+  void delete(String id) throws SQLException {
+    session.update("DELETE FROM %s WHERE %s = ?".formatted(target(), quoted(Rows.ID)), id);
+  }
+}

@@ -1,0 +1,217 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.TargetException;
+import io.parley.app.sink.sql.Positions.State;
+import io.parley.app.view.ViewDefinition;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.naming.NamingException;
+
+/** Connects to a sink's table, and makes sure that it fits and is this sink's. For one thread. */
+final class TableAccess {
+  interface Work<T> {
+    T run(Session session) throws SQLException, TargetException;
+  }
+
+  /** How the table's owner is recorded. */
+  final String sink;
+
+  private final SinkDefinition.Sql sql;
+  private final Rows rows;
+  private final SqlTarget.DataSources sources;
+
+  /** As of the last time that the table was found to fit. */
+  private Map<String, Schema.Found> columns = Map.of();
+
+  /** The optional columns that the table lacked when it was last inspected. */
+  private volatile List<Column> lacking = List.of();
+
+  /** False until the table is known to fit, and again after an outage. */
+  private boolean prepared;
+
+  TableAccess(String name, SinkDefinition.Sql sql, Rows rows, SqlTarget.DataSources sources) {
+    this.sink = name + " " + rows.fingerprint();
+    this.sql = sql;
+    this.rows = rows;
+    this.sources = sources;
+  }
+
+  /** As {@link #prepare}, but without a lock while nothing has changed. */
+  State open(Session session) throws SQLException, TargetException {
+    // Someone may have dropped the table, or altered a column so that it would round.
+    boolean fits = prepared && columns.equals(Schema.read(session, sql.table()));
+    State state = fits ? positions(session).read().orElse(null) : null;
+    return state == null || !state.owner().sink().equals(sink) ? prepare(session) : state;
+  }
+
+  /** Creates the table or checks it, and makes it this sink's. */
+  State prepare(Session session) throws SQLException, TargetException {
+    if (!session.h2 && !session.postgres) {
+      throw TargetException.outage(
+          "Data source \"%s\" is a database of %s, but a sink needs PostgreSQL or H2"
+              .formatted(sql.dataSource(), session.product),
+          null);
+    }
+    Positions positions = positions(session);
+    Map<String, Schema.Found> found = inspect(session);
+    if (found.isEmpty()) {
+      positions.createIfMissing();
+      // First, because H2 commits each CREATE, and an old cursor would leave the new table empty.
+      positions.claim(sink);
+      Schema.create(session, sql.table(), rows.columns, !rows.areOfView());
+      session.connection.commit();
+      found = inspect(session);
+    }
+    if (rows.haveVersions() && addColumns(session, found)) {
+      found = inspect(session);
+    }
+    requireFit(session, found);
+    positions.createIfMissing();
+    String owner = positions.lock().map(state -> state.owner().sink()).orElse(null);
+    if (!sink.equals(owner)) {
+      if (owner != null && !table(session).isEmpty()) {
+        String remedy =
+            owner.endsWith(" " + rows.fingerprint())
+                ? "has rows of the sink \"%s\". Use that name to go on with them"
+                : "has rows of another definition, from the sink \"%s\". Drop it";
+        throw TargetException.outage(
+            about(remedy.replace("%s", owner.split(" ", 2)[0]) + ", or choose another table"),
+            null);
+      }
+      positions.claim(sink);
+    }
+    State state = locked(session);
+    session.connection.commit();
+    columns = found;
+    prepared = true;
+    return state;
+  }
+
+  /** The definition that the table's rows follow, if that is not the view's present one. */
+  Optional<ViewDefinition> outdated(Session session) throws SQLException {
+    ViewDefinition view = rows.view;
+    if (view == null || view.period() == null) {
+      return Optional.empty();
+    }
+    String followed =
+        positions(session).view().orElseGet(() -> SinkDefinition.first(view).stored());
+    return followed.equals(view.stored())
+        ? Optional.empty()
+        : Optional.of(ViewDefinition.parse(followed));
+  }
+
+  /** Adds the columns that a change of the view has brought. Returns whether there were any. */
+  private boolean addColumns(Session session, Map<String, Schema.Found> found)
+      throws SQLException, TargetException {
+    if (positions(session)
+        .readIfCreated()
+        .filter(state -> state.owner().sink().equals(sink))
+        .isEmpty()) {
+      return false;
+    }
+    List<String> earlier =
+        outdated(session).map(Rows::new).orElse(rows).columns.stream().map(Column::name).toList();
+    List<String> statements =
+        rows.columns.stream()
+            .filter(one -> !earlier.contains(one.name()) && !found.containsKey(one.name()))
+            .map(one -> Schema.adding(session, sql.table(), one))
+            .toList();
+    try {
+      for (String statement : statements) {
+        session.update(statement);
+      }
+      session.connection.commit();
+    } catch (SQLException e) {
+      throw TargetException.outage(
+          about(
+              "needs columns for its changed view. Run %s; because the sink could not: %s"
+                  .formatted(String.join("; ", statements), SqlErrors.describe(e))),
+          e);
+    }
+    return !statements.isEmpty();
+  }
+
+  /** Reads the table's columns, and takes note of the optional ones that it lacks. */
+  Map<String, Schema.Found> inspect(Session session) throws SQLException {
+    Map<String, Schema.Found> found = Schema.read(session, sql.table());
+    lacking =
+        rows.columns.stream()
+            .filter(one -> Rows.OPTIONAL.contains(one.name()))
+            .filter(one -> !found.isEmpty() && !found.containsKey(one.name()))
+            .toList();
+    return found;
+  }
+
+  private List<Column> filled() {
+    return rows.columns.stream().filter(one -> !lacking.contains(one)).toList();
+  }
+
+  /** Any thread may call it. */
+  Optional<String> blindSpot() {
+    String wanted =
+        lacking.stream()
+            .map(one -> Session.quoted(one.name()) + " " + one.type().declaration(false))
+            .collect(Collectors.joining(", "));
+    return wanted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            about("can keep rows of expired entries after an erasure. Add the columns " + wanted));
+  }
+
+  /** The table as it is, for reading. Empty if there is none. */
+  Optional<Table> existing(Session session) throws SQLException, TargetException {
+    Map<String, Schema.Found> found = inspect(session);
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    requireFit(session, found);
+    return Optional.of(new Table(session, sql.table(), filled(), found));
+  }
+
+  private void requireFit(Session session, Map<String, Schema.Found> found)
+      throws SQLException, TargetException {
+    List<String> misfits = Schema.misfits(session, sql.table(), filled(), found);
+    if (!misfits.isEmpty()) {
+      throw TargetException.outage(about("does not fit: " + String.join("; ", misfits)), null);
+    }
+  }
+
+  State locked(Session session) throws SQLException, TargetException {
+    return positions(session)
+        .lock()
+        .filter(state -> state.owner().sink().equals(sink))
+        .orElseThrow(this::overtaken);
+  }
+
+  TargetException overtaken() {
+    return new TargetException(TargetException.Kind.OVERTAKEN, about("has another sender"));
+  }
+
+  <T> T connected(Work<T> work) throws TargetException {
+    try (Session session = Session.open(sources.get(sql.dataSource()), sql.schema())) {
+      return work.run(session);
+    } catch (NamingException e) {
+      throw TargetException.outage(
+          "The server has no data source \"%s\"".formatted(sql.dataSource()), e);
+    } catch (SQLException e) {
+      prepared = false;
+      throw TargetException.outage(sql.dataSource() + ": " + SqlErrors.describe(e), e);
+    }
+  }
+
+  String about(String what) {
+    return "Table " + Session.quoted(sql.table()) + " " + what;
+  }
+
+  Positions positions(Session session) {
+    return new Positions(session, sql.table());
+  }
+
+  Table table(Session session) {
+    return new Table(session, sql.table(), filled(), columns);
+  }
+}

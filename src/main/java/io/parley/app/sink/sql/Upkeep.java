@@ -1,0 +1,139 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.sql.Positions.Cursor;
+import io.parley.app.sink.sql.Positions.Owner;
+import io.parley.app.sink.sql.Positions.State;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.MovedRange;
+import io.parley.replica.internal.MovedRanges;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a table follow erasures and resolved forks. The table records which erasures it has had, so
+ * they are applied again after it is restored from a backup.
+ */
+final class Upkeep {
+  private static final int ERASURES_AT_ONCE = 256;
+
+  private Upkeep() {}
+
+  static boolean isDone(State state, Target.Past past) {
+    return hasFollowedForks(state, past)
+        && past.erasures().all().stream().allMatch(state.owner()::hasHad);
+  }
+
+  static boolean hasFollowedForks(State state, Target.Past past) {
+    return state.owner().moves() >= past.moved().all().size()
+        && state.cursors().values().stream()
+            .allMatch(one -> past.moved().correct(one.reached()).equals(one.reached()));
+  }
+
+  /** Call it under the lock. */
+  static void step(
+      State state, Target.Past past, Table table, Positions positions, NodeLog log, boolean ofView)
+      throws SQLException {
+    List<MovedRange> givenUp = new ArrayList<>();
+    for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
+      VersionVector reached = one.getValue().reached();
+      VersionVector refused = one.getValue().refused();
+      for (MovedRanges.Recorded moved : past.moved().all()) {
+        MovedRange range = moved.range();
+        // The entries that the log has in their place then arrive, and copies take over the rows.
+        if (moved.affects(reached)) {
+          table.detach(range.origin(), range.after(), range.upTo(), Table.MOVED);
+          givenUp.add(range);
+          reached = MovedRanges.lowered(reached, range.origin(), range.after());
+          refused = MovedRanges.lowered(refused, range.origin(), range.after());
+        }
+        reached = moved.accept(reached);
+      }
+      positions.put(one.getKey(), new Cursor(reached, refused, one.getValue().times()));
+    }
+    for (MovedRange range : givenUp) {
+      new Voids(positions).undo(range.origin(), range.after());
+    }
+    Owner owner = state.owner();
+    int moves = past.moved().all().size();
+    // After a fork, the same stamps can name other erasures.
+    Owner known =
+        owner.moves() < moves
+            ? new Owner(owner.sink(), VersionVector.EMPTY, VersionVector.EMPTY, moves)
+            : owner;
+    List<ErasureCell> due =
+        past.erasures().all().stream()
+            .filter(one -> !known.hasHad(one))
+            .sorted(Comparator.comparingLong(ErasureCell::version))
+            .limit(ERASURES_AT_ONCE)
+            .toList();
+    Successors successors = new Successors(log);
+    for (ErasureCell erasure : due) {
+      if (erasure.scope() == null) {
+        table.erase(erasure, ofView ? successors::add : null);
+      } else {
+        new SiteRows(table, erasure, erasure.scope()).delete();
+      }
+      eraseDetached(erasure, past, table, log);
+      EntryRef entry = erasure.entry();
+      if (ofView && entry != null) {
+        // A rejected entry has no row, but can have kept a rival out.
+        log.header(entry).map(Entry::stamp).ifPresent(successors::add);
+      }
+    }
+    successors.rewind(positions);
+    positions.put(
+        new Owner(
+            owner.sink(),
+            known.erased().merge(greatest(due, ErasureCell::version)),
+            known.times().merge(greatest(due, ErasureCell::timestamp)),
+            known.moves()));
+  }
+
+  /** An entry may be erased before it has taken over the row of its earlier self. */
+  private static void eraseDetached(ErasureCell erasure, Target.Past past, Table table, NodeLog log)
+      throws SQLException {
+    EntryRef ref = erasure.entry();
+    if (ref == null) {
+      return;
+    }
+    for (MovedRanges.Recorded moved : past.moved().all()) {
+      if (moved.recorder().equals(ref.origin())) {
+        table.deleteDetached(List.of(moved.range().origin()), Table.MOVED);
+      }
+    }
+    Entry entry = log.header(ref).orElse(null);
+    if (entry != null && entry.header().identity() != null && erasure.coversHeader(entry)) {
+      table.deleteIfDetached(new Message(entry, false).idInView());
+    }
+  }
+
+  /** A sender that lacks an erasure may insert a row that it covers, which makes it due again. */
+  static void inserting(Owner owner, Target.Past past, Positions positions) throws SQLException {
+    Owner known =
+        new Owner(
+            owner.sink(),
+            owner.erased().minimum(greatest(past.erasures().all(), ErasureCell::version)),
+            owner.times().minimum(greatest(past.erasures().all(), ErasureCell::timestamp)),
+            Math.min(owner.moves(), past.moved().all().size()));
+    if (!known.equals(owner)) {
+      positions.put(known);
+    }
+  }
+
+  private static VersionVector greatest(
+      List<ErasureCell> erasures, Function<ErasureCell, Long> number) {
+    return VersionVector.of(
+        erasures.stream().collect(Collectors.toMap(ErasureCell::origin, number, Math::max)));
+  }
+}

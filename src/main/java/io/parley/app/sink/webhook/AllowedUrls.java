@@ -1,0 +1,27 @@
+package io.parley.app.sink.webhook;
+
+import java.net.URI;
+import java.util.List;
+
+/** The URL prefixes that a node's settings allow. */
+public record AllowedUrls(List<URI> prefixes) {
+  /** A prefix ends with a whole host, port and path segment, so no other one can extend it. */
+  public boolean allow(URI url) {
+    return prefixes.stream()
+        .anyMatch(
+            prefix ->
+                prefix.getScheme().equalsIgnoreCase(url.getScheme())
+                    && prefix.getHost().equalsIgnoreCase(url.getHost())
+                    && port(prefix) == port(url)
+                    && folder(url).startsWith(folder(prefix)));
+  }
+
+  private static int port(URI url) {
+    int standard = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+    return url.getPort() < 0 ? standard : url.getPort();
+  }
+
+  private static String folder(URI url) {
+    return url.getRawPath().endsWith("/") ? url.getRawPath() : url.getRawPath() + "/";
+  }
+}

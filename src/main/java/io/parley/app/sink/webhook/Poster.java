@@ -1,0 +1,35 @@
+package io.parley.app.sink.webhook;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends one request. Thread-safe. */
+public interface Poster {
+  /** How much of a response's body is read, unless the caller asks for more. */
+  int RESPONSE_BYTES = 8192;
+
+  /**
+   * What the receiver has responded.
+   *
+   * @param body its beginning
+   */
+  record Response(int status, @Nullable String retryAfter, @Nullable String date, String body) {}
+
+  /**
+   * Posts a body, and follows no redirect.
+   *
+   * @param timeout for the whole exchange
+   */
+  Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
+      throws IOException;
+
+  /** As above, and reads at least so many bytes of the response's body, if it has them. */
+  default Response post(
+      URI url, Map<String, String> headers, byte[] body, Duration timeout, int maxBytes)
+      throws IOException {
+    return post(url, headers, body, timeout);
+  }
+}

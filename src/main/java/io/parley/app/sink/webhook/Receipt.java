@@ -1,0 +1,37 @@
+package io.parley.app.sink.webhook;
+
+import java.util.Set;
+
+/**
+ * What a response says about the entries of a request.
+ *
+ * @param taken the positions of the entries that have arrived although others have not
+ * @param detail continues the sentence that names the status. Only that of a refusal may quote the
+ *     receiver, because the error of an outage outlives erasures
+ */
+record Receipt(Verdict verdict, Set<Integer> taken, String detail) {
+  static final Receipt ACCEPTED = new Receipt(Verdict.ACCEPTED, Set.of(), "");
+
+  /** These are about a request's content. Any other failure would hit every entry alike. */
+  private static final Set<Integer> REFUSALS = Set.of(400, 409, 413, 422);
+
+  enum Verdict {
+    ACCEPTED,
+    REFUSED,
+    FAILED
+  }
+
+  /** The receipt of a receiver that speaks only through its status. */
+  static Receipt of(Poster.Response response) {
+    if (response.status() / 100 == 2) {
+      return ACCEPTED;
+    }
+    return REFUSALS.contains(response.status())
+        ? new Receipt(Verdict.REFUSED, Set.of(), response.body())
+        : failed("");
+  }
+
+  static Receipt failed(String detail) {
+    return new Receipt(Verdict.FAILED, Set.of(), detail);
+  }
+}

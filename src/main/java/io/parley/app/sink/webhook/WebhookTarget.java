@@ -1,0 +1,210 @@
+package io.parley.app.sink.webhook;
+
+import io.parley.app.sink.EntryFormat;
+import io.parley.app.sink.Message;
+import io.parley.app.sink.SinkDefinition;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.sink.webhook.Endpoint.Reply;
+import io.parley.app.sink.webhook.Receipt.Verdict;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.internal.Corrections;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Delivers at least once: the cursor is the group's, which follows the responses.
+ *
+ * <p>Many receivers respond to a wrong secret as they do to a bad entry. So before an entry is
+ * given up as refused, the entries after it are sent, until the receiver accepts one.
+ */
+public final class WebhookTarget implements Target {
+  /** A longer run of refusals is an outage, unless the receiver accepts a later entry. */
+  private static final int MAX_RUN = 3;
+
+  /** One try sends at most so many later entries, and begins none after this time. */
+  private static final int MAX_PROBES = 32;
+
+  private static final long MAX_PROBE_MICROS = TimeUnit.SECONDS.toMicros(2);
+
+  private final int batch;
+  private final Corrections corrections;
+  private final Endpoint endpoint;
+  private final LongSupplier time;
+
+  /** The receiver has these entries, but the cursor has not passed them. */
+  private final Set<EntryRef> arrived = new HashSet<>();
+
+  /** The entries that were given up since the receiver last accepted one. */
+  private final Set<EntryRef> run = new HashSet<>();
+
+  private List<Message> page = List.of();
+  private Predicate<Message> erased = message -> false;
+  private long epoch;
+
+  /** How many of the later entries the previous tries have covered. */
+  private int probed;
+
+  /**
+   * @param folder has the secret files
+   * @param time in microseconds since the epoch
+   */
+  public WebhookTarget(
+      SinkDefinition.Webhook webhook,
+      Path folder,
+      EntryFormat format,
+      Poster poster,
+      LongSupplier time) {
+    this.batch = webhook.batch();
+    this.corrections = webhook.corrections() ? Corrections.SENT : Corrections.SKIPPED;
+    this.endpoint = new Endpoint(webhook, folder, format, poster, time);
+    this.time = time;
+  }
+
+  @Override
+  public int batch() {
+    return batch;
+  }
+
+  @Override
+  public Corrections corrections() {
+    return corrections;
+  }
+
+  @Override
+  public VersionVector open(long epoch, VersionVector acknowledged, Past past) {
+    // Each page reads the files again, so a rotation needs no restart.
+    endpoint.forgetSecrets();
+    page = List.of();
+    if (epoch != this.epoch) {
+      this.epoch = epoch;
+      arrived.clear();
+    }
+    return acknowledged;
+  }
+
+  @Override
+  public void expect(List<Message> messages, Predicate<Message> erased) {
+    this.page = messages;
+    this.erased = erased;
+    if (!arrived.isEmpty()) {
+      // Another node may have passed them meanwhile.
+      arrived.retainAll(messages.stream().map(WebhookTarget::ref).collect(Collectors.toSet()));
+    }
+  }
+
+  @Override
+  public void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException {
+    List<Message> due = messages.stream().filter(one -> !arrived.contains(ref(one))).toList();
+    if (!due.isEmpty()) {
+      Reply reply = post(due);
+      if (reply.is(Verdict.FAILED)) {
+        throw endpoint.outage(reply);
+      }
+      if (reply.is(Verdict.REFUSED)) {
+        // A batch is halved first. No wrong secret makes an entry too large.
+        if (messages.size() == 1 && reply.response().status() != 413) {
+          requireWorkingReceiver(ref(due.get(0)), reply);
+        }
+        throw new TargetException(TargetException.Kind.REFUSED, endpoint.quote(reply));
+      }
+    }
+    messages.forEach(one -> arrived.remove(ref(one)));
+  }
+
+  private Reply post(List<Message> messages) throws TargetException {
+    Reply reply = endpoint.post(messages);
+    List<Message> taken =
+        reply.is(Verdict.ACCEPTED)
+            ? messages
+            : reply.receipt().taken().stream().map(messages::get).toList();
+    if (!taken.isEmpty()) {
+      taken.forEach(one -> arrived.add(ref(one)));
+      run.clear();
+      probed = 0;
+    }
+    return reply;
+  }
+
+  /** Throws an outage if the receiver seems to refuse every entry, and not only this one. */
+  private void requireWorkingReceiver(EntryRef refused, Reply reply) throws TargetException {
+    List<Message> rest = page.stream().dropWhile(one -> !ref(one).equals(refused)).toList();
+    // A replayed entry is not on the page, and is parked already.
+    if (rest.isEmpty() || hasAnyArrived(rest)) {
+      return;
+    }
+    int refusals = probe(rest.subList(1, rest.size()));
+    if (hasAnyArrived(rest)) {
+      return;
+    }
+    if (run.size() + (run.contains(refused) ? 0 : 1) + refusals > MAX_RUN) {
+      throw TargetException.outage(
+          Endpoint.describe(reply.response())
+              + " and refuses one entry after another, so no more are parked until it accepts one."
+              + " Check the secret, the headers and the format. Testing the sink shows the response",
+          null);
+    }
+    run.add(refused);
+  }
+
+  private boolean hasAnyArrived(List<Message> messages) {
+    return messages.stream().anyMatch(one -> arrived.contains(ref(one)));
+  }
+
+  /**
+   * Sends later entries one by one while they are refused, and returns how many were. After the
+   * first few, it continues where the previous try has ended.
+   */
+  private int probe(List<Message> later) {
+    long deadline = time.getAsLong() + MAX_PROBE_MICROS;
+    int refusals = 0;
+    int next = 0;
+    while (next < later.size() && refusals < MAX_PROBES) {
+      Message message = later.get(next++);
+      if (erased.test(message)) {
+        continue;
+      }
+      if (!isRefused(message)) {
+        return refusals;
+      }
+      refusals++;
+      if (refusals == MAX_RUN && probed < later.size()) {
+        next = Math.max(next, probed);
+      }
+      if (refusals > MAX_RUN && time.getAsLong() > deadline) {
+        break;
+      }
+    }
+    probed = next;
+    return refusals;
+  }
+
+  private boolean isRefused(Message message) {
+    try {
+      return post(List.of(message)).is(Verdict.REFUSED);
+    } catch (TargetException e) {
+      // The outage is reported when it is this entry's turn.
+      return false;
+    }
+  }
+
+  @Override
+  public String test(Message sample) throws TargetException {
+    Reply reply = endpoint.post(List.of(sample));
+    if (!reply.is(Verdict.ACCEPTED)) {
+      throw TargetException.outage(endpoint.quote(reply), null);
+    }
+    return Endpoint.describe(reply.response());
+  }
+
+  private static EntryRef ref(Message message) {
+    return EntryRef.of(message.entry());
+  }
+}

@@ -1,0 +1,205 @@
+package io.parley.app.site;
+
+import io.parley.app.site.proto.Missed;
+import io.parley.app.site.proto.MissedList;
+import io.parley.app.site.proto.Progress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The entries of one site that never arrived. A stream's entries of one origin are passed in the
+ * order of their timestamps, so a timestamp tells whether an entry is counted already. Immutable.
+ *
+ * @param all in the order in which they were reported
+ */
+public record MissedEntries(List<Missed> all) {
+  static final int MAX = 256;
+
+  /** Entries are counted by the hour, so that a count can be assigned to a period. */
+  private static final long HOUR = TimeUnit.HOURS.toMicros(1);
+
+  private static final Comparator<List<Missed>> FURTHER =
+      Comparator.<List<Missed>>comparingLong(one -> one.get(one.size() - 1).getTo())
+          .thenComparingLong(one -> one.stream().mapToLong(Missed::getCount).sum());
+
+  public MissedEntries {
+    all = List.copyOf(all);
+  }
+
+  /**
+   * Merges a record's concurrent values. Each is a whole account up to its own position, so the one
+   * that reaches further includes the other.
+   */
+  public static MissedEntries of(List<MissedList> values) {
+    if (values.size() < 2) {
+      return new MissedEntries(values.isEmpty() ? List.of() : values.get(0).getAllList());
+    }
+    Map<List<?>, List<Missed>> furthest = new LinkedHashMap<>();
+    List<Missed> all = new ArrayList<>();
+    for (MissedList value : values) {
+      Map<List<?>, List<Missed>> own = new LinkedHashMap<>();
+      for (Missed one : value.getAllList()) {
+        if (one.getCount() == 0) {
+          addUncounted(all, one);
+        } else {
+          own.computeIfAbsent(series(one), first -> new ArrayList<>()).add(one);
+        }
+      }
+      own.forEach(
+          (series, list) ->
+              furthest.merge(series, list, (a, b) -> FURTHER.compare(a, b) >= 0 ? a : b));
+    }
+    furthest.values().forEach(all::addAll);
+    all.sort(Comparator.comparingLong(Missed::getReported));
+    return new MissedEntries(all);
+  }
+
+  private static List<?> log(Missed one) {
+    return List.of(one.getStream(), one.getOrigin());
+  }
+
+  private static List<?> series(Missed one) {
+    return List.of(log(one), one.getErased(), one.getCount() == 0);
+  }
+
+  private static void addUncounted(List<Missed> all, Missed next) {
+    if (all.stream()
+        .noneMatch(
+            one ->
+                series(one).equals(series(next))
+                    && one.getFrom() <= next.getFrom()
+                    && one.getTo() >= next.getTo())) {
+      all.add(next);
+    }
+  }
+
+  /** Adds the gap that an older release has noted in a progress, which says only how late it is. */
+  public MissedEntries withGapOf(Progress progress) {
+    if (progress.getGap().getLatest() == 0 || progress.getGap().getCounted()) {
+      return this;
+    }
+    List<Missed> next = new ArrayList<>(all);
+    for (String pattern : Position.of(progress.getLanesList()).patterns()) {
+      addUncounted(
+          next,
+          Missed.newBuilder()
+              .setStream(pattern)
+              .setTo(progress.getGap().getLatest())
+              .setReported(progress.getGap().getTime())
+              .build());
+    }
+    return new MissedEntries(next);
+  }
+
+  /**
+   * Adds what a page has passed.
+   *
+   * @param news single entries, and ranges without a count
+   * @param passed gives the timestamp up to which an entry's log was passed before the page
+   */
+  public MissedEntries with(List<Missed> news, Function<Missed, Long> passed, long now) {
+    Map<List<?>, Long> counted = new HashMap<>();
+    all.forEach(one -> counted.merge(log(one), one.getTo(), Math::max));
+    Map<List<?>, Long> before = new HashMap<>();
+    Map<List<?>, Missed> byHour = new LinkedHashMap<>();
+    List<Missed> next = new ArrayList<>(all);
+    for (Missed given : news.stream().sorted(Comparator.comparingLong(Missed::getTo)).toList()) {
+      Missed one = given.toBuilder().setReported(now).build();
+      if (one.getCount() == 0) {
+        addUncounted(next, one);
+      } else if (one.getTo() > counted.getOrDefault(log(one), 0L)
+          && one.getTo() > before.computeIfAbsent(log(one), first -> passed.apply(one))) {
+        byHour.merge(List.of(series(one), one.getTo() / HOUR), one, MissedEntries::joined);
+      }
+    }
+    next.addAll(byHour.values());
+    while (next.size() > MAX) {
+      if (!joinOldest(next, MissedEntries::series, MissedEntries::joined)) {
+        joinOldest(next, one -> List.of(one.getErased()), MissedEntries::blurred);
+      }
+    }
+    return new MissedEntries(next);
+  }
+
+  /**
+   * Takes back the single entries that have arrived after all, as after a site's restore. A range
+   * does not name its entries, so its count becomes unknown unless all of them have come.
+   */
+  public MissedEntries without(List<Missed> arrived) {
+    List<Missed> next = new ArrayList<>();
+    for (Missed range : all) {
+      LongSummaryStatistics times =
+          arrived.stream()
+              .filter(
+                  one ->
+                      range.getFrom() <= one.getTo()
+                          && one.getTo() <= range.getTo()
+                          && log(one).equals(log(range)))
+              .mapToLong(Missed::getTo)
+              .summaryStatistics();
+      if (times.getCount() == 0) {
+        next.add(range);
+      } else if (times.getCount() != range.getCount()
+          || times.getMin() != range.getFrom()
+          || times.getMax() != range.getTo()) {
+        next.add(range.toBuilder().clearCount().build());
+      }
+    }
+    return new MissedEntries(next);
+  }
+
+  /** Joins the first two that are of one group, and returns false if there are none. */
+  private static boolean joinOldest(
+      List<Missed> all, Function<Missed, List<?>> group, BiFunction<Missed, Missed, Missed> join) {
+    Map<List<?>, Integer> first = new HashMap<>();
+    for (int i = 0; i < all.size(); i++) {
+      Integer earlier = first.putIfAbsent(group.apply(all.get(i)), i);
+      if (earlier != null) {
+        all.set(i, join.apply(all.get(earlier), all.get(i)));
+        all.remove((int) earlier);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Missed joined(Missed one, Missed other) {
+    return one.toBuilder()
+        .setCount(one.getCount() + other.getCount())
+        .setFrom(Math.min(one.getFrom(), other.getFrom()))
+        .setTo(Math.max(one.getTo(), other.getTo()))
+        .setReported(Math.max(one.getReported(), other.getReported()))
+        .build();
+  }
+
+  /** A count across streams or logs would be wrong for a view that reads only some of them. */
+  private static Missed blurred(Missed one, Missed other) {
+    return joined(one, other).toBuilder()
+        .setStream(one.getStream().equals(other.getStream()) ? one.getStream() : "**")
+        .clearOrigin()
+        .clearCount()
+        .build();
+  }
+
+  /** How many are known to be erased, or else to be lost. */
+  public long count(boolean erased) {
+    return all.stream().filter(one -> one.getErased() == erased).mapToLong(Missed::getCount).sum();
+  }
+
+  /** Whether there may be more than those that are counted. */
+  public boolean hasUncounted() {
+    return all.stream().anyMatch(one -> one.getCount() == 0);
+  }
+
+  public MissedList stored() {
+    return MissedList.newBuilder().addAllAll(all).build();
+  }
+}

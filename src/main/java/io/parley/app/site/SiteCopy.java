@@ -1,0 +1,24 @@
+package io.parley.app.site;
+
+import io.parley.app.view.Correction;
+import io.parley.entry.Original;
+import io.parley.replica.Entry;
+import io.parley.replica.NewEntry;
+
+/**
+ * Makes the entry that a link's receiver appends. The command's jar has no other class of this
+ * package.
+ */
+public final class SiteCopy {
+  private SiteCopy() {}
+
+  /** See {@link Original#copy}. */
+  public static NewEntry of(Original original, String site, long skew) {
+    Entry entry = original.entry();
+    // The header of a correction's copy must name the event here, because it outlives the proof.
+    return original.copy(
+        site,
+        skew,
+        Correction.in(entry).map(one -> one.copiedFrom(site, entry.stream()).mediaType()));
+  }
+}

@@ -1,0 +1,225 @@
+package io.parley.app.site.exchange;
+
+import com.google.protobuf.ByteString;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.EntryErasure;
+import io.parley.app.site.proto.ErasedContent;
+import io.parley.entry.Original;
+import io.parley.merkle.Hash;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.retention.Erasures;
+import io.parley.retention.internal.Originals;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Lets the other end of a link recognise the entries that equal an erased one. This end cannot name
+ * those that a site has yet to send, nor those whose bodies it has lost. The hash of the content is
+ * kept only until the erasure is confirmed. It reads the store when it is first used. Thread-safe.
+ */
+public final class ErasedContents {
+  private static final String PREFIX = "content/";
+  private static final int AT_ONCE = 256;
+
+  /**
+   * The other end of a link.
+   *
+   * @param receives the streams that are sent to it
+   * @param unconfirmed gives the erasures that it has yet to confirm
+   */
+  public record Peer(String name, List<String> receives, Supplier<List<ErasureCell>> unconfirmed) {
+    private boolean needs(ErasedContent content) {
+      return name.equals(content.getSite())
+          || (!content.getStream().isEmpty() && Patterns.anyCovers(receives, content.getStream()));
+    }
+  }
+
+  private final ExchangeHost host;
+  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+
+  /** By the names of their records. */
+  private final Map<String, ErasedContent> kept = new HashMap<>();
+
+  private long generation = -1;
+
+  ErasedContents(ExchangeHost host) {
+    this.host = host;
+  }
+
+  /**
+   * Returns the write that must follow an entry's erasure in its commit.
+   *
+   * @param sent whether another cluster may have copies of its stream
+   */
+  static Consumer<WriteBatch> describing(Entry entry, boolean sent) {
+    Provenance from = entry.attributes().from();
+    Hash hash = Erasures.contentOf(entry).orElse(null);
+    if (hash == null || (from != null && from.site().equals(Provenance.HQ))) {
+      return batch -> {};
+    }
+    Hash identity = Originals.of(entry).map(one -> one.header().identity()).orElse(null);
+    EntryRef ref = EntryRef.of(entry);
+    return batch -> {
+      ErasureCell erasure =
+          batch.named(ErasureCell.KIND, ref.toString()).stream()
+              .filter(one -> one.covers(entry))
+              .findFirst()
+              .orElse(null);
+      // The end that has asked for the erasure has erased its own equal entries.
+      if (erasure == null || Original.writer(Provenance.HQ).equals(erasure.by())) {
+        return;
+      }
+      ErasedContent.Builder content =
+          ErasedContent.newBuilder()
+              .setHash(Wire.bytes(hash))
+              .setBefore(erasure.absence().time())
+              .setStream(sent ? entry.stream() : "");
+      if (from != null && identity != null && !Original.writer(from.site()).equals(erasure.by())) {
+        content.setSite(from.site()).setIdentity(Wire.bytes(identity));
+      }
+      if (sent || !content.getSite().isEmpty()) {
+        SharedRecords.write(batch, PREFIX + ref, content.build());
+      }
+    };
+  }
+
+  /** Keeps the hash that came with a site's erasure, until that has reached the other sites. */
+  static void keep(WriteBatch batch, String name, EntryErasure erasure) {
+    SharedRecords.write(
+        batch,
+        PREFIX + name,
+        ErasedContent.newBuilder()
+            .setHash(Wire.bytes(Wire.hash(erasure.getCopies().getHash())))
+            .setBefore(erasure.getCopies().getBefore())
+            .setStream(erasure.getStream())
+            .build());
+  }
+
+  /**
+   * @param name an entry's ref, or that of an erasure which is passed on
+   */
+  static Optional<ErasedContent> stored(SharedRecords records, String name) {
+    return read(records, PREFIX + name);
+  }
+
+  /** What a receiver of copies gets. */
+  static ErasedContent forCopies(ErasedContent kept) {
+    return ErasedContent.newBuilder().setHash(kept.getHash()).setBefore(kept.getBefore()).build();
+  }
+
+  private static Optional<ErasedContent> read(SharedRecords records, String name) {
+    return records.read(name, ErasedContent.parser()).all().stream()
+        .filter(one -> !one.getHash().isEmpty())
+        .findFirst();
+  }
+
+  /**
+   * Selects the site's own entries that one of these erasures covers.
+   *
+   * @param skew how far the site's clock is ahead of that of headquarters
+   */
+  static Predicate<Entry> covering(List<ErasedContent> all, long skew) {
+    Map<ByteString, List<ErasedContent>> byIdentity =
+        all.stream().collect(Collectors.groupingBy(ErasedContent::getIdentity));
+    return entry -> {
+      Hash identity = entry.header().identity();
+      return identity != null
+          && byIdentity.getOrDefault(Wire.bytes(identity), List.of()).stream()
+              .filter(one -> Originals.time(entry) - skew < one.getBefore())
+              .anyMatch(
+                  one ->
+                      Erasures.contentOf(entry)
+                          .map(Wire::bytes)
+                          .equals(Optional.of(one.getHash())));
+    };
+  }
+
+  /** Selects the originals from a site that must not be stored. */
+  public Predicate<Entry> covering(Source source) {
+    List<ErasedContent> all =
+        all().values().stream().filter(one -> one.getSite().equals(source.name())).toList();
+    return all.isEmpty() ? entry -> false : covering(all, source.skew());
+  }
+
+  /** Empties the records that no peer needs any more. It may wait for a commit. */
+  public void forget(Supplier<List<Peer>> peers) {
+    Map<String, ErasedContent> all = all();
+    if (all.isEmpty()) {
+      return;
+    }
+    // A record may be seen a moment before its erasure is.
+    Set<String> free = new TreeSet<>(all.keySet());
+    free.retainAll(names(host.removals().erasures().all()));
+    for (Peer peer : peers.get()) {
+      Predicate<String> needed = name -> peer.needs(Objects.requireNonNull(all.get(name)));
+      if (free.stream().anyMatch(needed)) {
+        free.removeIf(needed.and(names(peer.unconfirmed().get())::contains));
+      }
+    }
+    List<String> done = free.stream().limit(AT_ONCE).toList();
+    if (!done.isEmpty() && host.isWritable()) {
+      host.commit(
+          batch -> {
+            done.forEach(
+                name -> SharedRecords.write(batch, name, ErasedContent.getDefaultInstance()));
+            return true;
+          });
+    }
+  }
+
+  private static Set<String> names(List<ErasureCell> erasures) {
+    return erasures.stream().map(ErasedContents::name).collect(Collectors.toSet());
+  }
+
+  private static String name(ErasureCell erasure) {
+    Provenance.Scope scope = erasure.scope();
+    return PREFIX + (scope == null ? erasure.name() : RelaySender.name(erasure, scope));
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    changes.put().forEach(this::note);
+  }
+
+  private void note(NamedCell cell) {
+    if (SharedRecords.isRecord(cell) && cell.name().startsWith(PREFIX)) {
+      changed.add(cell.name());
+    }
+  }
+
+  private synchronized Map<String, ErasedContent> all() {
+    long now = host.localIndex().generation();
+    if (now != generation) {
+      kept.clear();
+      host.records().cells().stream().filter(SharedRecords::hasValue).forEach(this::note);
+      generation = now;
+    }
+    for (String name : List.copyOf(changed)) {
+      changed.remove(name);
+      try {
+        kept.compute(name, (same, old) -> read(host.records(), name).orElse(null));
+      } catch (RuntimeException e) {
+        changed.add(name);
+        throw e;
+      }
+    }
+    return Map.copyOf(kept);
+  }
+}

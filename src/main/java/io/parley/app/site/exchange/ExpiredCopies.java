@@ -1,0 +1,134 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.EntryErasure;
+import io.parley.app.site.proto.Written;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.LogIndex;
+import io.parley.replica.internal.Provenance;
+import io.parley.retention.internal.Originals;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds the copy of an erased entry when that copy has lost its body, but may still have a row in a
+ * table. A header does not name its original, and an id can be used again, so the copies with one
+ * id are told apart by their order: each arrives after its original was written, and before the
+ * next copy.
+ *
+ * @param copies all that are here with the id of the entry's copy
+ */
+record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
+  /** A link does not report a smaller difference between the clocks. */
+  private static final long TOLERANCE = TimeUnit.SECONDS.toMicros(5);
+
+  private static final int MAX_LATER = 64;
+
+  /** What the receiver must know about an entry that is about to be erased. */
+  static Written describe(Entry entry, LogIndex index) {
+    long time = Originals.time(entry);
+    Written.Builder written =
+        Written.newBuilder()
+            .setSubject(Wire.bytes(Originals.subject(entry)))
+            .setTime(time)
+            .setSize(entry.header().size())
+            .setPartition(entry.header().partition());
+    Hash identity = entry.header().identity();
+    if (identity != null) {
+      List<Entry> later =
+          index.locate(Set.of(identity)).getOrDefault(identity, List.of()).stream()
+              .flatMap(place -> index.find(place).stream())
+              .filter(one -> Originals.time(one) > time)
+              .sorted(Comparator.comparingLong(Originals::time))
+              .toList();
+      Written own = written.build();
+      written.setNext(later.isEmpty() ? 0 : Originals.time(later.get(0)));
+      later.stream()
+          .filter(one -> fits(one, own))
+          .limit(MAX_LATER)
+          .forEach(one -> written.addLater(Originals.time(one)));
+    }
+    return written.build();
+  }
+
+  /** Whether the identity that an erasure names is one that only its sender's copies have. */
+  static boolean canFind(Source source, EntryErasure erasure) {
+    return erasure.hasWritten()
+        && erasure.getWritten().getTime() > 0
+        && Originals.identity(source.name(), Wire.hash(erasure.getWritten().getSubject()))
+            .hash(erasure.getStream())
+            .equals(Wire.hash(erasure.getSubject()));
+  }
+
+  private static boolean fits(Entry entry, Written written) {
+    return entry.header().size() == written.getSize()
+        && entry.header().partition() == written.getPartition();
+  }
+
+  /** Only a copy with a body has it. */
+  private static Optional<Long> timeOf(Entry copy) {
+    return Optional.ofNullable(copy.attributes().from()).map(Provenance::time);
+  }
+
+  /** Whether the entry's own copy still has its body, so that no search is needed. */
+  boolean hasBody() {
+    return hasBody(erasure.getWritten().getTime());
+  }
+
+  private boolean hasBody(long time) {
+    return copies.stream().anyMatch(one -> timeOf(one).equals(Optional.of(time)));
+  }
+
+  /** The least timestamp that the copy of an entry of this time can have. */
+  private long earliest(long time) {
+    return erasure.getHasIdentity() ? Math.max(0, time - source.skew() - TOLERANCE) : 0;
+  }
+
+  /** The copy's header; empty if it is cut, or has never arrived. */
+  Optional<Entry> header() {
+    Written written = erasure.getWritten();
+    List<Entry> headers =
+        copies.stream()
+            .filter(one -> !one.hasBody() && fits(one, written))
+            .filter(one -> one.timestamp() >= earliest(written.getTime()))
+            .sorted(Comparator.comparingLong(Entry::timestamp))
+            .toList();
+    List<Long> ends = new ArrayList<>();
+    written.getLaterList().stream()
+        .filter(time -> !hasBody(time))
+        .forEach(time -> ends.add(earliest(time)));
+    ends.add(Long.MAX_VALUE);
+    // Entries that have waited for the line arrive together, after the last of them was written.
+    for (int waiting = 0; waiting < ends.size(); waiting++) {
+      long end = ends.get(waiting);
+      int arrived = (int) headers.stream().filter(one -> one.timestamp() < end).count();
+      if (arrived > 0) {
+        return arrived > waiting
+            ? Optional.of(headers.get(arrived - 1 - waiting))
+            : Optional.empty();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Where the copy was, if there was one and its header is gone. */
+  Provenance.Scope scope(long now) {
+    Written written = erasure.getWritten();
+    long to = written.getNext() == 0 ? now : Math.min(now, earliest(written.getNext()));
+    long from = earliest(written.getTime());
+    // The copies that are still here are those of other entries.
+    for (Entry other : copies) {
+      if (timeOf(other).filter(time -> time < written.getTime()).isPresent()) {
+        from = Math.max(from, other.timestamp() + 1);
+      } else if (other.timestamp() >= from) {
+        to = Math.min(to, other.timestamp());
+      }
+    }
+    return new Provenance.Scope(source.name(), true, written.getTime(), from, to);
+  }
+}

@@ -1,0 +1,62 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.Position;
+import io.parley.crdt.Origin;
+import io.parley.entry.FirstWrite;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Erases the copies that a node took before it had the erasure of their key. They are later than
+ * that erasure, so it does not cover them.
+ */
+public record LateCopies(ExchangeHost host) {
+
+  /**
+   * Returns whether no such copy is left, nor can come.
+   *
+   * @param patterns the streams that can have copies
+   */
+  public boolean erase(ErasureCell erasure, Collection<String> patterns) {
+    if (erasure.entry() != null || erasure.scope() != null || patterns.isEmpty()) {
+      return true;
+    }
+    if (!host.isStable(erasure.stamp())) {
+      return false;
+    }
+    Search search = new Search(host);
+    long time = erasure.absence().time();
+    EntryFilter later =
+        new EntryFilter(Position.filter(patterns).streams(), null, time, Long.MAX_VALUE);
+    List<Entry> late = new ArrayList<>();
+    for (Origin origin : host.state().origins().keySet()) {
+      // A registered peer checks its own logs, so a new node need not read the whole log.
+      if (!host.isPeer(origin.node())) {
+        search.scan(
+            host.index(),
+            later,
+            origin,
+            header -> {
+              if (header.header().identity() != null
+                  && erasure.coversHeader(FirstWrite.at(header, 0))) {
+                search
+                    .withBody(EntryRef.of(header))
+                    .filter(one -> isLate(one, erasure))
+                    .ifPresent(late::add);
+              }
+            });
+      }
+    }
+    search.erase(late, erasure.reason(), erasure.by());
+    return true;
+  }
+
+  private static boolean isLate(Entry copy, ErasureCell erasure) {
+    return FirstWrite.of(copy).filter(erasure::covers).isPresent();
+  }
+}

@@ -1,0 +1,165 @@
+package io.parley.app.site.exchange;
+
+import com.google.protobuf.ByteString;
+import io.parley.app.site.Position;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.Mark;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.head.PrunedException;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Compares a receiver's marks with this node's logs, and makes new ones. A mark counts entries and
+ * has their root, because a restored database uses versions again. Thread-safe.
+ */
+final class Marks {
+  private static final int MAX_KNOWN = 16_384;
+
+  /**
+   * A position whose versions are those of this node's logs.
+   *
+   * @param forked the logs that contradict their marks
+   * @param restarted whether any mark was moved back, as those of forked logs are
+   * @param undecided whether this node has too little of a log to compare it
+   */
+  record Checked(Position position, Set<String> forked, boolean restarted, boolean undecided) {}
+
+  private record Known(long generation, Mark mark) {}
+
+  private final ExchangeHost host;
+
+  /** The versions of marks that have matched. An idle receiver sends the same ones all the time. */
+  private final Map<Known, Long> known = new ConcurrentHashMap<>();
+
+  Marks(ExchangeHost host) {
+    this.host = host;
+  }
+
+  /**
+   * @param fallback an earlier position of the same receiver, from which a log can be sent again
+   */
+  Checked check(Position position, Position fallback, ReplicaState state) {
+    Set<String> forked = new TreeSet<>();
+    Set<String> restarted = new TreeSet<>();
+    Set<String> undecided = new TreeSet<>();
+    Position checked =
+        position.map(
+            (pattern, mark) -> {
+              Origin origin = Origin.parse(mark.getOrigin());
+              OriginState log = state.of(origin);
+              Optional<Mark> same = matching(mark, log);
+              if (same.isPresent() || log.log().size() == 0) {
+                return same.orElse(mark);
+              }
+              if (log.log().size() >= mark.getSize()
+                  || log.version() >= mark.getVersion()
+                  || origin.equals(state.current())) {
+                forked.add(mark.getOrigin());
+              } else if (!host.hasAll(VersionVector.EMPTY.with(origin, mark.getVersion()))) {
+                undecided.add(mark.getOrigin());
+                return mark;
+              }
+              // Also a log that has ended early: its last entries may be other ones.
+              restarted.add(mark.getOrigin());
+              return matching(fallback.mark(pattern, origin), log)
+                  .filter(earlier -> earlier.getSize() <= mark.getSize())
+                  .orElse(Mark.getDefaultInstance())
+                  .toBuilder()
+                  .setOrigin(mark.getOrigin())
+                  .setLatest(mark.getLatest())
+                  .build();
+            });
+    return new Checked(checked, forked, !restarted.isEmpty(), !undecided.isEmpty());
+  }
+
+  private Optional<Mark> matching(Mark mark, OriginState log) {
+    if (mark.getSize() == 0) {
+      return Optional.of(mark.toBuilder().setVersion(0).build());
+    }
+    if (mark.getSize() > log.log().size()) {
+      return Optional.empty();
+    }
+    Known key = new Known(host.localIndex().generation(), mark);
+    Long version = known.get(key);
+    if (version == null) {
+      // Entries whose hashes are cut can no longer be sent, whichever they were.
+      if (!root(log, mark.getSize()).map(mark.getRoot()::equals).orElse(true)) {
+        return Optional.empty();
+      }
+      version = version(log, mark);
+      if (known.size() >= MAX_KNOWN) {
+        known.clear();
+      }
+      known.put(key, version);
+    }
+    return Optional.of(mark.toBuilder().setVersion(version).build());
+  }
+
+  private Optional<ByteString> root(OriginState log, long size) {
+    try {
+      return Optional.of(
+          Wire.bytes(
+              size == log.log().size()
+                  ? log.log().root()
+                  : host.tiles().tree(log.origin(), size).root()));
+    } catch (PrunedException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** A version that covers exactly the mark's entries. */
+  private long version(OriginState log, Mark mark) {
+    long size = Math.max(mark.getSize(), host.firstSequence(log.origin()));
+    long hint = Math.min(mark.getVersion(), log.version());
+    long covered = sizeAt(log, hint);
+    if (covered >= mark.getSize() && covered <= size) {
+      return hint;
+    }
+    long low = 0;
+    for (long high = log.version(); low < high; ) {
+      long middle = (low + high + 1) >>> 1;
+      if (sizeAt(log, middle) <= size) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
+  }
+
+  /** The sequence of the first entry after a version. */
+  long sizeAt(OriginState log, long version) {
+    LogIndex index = host.index();
+    long after = Math.max(version, host.first(EntryFilter.ALL).get(log.origin()));
+    return after >= log.version()
+        ? log.log().size()
+        : index.headers(EntryFilter.ALL, log.origin(), after, log.version(), 1).stream()
+            .mapToLong(Entry::sequence)
+            .findFirst()
+            .orElse(log.log().size());
+  }
+
+  /** The mark of a log's first entries; empty if their hashes are cut. */
+  Optional<Mark> of(OriginState log, long version, long size, long latest) {
+    return root(log, size)
+        .map(
+            root ->
+                Mark.newBuilder()
+                    .setOrigin(log.origin().toString())
+                    .setVersion(version)
+                    .setSize(size)
+                    .setRoot(root)
+                    .setLatest(latest)
+                    .build());
+  }
+}

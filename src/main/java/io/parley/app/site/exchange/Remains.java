@@ -1,0 +1,282 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.EntryErasure;
+import io.parley.app.site.proto.ErasedContent;
+import io.parley.app.site.proto.ErasureBatch;
+import io.parley.app.site.proto.KeyErasure;
+import io.parley.app.site.proto.Relayed;
+import io.parley.crdt.Origin;
+import io.parley.entry.Original;
+import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.retention.internal.RowQuery;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the other end's erasures to what has outlived an entry's body here: the rows of tables, and
+ * the totals of closed periods. For one batch.
+ */
+final class Remains {
+  /** An erasure's record, given the streams that forbid erasure. */
+  private interface Maker {
+    ErasureCell at(Stamp stamp, List<String> locks);
+  }
+
+  /**
+   * @param relayed the erasure of a site's entry, which other sites must get with the record
+   */
+  private record Draft(Maker maker, @Nullable EntryErasure relayed) {}
+
+  private final ExchangeHost host;
+  private final Source source;
+  private final String reason;
+  private final String by;
+  private final List<Entry> headers = new ArrayList<>();
+  private final List<Draft> drafts = new ArrayList<>();
+
+  /**
+   * @param patterns the streams that the sender has sent
+   */
+  Remains(
+      ExchangeHost host,
+      Source source,
+      String reason,
+      ErasureBatch erasures,
+      Set<String> patterns) {
+    this.host = host;
+    this.source = source;
+    this.reason = reason;
+    this.by = Original.writer(source.name());
+    if (!mayExist(host)) {
+      return;
+    }
+    findCopies(erasures.getEntriesList(), patterns);
+    if (source.isSite()) {
+      erasures.getKeysList().forEach(this::addKey);
+      // An older release does not say what finds a header.
+      erasures.getEntriesList().stream()
+          .filter(one -> !one.hasWritten() && Patterns.anyCovers(patterns, one.getStream()))
+          .forEach(this::addRelay);
+    } else {
+      erasures.getEntriesList().stream()
+          .filter(EntryErasure::hasOriginal)
+          .forEach(this::findOriginal);
+      erasures.getRelayedList().stream()
+          .filter(one -> hasExpiries(host, one.getStreamsList()))
+          .forEach(this::addUnreached);
+    }
+  }
+
+  /** A table also keeps the rows of entries that a restore has taken from the log. */
+  private static boolean mayExist(ExchangeHost host) {
+    return host.hasSinks() || hasExpiries(host);
+  }
+
+  static boolean hasExpiries(ExchangeHost host) {
+    return host.removals().expiries().latest(one -> true) > 0;
+  }
+
+  static boolean hasExpiries(ExchangeHost host, List<String> streams) {
+    return host.removals().expiries().latest(one -> Patterns.anyCovers(streams, one.name())) > 0;
+  }
+
+  /** What tables must be asked for, because an expired entry's header does not say enough. */
+  static List<RowQuery> queries(Source source, ErasureBatch erasures) {
+    List<RowQuery> all = new ArrayList<>();
+    for (EntryErasure one : erasures.getEntriesList()) {
+      ErasedContent copies = one.getCopies();
+      all.add(
+          new RowQuery(
+              one.getStream(),
+              Wire.hash(one.getSubject()),
+              source.name(),
+              Wire.hash(one.getDigest()),
+              one.hasCopies() ? Wire.hash(copies.getHash()) : null,
+              copies.getBefore() - source.skew()));
+      if (one.hasContent() && !source.isSite()) {
+        ErasedContent own = one.getContent();
+        all.add(
+            RowQuery.ofEqual(
+                one.getStream(),
+                Wire.hash(own.getIdentity()),
+                Wire.hash(own.getHash()),
+                own.getBefore() - source.skew()));
+      }
+    }
+    return all;
+  }
+
+  /** The entries without a body that are to be erased all the same. */
+  List<Entry> headers() {
+    return headers;
+  }
+
+  /** Returns whether it is one of those. */
+  private boolean add(Entry header) {
+    Absence absence = header.absence();
+    return !header.hasBody()
+        && (absence == null || absence.cause() != Absence.Cause.ERASED)
+        && headers.add(header);
+  }
+
+  private void findCopies(List<EntryErasure> erasures, Set<String> patterns) {
+    List<EntryErasure> named =
+        erasures.stream().filter(one -> ExpiredCopies.canFind(source, one)).toList();
+    Set<Hash> identities =
+        named.stream().map(one -> Wire.hash(one.getSubject())).collect(Collectors.toSet());
+    Map<Optional<Hash>, List<Entry>> here =
+        new Search(host)
+            .withIdentities(identities, patterns).stream()
+                .flatMap(ref -> host.entry(ref, EntryFilter.ALL).stream())
+                .collect(
+                    Collectors.groupingBy(one -> Optional.ofNullable(one.header().identity())));
+    for (EntryErasure one : named) {
+      Hash identity = Wire.hash(one.getSubject());
+      ExpiredCopies copies =
+          new ExpiredCopies(source, one, here.getOrDefault(Optional.of(identity), List.of()));
+      if (copies.hasBody()) {
+        continue;
+      }
+      Entry header = copies.header().orElse(null);
+      if (header == null) {
+        addScoped(
+            identity,
+            one.getStream(),
+            List.of(),
+            copies.scope(host.now()),
+            source.isSite() ? one : null);
+      } else if (add(header) && one.hasCopies() && source.isSite()) {
+        // The erasure of a header names its copies, but not the entries that equal them.
+        addRelay(one);
+      }
+    }
+  }
+
+  /** Adds a record that takes nothing here, and only carries an erasure to the other sites. */
+  private void addRelay(EntryErasure erasure) {
+    if (hasExpiries(host, List.of(erasure.getStream()))) {
+      Provenance.Scope nothing = new Provenance.Scope(source.name(), true, 0, 0, 0);
+      addScoped(Wire.hash(erasure.getDigest()), erasure.getStream(), List.of(), nothing, erasure);
+    }
+  }
+
+  /**
+   * A row here says only that its entry came from headquarters, so another site's erasure cannot
+   * find it. This record takes no row, but lets the sinks warn of that.
+   */
+  private void addUnreached(Relayed erasure) {
+    if (erasure.hasKey()) {
+      KeyErasure key = erasure.getKey();
+      addKey(key, new Provenance.Scope(erasure.getSite(), false, key.getTime(), 0, host.now()));
+    } else if (erasure.hasEntry()) {
+      EntryErasure entry = erasure.getEntry();
+      Provenance.Scope nothing = new Provenance.Scope(erasure.getSite(), true, 0, 0, 0);
+      addScoped(Wire.hash(entry.getDigest()), entry.getStream(), List.of(), nothing, null);
+    }
+  }
+
+  /** What the site writes after the erasure arrives after it, whatever the clocks say. */
+  private void addKey(KeyErasure erasure) {
+    long time = Math.max(0, erasure.getTime());
+    long to = Math.max(0, Math.min(host.now(), time - source.skew()));
+    addKey(erasure, new Provenance.Scope(source.name(), false, time, 0, to));
+  }
+
+  private void addKey(KeyErasure erasure, Provenance.Scope scope) {
+    addScoped(
+        Wire.hash(erasure.getKeyHash()),
+        erasure.getStream().isEmpty() ? null : erasure.getStream(),
+        erasure.getExceptList(),
+        scope,
+        null);
+  }
+
+  private void addScoped(
+      Hash target,
+      @Nullable String stream,
+      List<String> except,
+      Provenance.Scope scope,
+      @Nullable EntryErasure relayed) {
+    drafts.add(
+        new Draft(
+            (stamp, locks) ->
+                new ErasureCell(
+                    stamp, reason, by, target, stream, union(except, locks), null, 0, false, scope),
+            relayed));
+  }
+
+  private static List<String> union(Collection<String> some, Collection<String> others) {
+    return Stream.concat(some.stream(), others.stream()).distinct().sorted().toList();
+  }
+
+  private void findOriginal(EntryErasure erasure) {
+    Origin origin = Origin.parse(erasure.getOriginal().getOrigin());
+    EntryRef ref = new EntryRef(origin, erasure.getOriginal().getVersion());
+    Hash digest = Wire.hash(erasure.getOriginalDigest());
+    Optional<Entry> header = host.entry(ref, EntryFilter.ALL);
+    header.filter(one -> one.digest().equals(digest)).ifPresent(this::add);
+    if (header.isEmpty() && ref.isCoveredBy(host.state().cuts())) {
+      drafts.add(
+          new Draft(
+              (stamp, locks) -> new ErasureCell(stamp, reason, by, digest, null, locks, ref),
+              null));
+    }
+  }
+
+  /** Writes the erasures for which the log has no entry to name, and waits for that. */
+  void record() {
+    if (!drafts.isEmpty()) {
+      host.commit(this::stage);
+    }
+  }
+
+  private boolean stage(WriteBatch batch) {
+    try {
+      batch.require(Provenance.Scope.SINCE);
+    } catch (UnknownKindException e) {
+      // The sender repeats its erasures after the upgrade.
+      return false;
+    }
+    List<String> locks =
+        union(CellKinds.locks(host.store(), batch.changes().put()).locks(), List.of());
+    for (Draft draft : drafts) {
+      ErasureCell next = draft.maker().at(new Stamp(batch.current(), 1, 0), locks);
+      if (batch.named(ErasureCell.KIND, next.name()).stream()
+          .noneMatch(one -> request(one).equals(request(next)))) {
+        batch.write(stamp -> draft.maker().at(stamp, locks));
+        Optional.ofNullable(draft.relayed())
+            .ifPresent(entry -> RelaySender.describe(batch, next, entry));
+      }
+    }
+    return true;
+  }
+
+  /** Is the same each time that one erasure is applied. */
+  private static List<?> request(ErasureCell erasure) {
+    Provenance.Scope scope = erasure.scope();
+    return List.of(
+        erasure.target(),
+        Objects.toString(erasure.stream(), ""),
+        scope == null ? List.of() : List.of(scope.site(), scope.time()));
+  }
+}

@@ -1,0 +1,122 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.Position;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.LogIndex;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Patterns;
+import io.parley.retention.ErasureForbiddenException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the entries that an erasure from the other end concerns, also in the archive. */
+record Search(ExchangeHost host) {
+  private static final int PAGE = 1024;
+
+  /** Passes on the selected entries of an origin. They may lack their bodies. */
+  void scan(LogIndex index, EntryFilter filter, Origin origin, Consumer<Entry> action) {
+    ReplicaState state = host.state();
+    long end = state.version(origin);
+    for (long at = index.cuts(state, filter).get(origin); at < end; ) {
+      List<Entry> page = index.headers(filter, origin, at, end, PAGE);
+      page.forEach(action);
+      at = page.isEmpty() ? end : page.get(page.size() - 1).version();
+    }
+  }
+
+  /** Empty if it has no body any more. */
+  Optional<Entry> withBody(EntryRef ref) {
+    return host.entry(ref, EntryFilter.ALL).filter(Entry::hasBody);
+  }
+
+  /** The archive has no index, so all headers of its streams are read. */
+  private void inArchive(
+      Collection<String> patterns, Predicate<Entry> header, Set<EntryRef> found) {
+    List<String> streams =
+        host.archivedStreams().stream()
+            .filter(stream -> Patterns.anyCovers(patterns, stream))
+            .toList();
+    if (streams.isEmpty()) {
+      return;
+    }
+    for (Origin origin : host.state().origins().keySet()) {
+      scan(
+          host.index(),
+          Position.filter(streams),
+          origin,
+          entry -> {
+            if (header.test(entry)) {
+              found.add(EntryRef.of(entry));
+            }
+          });
+    }
+  }
+
+  /** The entries of some streams that may have one of these keys, at any time. */
+  Set<EntryRef> withKeys(Collection<Hash> keys, Collection<String> patterns) {
+    Set<EntryRef> found = new TreeSet<>();
+    if (keys.isEmpty() || patterns.isEmpty()) {
+      return found;
+    }
+    Stamp last = new Stamp(host.state().current(), 1, Long.MAX_VALUE);
+    Set<String> partitions = new HashSet<>();
+    for (Hash key : keys) {
+      ErasureCell probe = new ErasureCell(last, "search", null, key, null, List.of(), null);
+      partitions.add(probe.name());
+      host.store().erasable(probe, Integer.MAX_VALUE).stream()
+          .filter(one -> Patterns.anyCovers(patterns, one.header().stream()))
+          .forEach(one -> found.add(EntryRef.of(one.entry())));
+    }
+    inArchive(
+        patterns, one -> partitions.contains(ErasureCell.nameOf(one.header().partition())), found);
+    return found;
+  }
+
+  /** The entries of some streams that have one of these identities. */
+  Set<EntryRef> withIdentities(Set<Hash> identities, Collection<String> streams) {
+    Set<EntryRef> found = new TreeSet<>();
+    if (!identities.isEmpty()) {
+      host.localIndex().locate(identities).values().stream()
+          .flatMap(List::stream)
+          .forEach(place -> found.add(new EntryRef(place.origin(), place.version())));
+      inArchive(streams, one -> identities.contains(one.header().identity()), found);
+    }
+    return found;
+  }
+
+  /** Erases entries, and returns how many of them a lock has kept. */
+  int erase(Collection<Entry> entries, String reason, @Nullable String by) {
+    Set<EntryRef> seen = new HashSet<>();
+    List<Entry> all = entries.stream().filter(one -> seen.add(EntryRef.of(one))).toList();
+    int spared = 0;
+    for (int from = 0; from < all.size(); from += PAGE) {
+      List<CompletableFuture<?>> writes = new ArrayList<>();
+      for (Entry entry : all.subList(from, Math.min(all.size(), from + PAGE))) {
+        writes.add(host.erase(entry, reason, by));
+      }
+      for (CompletableFuture<?> write : writes) {
+        try {
+          ExchangeHost.await(write);
+        } catch (ErasureForbiddenException e) {
+          spared++;
+        }
+      }
+    }
+    return spared;
+  }
+}

@@ -1,0 +1,93 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.proto.Lane;
+import io.parley.app.site.proto.Mark;
+import io.parley.crdt.Origin;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * All that have ever sent to this cluster, including deleted sites, and whose logs they have sent.
+ * It reads the store when it is first used. Thread-safe.
+ */
+public final class Senders {
+  private final ExchangeHost host;
+  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+  private final SortedSet<String> names = new TreeSet<>();
+  private final Map<String, SortedSet<String>> byOrigin = new HashMap<>();
+  private long generation = -1;
+
+  public Senders(ExchangeHost host) {
+    this.host = host;
+  }
+
+  /** Takes note of a commit, without blocking. Tell the records first. */
+  public void committed(Changes changes) {
+    changes.put().forEach(this::note);
+  }
+
+  private void note(NamedCell cell) {
+    Received.sender(cell).ifPresent(changed::add);
+  }
+
+  private void refresh() {
+    long now = host.localIndex().generation();
+    if (now != generation) {
+      names.clear();
+      byOrigin.clear();
+      host.records().cells().forEach(this::note);
+      generation = now;
+    }
+    for (String name : List.copyOf(changed)) {
+      changed.remove(name);
+      try {
+        read(name);
+      } catch (RuntimeException e) {
+        changed.add(name);
+        throw e;
+      }
+    }
+  }
+
+  private void read(String name) {
+    names.add(name);
+    for (Lane lane : Received.from(host.records(), name).progress().getLanesList()) {
+      for (Mark mark : lane.getMarksList()) {
+        byOrigin.computeIfAbsent(mark.getOrigin(), first -> new TreeSet<>()).add(name);
+      }
+    }
+  }
+
+  /** Sorted. */
+  public synchronized List<String> names() {
+    refresh();
+    return List.copyOf(names);
+  }
+
+  /** Those that have sent a log. */
+  public synchronized List<String> of(Origin origin) {
+    refresh();
+    return List.copyOf(byOrigin.getOrDefault(origin.toString(), new TreeSet<>()));
+  }
+
+  /** One that has sent a log beyond its first {@code size} entries. */
+  public Optional<String> beyond(Origin origin, long size) {
+    return of(origin).stream()
+        .filter(
+            name ->
+                Received.from(host.records(), name).progress().getLanesList().stream()
+                    .flatMap(lane -> lane.getMarksList().stream())
+                    .anyMatch(
+                        mark ->
+                            mark.getOrigin().equals(origin.toString()) && mark.getSize() > size))
+        .findFirst();
+  }
+}

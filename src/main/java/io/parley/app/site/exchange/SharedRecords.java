@@ -1,0 +1,137 @@
+package io.parley.app.site.exchange;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.parley.app.site.Wire;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.RecordKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The replicated records of links, each a protocol buffer under a name. Thread-safe. */
+public final class SharedRecords {
+  private static final RecordKind<CellKind<?>, NamedCell, Stamp> CELLS = CellKinds.records();
+
+  /**
+   * The concurrent values of a record.
+   *
+   * @param all the oldest first; none if it was never written
+   * @param writes those that hold them
+   */
+  public record Values<M>(List<M> all, VersionVector writes) {
+    public Optional<M> latest() {
+      return all.stream().reduce((earlier, later) -> later);
+    }
+  }
+
+  /** A commit removes the slot, so a read that it overtakes leaves nothing behind. */
+  private static final class Slot {
+    final long generation;
+    volatile @Nullable Values<?> values;
+
+    Slot(long generation) {
+      this.generation = generation;
+    }
+  }
+
+  private final Store store;
+  private final LongSupplier generation;
+  private final Map<String, Slot> cache = new ConcurrentHashMap<>();
+
+  /**
+   * @param generation see {@link io.parley.replica.LogIndex#generation}
+   */
+  public SharedRecords(Store store, LongSupplier generation) {
+    this.store = store;
+    this.generation = generation;
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    if (!cache.isEmpty()) {
+      forget(changes.put());
+      forget(changes.removed());
+    }
+  }
+
+  private void forget(List<NamedCell> cells) {
+    for (NamedCell cell : cells) {
+      if (isRecord(cell)) {
+        cache.remove(cell.name());
+      }
+    }
+  }
+
+  /** Keeps what it reads, so the names must be few. */
+  @SuppressWarnings("unchecked") // A name has one type.
+  public <M> Values<M> get(String name, Parser<M> parser) {
+    long now = generation.getAsLong();
+    Slot slot =
+        cache.compute(
+            name, (same, old) -> old != null && old.generation == now ? old : new Slot(now));
+    Values<?> values = slot.values;
+    if (values == null) {
+      values = read(name, parser);
+      slot.values = values;
+    }
+    return (Values<M>) values;
+  }
+
+  /** Whether a cell holds a record. */
+  static boolean isRecord(NamedCell cell) {
+    return cell.kind().tag() == CELLS.kind().tag();
+  }
+
+  /** Whether a record's cell holds anything but defaults. */
+  static boolean hasValue(NamedCell cell) {
+    return CELLS.value(cell).length > 0;
+  }
+
+  /** Reads the cells of all records. */
+  List<? extends NamedCell> cells() {
+    return store.all(CELLS.kind());
+  }
+
+  /** Reads the store. */
+  public <M> Values<M> read(String name, Parser<M> parser) {
+    return values(store.named(CELLS.kind(), name), parser);
+  }
+
+  /** Includes staged writes. */
+  public static <M> Values<M> read(WriteBatch batch, String name, Parser<M> parser) {
+    return values(batch.named(CELLS.kind(), name), parser);
+  }
+
+  private static <M> Values<M> values(List<? extends NamedCell> cells, Parser<M> parser) {
+    List<NamedCell> sorted = new ArrayList<>(cells);
+    sorted.sort(Comparator.comparingLong(NamedCell::timestamp).thenComparing(NamedCell::origin));
+    List<M> all = new ArrayList<>();
+    Map<Origin, Long> writes = new HashMap<>();
+    for (NamedCell cell : sorted) {
+      all.add(Wire.decode(parser, CELLS.value(cell), 0));
+      writes.merge(cell.origin(), cell.version(), Math::max);
+    }
+    return new Values<>(List.copyOf(all), VersionVector.of(writes));
+  }
+
+  /** Replaces all values of a record. */
+  public static Stamp write(WriteBatch batch, String name, MessageLite value) {
+    List<? extends NamedCell> present = batch.named(CELLS.kind(), name);
+    return batch.write(stamp -> CELLS.cell(stamp, name, present, value.toByteArray())).stamp();
+  }
+}

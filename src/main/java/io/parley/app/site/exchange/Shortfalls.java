@@ -1,0 +1,102 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.MissedEntries;
+import io.parley.app.site.Position;
+import io.parley.app.site.proto.Missed;
+import io.parley.app.site.proto.MissedList;
+import io.parley.app.site.proto.Page;
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The record of each site's {@link MissedEntries}. It is committed together with the position. */
+public final class Shortfalls {
+  private Shortfalls() {}
+
+  private static String record(String site) {
+    return "missed/" + site;
+  }
+
+  public static MissedEntries of(SharedRecords records, String site) {
+    // A page can move an older release's gap into the record, so the gap is read first.
+    Received received = Received.from(records, site);
+    return MissedEntries.of(records.get(record(site), MissedList.parser()).all())
+        .withGapOf(received.progress());
+  }
+
+  /** One entry that does not arrive. */
+  public static Missed single(Entry entry, boolean erased) {
+    return Missed.newBuilder()
+        .setStream(entry.stream())
+        .setOrigin(entry.origin().toString())
+        .setErased(erased)
+        .setCount(1)
+        .setFrom(entry.timestamp())
+        .setTo(entry.timestamp())
+        .build();
+  }
+
+  /** Throws an {@link IllegalArgumentException} unless a page may report this. */
+  public static void requireValid(Missed one, List<String> patterns) {
+    Origin.parse(one.getOrigin());
+    if (!Patterns.anyCovers(patterns, StreamPattern.requireName(one.getStream()))
+        || one.getCount() < 0
+        || one.getCount() > 1
+        || one.getFrom() < 0
+        || one.getFrom() > one.getTo()) {
+      throw new IllegalArgumentException(
+          "missed: got an invalid report about stream \"%s\"".formatted(one.getStream()));
+    }
+  }
+
+  /**
+   * Adds what a page has passed without a copy.
+   *
+   * @param before the site's progress before the page
+   * @param dropped what the page has, but this cluster does not store
+   * @param late what this cluster stores, although an earlier page has passed it
+   */
+  public static void stage(
+      WriteBatch batch,
+      String site,
+      Received before,
+      Page page,
+      List<Missed> dropped,
+      List<Entry> late) {
+    List<Missed> news = new ArrayList<>(dropped);
+    news.addAll(page.getMissedList());
+    boolean older = before.progress().hasGap() && !before.progress().getGap().getCounted();
+    if (news.isEmpty() && late.isEmpty() && page.getGap() == 0 && !older) {
+      return;
+    }
+    Position position = before.position();
+    if (!page.getListsMissed() && page.getGap() > 0) {
+      for (String pattern : page.getPatternsList()) {
+        long complete = position.complete(List.of(pattern));
+        news.add(
+            Missed.newBuilder()
+                .setStream(pattern)
+                .setFrom(complete <= page.getGap() ? complete : 0)
+                .setTo(page.getGap())
+                .build());
+      }
+    }
+    MissedEntries stored =
+        MissedEntries.of(SharedRecords.read(batch, record(site), MissedList.parser()).all());
+    MissedEntries next =
+        stored
+            .without(late.stream().map(one -> single(one, false)).toList())
+            .withGapOf(before.progress())
+            .with(
+                news,
+                one -> position.mark(one.getStream(), Origin.parse(one.getOrigin())).getLatest(),
+                batch.nextTimestamp());
+    if (!next.equals(stored)) {
+      SharedRecords.write(batch, record(site), next.stored());
+    }
+  }
+}

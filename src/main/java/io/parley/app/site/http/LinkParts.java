@@ -1,0 +1,86 @@
+package io.parley.app.site.http;
+
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.proto.Failure;
+import io.parley.app.site.proto.Gap;
+import io.parley.app.site.proto.Rules;
+import io.parley.app.site.service.link.LinkStatus;
+import io.parley.replica.internal.Definition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+
+/** The JSON that both ends of a link have in common. Times are in microseconds. */
+final class LinkParts {
+  private LinkParts() {}
+
+  /** It is not validated, so that one from a later release can be shown. */
+  static JsonObject definition(Definition stored) {
+    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored.json()))) {
+      return reader.readObject();
+    }
+  }
+
+  static JsonObjectBuilder rules(Rules rules) {
+    JsonObjectBuilder up = Json.object().add("streams", Json.strings(rules.getUpList()));
+    if (rules.getCorrections()) {
+      up.add("corrections", true);
+    }
+    return Json.object()
+        .add("up", rules.getKeepsCopies() ? up.add("erasures", false) : up)
+        .add(
+            "down",
+            Json.object()
+                .add("streams", Json.strings(rules.getDownList()))
+                .add("registers", Json.strings(rules.getRegistersList())))
+        .add("quota", Json.object().add("bytesPerDay", rules.getBytesPerDay()));
+  }
+
+  static JsonObjectBuilder failure(Failure failure) {
+    JsonObjectBuilder json =
+        Json.object()
+            .add("type", failure.getType())
+            .add("message", failure.getMessage())
+            .addAll(time("since", failure.getSince()));
+    RefusedEntry.in(failure.getMessage())
+        .ifPresent(
+            entry ->
+                json.add(
+                    "entry",
+                    Json.object()
+                        .add("origin", entry.getOrigin())
+                        .add("sequence", entry.getSequence())));
+    return json;
+  }
+
+  static JsonObjectBuilder lag(LinkStatus.Lag lag, long now) {
+    return Json.object().add("entries", lag.entries()).add("seconds", seconds(lag, now));
+  }
+
+  /** The age of the oldest waiting entry, to the millisecond. */
+  static double seconds(LinkStatus.Lag lag, long now) {
+    return lag.oldest() <= 0 || lag.oldest() > now
+        ? 0
+        : Math.round((now - lag.oldest()) / 1e3) / 1e3;
+  }
+
+  static long skewSeconds(long skew) {
+    return Math.round(skew / 1e6);
+  }
+
+  /** An object with this member, or an empty one if the time is 0. */
+  static JsonObjectBuilder time(String member, long time) {
+    return time <= 0 ? Json.object() : Json.object().add(member, Times.rfc3339(time));
+  }
+
+  /** An object with this member, or an empty one if there is no gap. */
+  static JsonObjectBuilder gap(String member, Gap gap) {
+    return gap.getLatest() <= 0
+        ? Json.object()
+        : Json.object()
+            .add(member, time("time", gap.getTime()).addAll(time("latest", gap.getLatest())));
+  }
+}

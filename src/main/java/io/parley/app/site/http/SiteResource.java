@@ -1,0 +1,186 @@
+package io.parley.app.site.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.api.definition.Definitions;
+import io.parley.api.http.RequestBody;
+import io.parley.api.http.TextBody;
+import io.parley.api.response.DataWrite;
+import io.parley.api.response.DataWrites;
+import io.parley.api.response.Responses;
+import io.parley.api.route.RequestContext;
+import io.parley.api.text.Json;
+import io.parley.api.tlog.SignedLogs;
+import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.Secret;
+import io.parley.app.site.proto.EntryName;
+import io.parley.app.site.service.hub.Sites;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
+import io.parley.node.writer.Write;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.InputStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Defining sites, and their administration. */
+@Path("sites")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class SiteResource {
+  @Inject private NodeStatus node;
+  @Inject private Service<Sites> sites;
+  @Inject private DataWrites writes;
+  @Inject private HttpServletRequest current;
+
+  @GET
+  public Response list() {
+    RequestContext.of(current).caller().rights().requireReadEverything("The list of sites");
+    return Responses.json(definitions(null, null).list());
+  }
+
+  @GET
+  @Path("{site}")
+  public Response one(@PathParam("site") String site) {
+    RequestContext.of(current).caller().rights().requireReadEverything("A site's status");
+    return Responses.json(json(site));
+  }
+
+  @PUT
+  @Path("{site}")
+  public void put(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    Secret token = sites.get().newToken(site);
+    writes.respond(
+        definitions(site, token).put(site, RequestBody.json(body, headers)),
+        uri,
+        result ->
+            Responses.jsonBuilder(Response.Status.OK, withToken(token))
+                .status(Definitions.putStatus(result))
+                .build());
+  }
+
+  @DELETE
+  @Path("{site}")
+  public void delete(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    RequestBody.none(body, headers);
+    writes.respond(definitions(site, null).delete(site), uri, none -> Response.noContent().build());
+  }
+
+  @POST
+  @Path("{site}/token")
+  public void token(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    RequestBody.none(body, headers);
+    Secret token = sites.get().newToken(site);
+    writes.respond(
+        action("site-token", site, sites.get().replacing(token)),
+        uri,
+        none -> Responses.json(withToken(token)));
+  }
+
+  @POST
+  @Path("{site}/revoke")
+  public void revoke(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    RequestBody.none(body, headers);
+    writes.respond(
+        action("site-revoke", site, sites.get().revoking(site)),
+        uri,
+        none -> Responses.json(json(site)));
+  }
+
+  @POST
+  @Path("{site}/resync")
+  public void resync(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    RequestBody.none(body, headers);
+    writes.respond(
+        action("site-resync", site, sites.get().resyncing(site)),
+        uri,
+        none -> Responses.json(json(site)));
+  }
+
+  @POST
+  @Path("{site}/set-aside")
+  public void setAside(
+      @PathParam("site") String site,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    EntryName entry = RefusedEntry.parse(TextBody.text(RequestBody.json(body, headers)));
+    writes.respond(
+        new DataWrite<>(
+            sites.get().settingAside(site, entry),
+            done -> Json.object(),
+            List.of("site-set-aside", site, RefusedEntry.text(entry))),
+        uri,
+        none -> Responses.json(json(site)));
+  }
+
+  @GET
+  @Path("{site}/keys")
+  public Response keys(@PathParam("site") String site) {
+    return Responses.json(SiteKeys.json(sites.get().keys(site)));
+  }
+
+  @GET
+  @Path("{site}/policy")
+  @Produces(SignedLogs.TEXT)
+  public Response policy(@PathParam("site") String site) {
+    String policy = SiteKeys.policy(site, sites.get().keys(site));
+    return Response.ok(policy.getBytes(UTF_8), SignedLogs.TEXT).build();
+  }
+
+  private static DataWrite<?> action(String name, String site, Write<?> write) {
+    return new DataWrite<>(write, done -> Json.object(), List.of(name, site));
+  }
+
+  /**
+   * The token is no part of the write's result, which an idempotency key would store. A request
+   * that is repeated under a key writes nothing, so its token is not the site's.
+   */
+  private JsonObjectBuilder withToken(Secret token) {
+    JsonObjectBuilder json = json(token.site());
+    return sites.get().isCurrent(token) ? json.add("token", token.text()) : json;
+  }
+
+  private JsonObjectBuilder json(String site) {
+    return definitions(site, null).one(site);
+  }
+
+  private Definitions definitions(@Nullable String only, @Nullable Secret token) {
+    return new Definitions(new SiteType(sites.get(), node.time(), only, token));
+  }
+}

@@ -1,0 +1,46 @@
+package io.parley.app.site.http;
+
+import io.parley.api.definition.DefinitionType;
+import io.parley.api.text.Json;
+import io.parley.app.site.service.hub.Sites;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.replica.internal.Definition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+
+/** The templates of sites as definitions. */
+record TemplateType(Sites sites) implements DefinitionType {
+  private record Template(Definition stored, Sites sites) implements Visible {
+    @Override
+    public JsonObject definition() {
+      return LinkParts.definition(stored);
+    }
+
+    @Override
+    public JsonObjectBuilder status() {
+      return Json.object().add("sites", sites.using(stored.name()).size());
+    }
+  }
+
+  @Override
+  public String kind() {
+    return Sites.TEMPLATE;
+  }
+
+  @Override
+  public List<? extends Visible> visible() {
+    return sites.templates().stream().map(stored -> new Template(stored, sites)).toList();
+  }
+
+  @Override
+  public Write<DefinitionService.Stored> putting(String name, String json) {
+    return sites.puttingTemplate(name, json);
+  }
+
+  @Override
+  public Write<Definition> deleting(String name) {
+    return sites.deletingTemplate(name);
+  }
+}

@@ -1,0 +1,124 @@
+package io.parley.app.site.service;
+
+import io.parley.app.correction.service.CorrectionService;
+import io.parley.app.site.exchange.ErasureRepeat;
+import io.parley.app.site.exchange.ErasureSender;
+import io.parley.app.site.exchange.LateCopies;
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.RegisterIndex;
+import io.parley.app.site.exchange.Senders;
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.service.hub.Hub;
+import io.parley.app.site.service.hub.Sites;
+import io.parley.app.site.service.link.Link;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.view.service.Views;
+import io.parley.crdt.Origin;
+import io.parley.node.Platform;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Changes;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Provenance;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A node's part in links: as headquarters, or as a site. It has no thread of its own. */
+public final class Transfers {
+  private final Host host;
+  private final RegisterIndex registers;
+  private final Senders senders;
+  private final Sites sites;
+  private final Hub hub;
+  private final @Nullable Link link;
+
+  public Transfers(Platform node, Views views, CorrectionService corrections, LinkPorts ports) {
+    WholeLog log = node.data().wholeLog();
+    this.host =
+        new Host(
+            views,
+            node.writer(),
+            node.store(),
+            node.data(),
+            new SharedRecords(node.store(), log.local()::generation),
+            ports.heads(),
+            log.tiles(node.storage().tiles()),
+            node.minNodes(),
+            node.time(),
+            ports.registerNames());
+    Link.Parts parts = ports.link();
+    ErasureSender erasures = new ErasureSender(host);
+    this.registers = new RegisterIndex(host);
+    this.senders = new Senders(host);
+    this.sites = new Sites(host, erasures, senders, ports.random());
+    this.hub = new Hub(sites, registers, ports.workers());
+    this.link = parts == null ? null : new Link(host, erasures, registers, parts);
+    host.data()
+        .retention()
+        .describeWith(
+            entry ->
+                sites.isEmpty() && !Link.hasRules(host)
+                    ? batch -> {}
+                    : erasures.describing(entry, isSent(entry.stream())));
+    if (link != null) {
+      host.data().registers().guardWith(link::requireOwn);
+      corrections.guardWith(link::requireCorrectable);
+    }
+  }
+
+  private boolean isSent(String stream) {
+    return sites.sends(stream) || Link.sends(host, stream);
+  }
+
+  public Sites sites() {
+    return sites;
+  }
+
+  public Hub hub() {
+    return hub;
+  }
+
+  /** Empty unless the node is part of a site. */
+  public Optional<Link> link() {
+    return Optional.ofNullable(link);
+  }
+
+  /** The other end of a link that has sent a log beyond its first {@code size} entries. */
+  public Optional<String> senderBeyond(Origin origin, long size) {
+    return senders.beyond(origin, size);
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    host.records().committed(changes);
+    senders.committed(changes);
+    registers.committed(changes);
+    hub.committed(changes);
+  }
+
+  /** Call it once a second, from one thread at a time. Without links it costs no query. */
+  public void supervise() {
+    hub.tick();
+    new ErasureRepeat(host).request(sites::knownNames);
+    if (link != null) {
+      link.supervise();
+    }
+  }
+
+  /** Whether no copy that has escaped an erasure is left. It may wait for commits. */
+  public boolean eraseLateCopies(ErasureCell erasure) {
+    Set<String> patterns =
+        sites.isEmpty()
+            ? Received.from(host.records(), Provenance.HQ).position().patterns()
+            : Set.of("**");
+    return new LateCopies(host).erase(erasure, patterns);
+  }
+
+  /** Begins no further request, and ends those that wait. */
+  public void stop() {
+    hub.stop();
+    if (link != null) {
+      link.stop();
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.parley.app.site.service.hub;
+
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.Senders;
+import io.parley.app.site.exchange.Shortfalls;
+import io.parley.app.site.proto.Missed;
+import io.parley.app.site.proto.Report;
+import io.parley.app.site.proto.SiteAccess;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.service.SiteReports;
+import io.parley.app.view.service.View;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How far the sites have sent their entries, and which never arrived. Headquarters names a time,
+ * and a site confirms it once it has sent all that it has. A closing asks again by naming its own
+ * time, so a site of any release can answer. Thread-safe.
+ */
+record Completeness(
+    Host host,
+    SiteDirectory directory,
+    Credentials credentials,
+    Contacts contacts,
+    Senders senders) {
+
+  /**
+   * The time that a site is to confirm: that of the last closing, or the end of the latest period
+   * of a view that it feeds; or 0. A site waits for its own clock, so a slow one is allowed for.
+   */
+  long wanted(Site site) {
+    List<ViewDefinition> views =
+        host.views().all().stream()
+            .filter(View::hasPeriods)
+            .map(View::definition)
+            .filter(view -> site.feeds(view.streams()))
+            .toList();
+    if (views.isEmpty()) {
+      return 0;
+    }
+    long behind = contacts.behind(site.name());
+    long now = Math.max(0, host.now() - behind);
+    return views.stream()
+        .mapToLong(view -> view.periodAt(now).start())
+        .reduce(Math.max(0, directory.asked() - behind), Math::max);
+  }
+
+  /**
+   * Those that have enrolled and are not revoked. One whose rules are unknown may feed any view.
+   */
+  List<SiteReports.Sent> of(ViewDefinition view) {
+    List<SiteReports.Sent> all = new ArrayList<>();
+    for (Site site : directory.all()) {
+      if (site.problem() == null && !site.feeds(view.streams())) {
+        continue;
+      }
+      SiteAccess access = credentials.of(site.name());
+      if (access.getEnrolled() > 0 && !access.getRevoked()) {
+        all.add(sent(site, access));
+      }
+    }
+    return all;
+  }
+
+  private SiteReports.Sent sent(Site site, SiteAccess access) {
+    Received received = Received.from(host.records(), site.name());
+    Contacts.Last last = contacts.last(site.name());
+    Report report = last.contact().getReport();
+    SiteStatus.State state = Sites.state(site, access, received.progress(), last);
+    long complete =
+        site.problem() == null ? received.position().complete(site.rules().getUpList()) : 0;
+    // A failure on the way down does not keep a site from answering.
+    boolean connected =
+        state == SiteStatus.State.CONNECTED
+            || (state == SiteStatus.State.FAILING
+                && site.problem() == null
+                && report.getWaiting() == 0);
+    return new SiteReports.Sent(
+        site.name(), complete, connected, answered(site, received, complete));
+  }
+
+  private long answered(Site site, Received received, long complete) {
+    long time = complete + contacts.behind(site.name());
+    // The store shows an answer before the state has its entries. And one from the future was given
+    // before the site's clock went back.
+    return complete == 0
+            || !host.state().version().covers(received.writes())
+            || time > Math.max(host.now(), directory.asked())
+        ? 0
+        : time;
+  }
+
+  /** Includes those of deleted sites. */
+  List<SiteReports.Shortfall> shortfalls(ViewDefinition view) {
+    List<SiteReports.Shortfall> all = new ArrayList<>();
+    for (String site : senders.names()) {
+      if (site.equals(Provenance.HQ)) {
+        continue;
+      }
+      for (Missed one : Shortfalls.of(host.records(), site).all()) {
+        SiteReports.Shortfall next =
+            new SiteReports.Shortfall(
+                site,
+                one.getErased() ? SiteReports.Cause.ERASED : SiteReports.Cause.LOST,
+                one.getCount() == 0 ? -1 : one.getCount(),
+                one.getFrom(),
+                one.getTo(),
+                one.getReported());
+        if (view.streams().stream()
+            .anyMatch(read -> Patterns.intersection(read.text(), one.getStream()).isPresent())) {
+          all.add(next);
+        }
+      }
+    }
+    return all;
+  }
+}

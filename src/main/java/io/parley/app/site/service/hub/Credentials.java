@@ -1,0 +1,111 @@
+package io.parley.app.site.service.hub;
+
+import com.google.protobuf.ByteString;
+import io.parley.app.site.LinkException;
+import io.parley.app.site.Secret;
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.SiteAccess;
+import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
+import java.security.MessageDigest;
+import java.util.List;
+
+/** The sites' tokens, credentials and revocations. Only hashes are stored. Thread-safe. */
+record Credentials(SharedRecords records) {
+  private static String record(String site) {
+    return "access/" + site;
+  }
+
+  SiteAccess of(String site) {
+    return merged(records.get(record(site), SiteAccess.parser()).all());
+  }
+
+  static SiteAccess of(WriteBatch batch, String site) {
+    return merged(SharedRecords.read(batch, record(site), SiteAccess.parser()).all());
+  }
+
+  /**
+   * A revocation wins against all that is concurrent. Two tokens, or two enrolments with one token,
+   * count as a revocation too, because nobody can tell which is meant.
+   */
+  private static SiteAccess merged(List<SiteAccess> all) {
+    if (all.size() < 2) {
+      return all.isEmpty() ? SiteAccess.getDefaultInstance() : all.get(0);
+    }
+    SiteAccess latest = all.get(all.size() - 1);
+    boolean revoked =
+        all.stream()
+            .anyMatch(
+                one ->
+                    one.getRevoked()
+                        || !one.getTokenHash().equals(latest.getTokenHash())
+                        || !one.getCredentialHash().equals(latest.getCredentialHash()));
+    return latest.toBuilder()
+        .setRevoked(revoked)
+        .setEnrolled(
+            all.stream()
+                .mapToLong(SiteAccess::getEnrolled)
+                .filter(time -> time > 0)
+                .min()
+                .orElse(0))
+        .build();
+  }
+
+  /** Ends any earlier token and credential. */
+  static Stamp issue(WriteBatch batch, Secret token) {
+    return SharedRecords.write(
+        batch,
+        record(token.site()),
+        SiteAccess.newBuilder()
+            .setTokenHash(token.hash())
+            .setIssued(batch.now())
+            .setEnrolled(of(batch, token.site()).getEnrolled())
+            .build());
+  }
+
+  static Stamp revoke(WriteBatch batch, String site) {
+    return SharedRecords.write(
+        batch, record(site), of(batch, site).toBuilder().setRevoked(true).build());
+  }
+
+  /** Uses up a token, and returns false if it was used for this credential before. */
+  static boolean enrol(WriteBatch batch, Secret token, ByteString credentialHash) {
+    SiteAccess access = of(batch, token.site());
+    require(access, access.getTokenHash(), token);
+    if (access.getCredentialHash().equals(credentialHash)) {
+      return false;
+    }
+    if (!access.getCredentialHash().isEmpty()) {
+      throw new LinkException(
+          LinkException.UNAUTHENTICATED,
+          "The token of site %s has been used. Issue a new one at headquarters"
+              .formatted(token.site()));
+    }
+    SharedRecords.write(
+        batch,
+        record(token.site()),
+        access.toBuilder()
+            .setCredentialHash(credentialHash)
+            .setEnrolled(access.getEnrolled() > 0 ? access.getEnrolled() : batch.now())
+            .build());
+    return true;
+  }
+
+  /** Only a caller who has the secret learns that it is revoked. */
+  static void require(SiteAccess access, ByteString hash, Secret secret) {
+    if (!MessageDigest.isEqual(hash.toByteArray(), secret.hash().toByteArray())) {
+      throw unknown();
+    }
+    if (access.getRevoked()) {
+      throw new LinkException(
+          LinkException.UNAUTHENTICATED,
+          "Site %s is revoked. It needs a new token from headquarters".formatted(secret.site()));
+    }
+  }
+
+  static LinkException unknown() {
+    return new LinkException(
+        LinkException.UNAUTHENTICATED,
+        "This node of headquarters does not know the token. It is wrong or was replaced, or its site was deleted");
+  }
+}

@@ -1,0 +1,347 @@
+package io.parley.app.site.service.hub;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.parley.app.site.LinkException;
+import io.parley.app.site.Position;
+import io.parley.app.site.Secret;
+import io.parley.app.site.Wire;
+import io.parley.app.site.exchange.ErasureReceiver;
+import io.parley.app.site.exchange.Locks;
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.RegisterIndex;
+import io.parley.app.site.exchange.RegisterSender;
+import io.parley.app.site.exchange.Sender;
+import io.parley.app.site.exchange.SentCorrections;
+import io.parley.app.site.exchange.Source;
+import io.parley.app.site.proto.DownRequest;
+import io.parley.app.site.proto.DownResponse;
+import io.parley.app.site.proto.EnrolRequest;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.proto.Report;
+import io.parley.app.site.proto.Rules;
+import io.parley.app.site.proto.SiteAccess;
+import io.parley.app.site.proto.SiteKey;
+import io.parley.app.site.proto.UpRequest;
+import io.parley.app.site.proto.UpResponse;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Receiver;
+import io.parley.crdt.Origin;
+import io.parley.head.KeyNames;
+import io.parley.node.config.LinkSettings;
+import io.parley.node.writer.Write;
+import io.parley.replica.Changes;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Provenance;
+import io.parley.tlog.VerifierKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Responds to sites. Any node of headquarters can take any request, because all that a site has
+ * sent is recorded in the log. Thread-safe.
+ */
+public final class Hub {
+  /** The requests that wait for a worker. */
+  private static final int MAX_QUEUED_BYTES = 64 << 20;
+
+  /** The copies that wait for the writer. Its other callers queue behind no more than this. */
+  private static final int WRITING_BYTES = 512 * 1024;
+
+  private static final int MIN_PAGE_BYTES = 1024;
+
+  private final Sites sites;
+  private final Host host;
+  private final Executor workers;
+  private final Sender sender;
+  private final Receiver receiver;
+  private final RegisterSender registers;
+  private final Locks locks;
+  private final Polls polls;
+  private final Semaphore queued = new Semaphore(MAX_QUEUED_BYTES);
+  private final Semaphore writing = new Semaphore(WRITING_BYTES, true);
+
+  /**
+   * @param workers have a few threads, which may block
+   */
+  public Hub(Sites sites, RegisterIndex index, Executor workers) {
+    this.sites = sites;
+    this.host = sites.host;
+    this.workers = workers;
+    this.sender = new Sender(host);
+    this.receiver = new Receiver(host, sites.senders::of, sites.contents::covering);
+    this.locks = new Locks(host);
+    this.registers = new RegisterSender(host, index);
+    this.polls = new Polls(workers, host.time());
+  }
+
+  /**
+   * Throws a {@link LinkException} unless a secret is a site's current one.
+   *
+   * @param token whether it must be the token, and not the credential
+   */
+  public Site authenticate(Secret secret, boolean token) {
+    Site site = sites.directory.find(secret.site()).orElseThrow(Credentials::unknown);
+    SiteAccess access = sites.credentials.of(site.name());
+    Credentials.require(access, token ? access.getTokenHash() : access.getCredentialHash(), secret);
+    return site;
+  }
+
+  /** Whether {@link #authenticate} would pass. */
+  public boolean accepts(Secret secret, boolean token) {
+    try {
+      var unused = authenticate(secret, token);
+      return true;
+    } catch (LinkException e) {
+      return false;
+    }
+  }
+
+  private Site served(Secret credential) {
+    Site site = authenticate(credential, false);
+    if (site.problem() != null) {
+      throw new LinkException(
+          LinkException.CONFLICT,
+          "Headquarters cannot serve site %s: %s".formatted(site.name(), site.problem()));
+    }
+    return site;
+  }
+
+  /** The largest body of a request. */
+  public int maxBodyBytes() {
+    return LinkSettings.maxBodyBytes(host.data().settings());
+  }
+
+  private <M> CompletableFuture<byte[]> serve(
+      Parser<M> parser, byte[] body, Function<M, CompletableFuture<? extends MessageLite>> work) {
+    int weight = Math.min(body.length, MAX_QUEUED_BYTES);
+    if (!queued.tryAcquire(weight)) {
+      throw new LinkException(LinkException.BUSY, "Headquarters is busy with other sites");
+    }
+    int max = (int) Math.min(Wire.MAX_BYTES, 8L * maxBodyBytes());
+    return CompletableFuture.completedFuture(body)
+        .thenComposeAsync(
+            bytes -> {
+              queued.release(weight);
+              return work.apply(Wire.decode(parser, bytes, max)).thenApply(Wire::encode);
+            },
+            workers);
+  }
+
+  /** Uses up a token. Repeating the request is harmless. */
+  public CompletableFuture<byte[]> enrol(Secret token, byte[] body) {
+    return serve(
+        EnrolRequest.parser(),
+        body,
+        request -> {
+          Wire.requireVersion(request.getVersion());
+          Site site = authenticate(token, true);
+          requireValid(request);
+          return host.submit(
+              Host.atomic(
+                  batch -> {
+                    if (Credentials.enrol(batch, token, request.getCredentialHash())) {
+                      PinnedKeys.pin(batch, site.name(), request.getKeysList());
+                    }
+                    return site.rules();
+                  },
+                  0));
+        });
+  }
+
+  private static void requireValid(EnrolRequest request) {
+    try {
+      var unused = Wire.hash(request.getCredentialHash());
+      for (SiteKey key : request.getKeysList()) {
+        VerifierKey parsed = VerifierKey.parse(key.getVkey());
+        if (parsed.type() != VerifierKey.Type.SIGNATURE
+            || !parsed.name().equals(KeyNames.node(Origin.requireNodeId(key.getSigner())))) {
+          throw new IllegalArgumentException("key: got " + parsed.name() + ", want that of a node");
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new LinkException(LinkException.INVALID, "enrolment: " + e.getMessage(), e);
+    }
+  }
+
+  /** Takes a site's erasures and entries, and responds with its position. */
+  public CompletableFuture<byte[]> up(Secret credential, byte[] body) {
+    return serve(UpRequest.parser(), body, request -> up(credential, request));
+  }
+
+  private CompletableFuture<UpResponse> up(Secret credential, UpRequest request) {
+    Wire.requireVersion(request.getVersion());
+    Site site = served(credential);
+    sites.contacts.heard(site.name(), request.getReport());
+    if (!host.hasAll(Wire.vector(request.getSeenList()))) {
+      throw new LinkException(
+          LinkException.BEHIND,
+          "Node %s of headquarters has yet to get what this site has sent to another"
+              .formatted(host.self()));
+    }
+    Rules rules = site.rules();
+    Source source =
+        new Source(
+            site.name(),
+            rules.getUpList(),
+            request.getReport().getSkew(),
+            rules.getBytesPerDay(),
+            true,
+            rules.getCorrections());
+    if (request.hasErasures()) {
+      new ErasureReceiver(host).receive(source, request.getErasures(), rules.getKeepsCopies());
+    }
+    CompletableFuture<Received> stored =
+        request.hasPage()
+            ? store(credential, source, request.getPage())
+            : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
+    long wanted = sites.completeness.wanted(site);
+    List<String> locked = locks(rules, request.getReport());
+    List<String> uncorrectable =
+        rules.getCorrections()
+            ? Locks.narrowed(host.correctionLocks(), rules.getUpList())
+            : List.of();
+    return stored.thenApply(
+        received ->
+            UpResponse.newBuilder()
+                .setRules(rules)
+                .setTime(host.now())
+                .setProgress(received.progress())
+                .addAllAt(Wire.refs(received.writes()))
+                .addAllStable(Wire.refs(host.reports().stable()))
+                .setWanted(wanted)
+                .addAllLocks(locked)
+                .addAllCorrectionLocks(uncorrectable)
+                .build());
+  }
+
+  /** A lock must not overtake an earlier erasure, which it would then keep from the site. */
+  private List<String> locks(Rules rules, Report report) {
+    List<String> all = locks.within(rules.getUpList());
+    return all.isEmpty()
+            || !report.hasErased()
+            || !sites.erasures.after(report.getErased()).isEmpty()
+        ? List.of()
+        : all;
+  }
+
+  private CompletableFuture<Received> store(Secret credential, Source source, Page page) {
+    Consumer<WriteBatch> pin;
+    try {
+      pin = sites.keys.check(source.name(), page, sites.credentials.of(source.name()).getIssued());
+    } catch (IllegalArgumentException e) {
+      throw new LinkException(LinkException.INVALID, "page: " + e.getMessage(), e);
+    }
+    // The site may be revoked while its page waits.
+    Write<Received> write =
+        receiver.receiving(source, page, pin.andThen(batch -> served(credential)));
+    int weight = Math.min(write.bytes(), WRITING_BYTES);
+    writing.acquireUninterruptibly(weight);
+    try {
+      return receiver.submit(write).whenComplete((received, failure) -> writing.release(weight));
+    } catch (RuntimeException e) {
+      writing.release(weight);
+      throw e;
+    }
+  }
+
+  /** Responds with erasures, entries and registers, if need be after waiting for some. */
+  public CompletableFuture<byte[]> down(Secret credential, byte[] body) {
+    return serve(
+        DownRequest.parser(),
+        body,
+        request -> {
+          Wire.requireVersion(request.getVersion());
+          return request.getWait()
+              ? polls.add(
+                  served(credential).rules(),
+                  () -> find(credential, request),
+                  () ->
+                      !accepts(credential, false)
+                          || isNew(authenticate(credential, false), request))
+              : CompletableFuture.completedFuture(find(credential, request).response());
+        });
+  }
+
+  private boolean isNew(Site site, DownRequest request) {
+    return !site.rules().equals(request.getRules())
+        || sites.completeness.wanted(site) > request.getWanted();
+  }
+
+  private Polls.Found find(Secret credential, DownRequest request) {
+    Site site = served(credential);
+    Rules rules = site.rules();
+    DownResponse.Builder response =
+        DownResponse.newBuilder().setRules(rules).setWanted(sites.completeness.wanted(site));
+    if (isNew(site, request)) {
+      return new Polls.Found(response.build(), false, false);
+    }
+    Set<String> shared = new TreeSet<>(rules.getUpList());
+    shared.addAll(rules.getDownList());
+    Received received = Received.from(host.records(), site.name());
+    shared.addAll(received.position().patterns());
+    sites
+        .erasures
+        .next(request.getProgress(), Provenance.HQ, site.name(), shared)
+        .ifPresent(response::setErasures);
+    int bytes = Math.max(MIN_PAGE_BYTES, Math.min(Sender.PAGE_BYTES, request.getPageBytes()));
+    long enrolled = sites.credentials.of(site.name()).getEnrolled();
+    Sender.Reading reading =
+        sender.read(
+            request.getProgress().toBuilder()
+                .addAllAside(received.progress().getAsideList())
+                .build(),
+            new Sender.Order(
+                site.name(), rules.getDownList(), enrolled, true, Position.NONE, null, bytes));
+    Optional<Page> page = Optional.ofNullable(reading.page());
+    boolean held =
+        !request.getKnowsCorrections() && page.filter(SentCorrections::areIn).isPresent();
+    page.filter(one -> !held).ifPresent(response::setPage);
+    if (request.hasRegisters() && rules.getRegistersCount() > 0) {
+      // A listing from a node that lags would delete prices.
+      if (host.state().isReconciled()
+          && host.hasAll(Wire.vector(request.getRegisters().getSeenList()))) {
+        registers.next(request, rules.getRegistersList(), bytes).ifPresent(response::setRegisters);
+      } else {
+        response.setBehind(true);
+      }
+    }
+    // Erasures and registers still go down.
+    if (held && !response.hasErasures() && !response.hasRegisters()) {
+      throw SentCorrections.refusal(
+          page.orElseThrow(),
+          "it is a correction, and the site is of a release without corrections. Upgrade the site");
+    }
+    return new Polls.Found(
+        response.build(),
+        !response.hasErasures() && !response.hasPage() && !response.hasRegisters(),
+        reading.more() || response.getBehind());
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    sites.contents.committed(changes);
+    polls.committed(changes);
+  }
+
+  /** Call it once a second, from one thread at a time. Without sites it costs no query. */
+  public void tick() {
+    polls.tick();
+    if (!sites.isEmpty()) {
+      sites.contacts.share(name -> sites.directory.find(name).isPresent());
+      sites.contents.forget(sites::peers);
+    }
+  }
+
+  /** Ends the requests that wait. */
+  public void stop() {
+    polls.stop();
+  }
+}

@@ -1,0 +1,125 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.LinkException;
+import io.parley.app.site.exchange.Sender;
+import io.parley.app.site.proto.Failure;
+import io.parley.archive.ArchiveException;
+import io.parley.concurrent.SerialTask;
+import io.parley.group.GroupRefusedException;
+import io.parley.node.error.ParleyException;
+import io.parley.replica.StoreException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats one direction's exchanges, and backs off after a failure. Thread-safe. */
+final class Direction {
+  private static final System.Logger LOG = System.getLogger(Direction.class.getName());
+  private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+  private static final long MAX_BACKOFF = 15 * SECOND;
+  private static final int MIN_PAGE_BYTES = 16 * 1024;
+
+  /** What a step has done. */
+  enum Step {
+    /** More is due at once, and it is too early to say that a failure is over. */
+    PREPARED,
+    MORE,
+    DONE
+  }
+
+  private final LongSupplier time;
+  private final BooleanSupplier active;
+  private final Supplier<Step> step;
+  private final SerialTask task;
+  private volatile @Nullable Failure failure;
+  private volatile int tries;
+  private volatile long retry;
+  private volatile int pageBytes = Sender.PAGE_BYTES;
+
+  Direction(LongSupplier time, BooleanSupplier active, Supplier<Step> step, Executor threads) {
+    this.time = time;
+    this.active = active;
+    this.step = step;
+    this.task = new SerialTask(threads, this::run);
+  }
+
+  /** Never waits. */
+  void tick() {
+    if (isDue()) {
+      task.ask();
+    }
+  }
+
+  /** Also if the clock has gone back. */
+  private boolean isDue() {
+    long now = time.getAsLong();
+    return active.getAsBoolean() && (now >= retry || now < retry - MAX_BACKOFF);
+  }
+
+  private void run() {
+    try {
+      for (Step last = Step.MORE; last != Step.DONE && isDue(); ) {
+        last = step.get();
+        if (last != Step.PREPARED) {
+          reset();
+          pageBytes = Math.min(Sender.PAGE_BYTES, 2 * pageBytes);
+        }
+      }
+    } catch (LinkException e) {
+      failed(e.type(), e);
+    } catch (ParleyException | StoreException | ArchiveException | GroupRefusedException e) {
+      failed(LinkStatus.LOCAL, e);
+    } catch (RuntimeException e) {
+      if (failure == null) {
+        LOG.log(System.Logger.Level.WARNING, "The link to headquarters has failed", e);
+      }
+      failed(LinkStatus.LOCAL, e);
+    }
+  }
+
+  private void failed(String type, RuntimeException cause) {
+    long now = time.getAsLong();
+    Failure before = failure;
+    failure =
+        Failure.newBuilder()
+            .setType(type)
+            .setMessage(Objects.toString(cause.getMessage(), cause.toString()))
+            .setSince(before == null ? now : before.getSince())
+            .build();
+    retry = now + Math.min(MAX_BACKOFF, SECOND << Math.min(tries, 10));
+    tries = Math.min(tries, 10) + 1;
+    if (type.equals(LinkException.UNREACHABLE) || type.equals(LinkException.TOO_LARGE)) {
+      // The line may be too slow for a whole page, or a proxy or headquarters may refuse it.
+      pageBytes = Math.max(MIN_PAGE_BYTES, pageBytes / 4);
+    }
+  }
+
+  /** Forgets a failure, and its backoff. */
+  void reset() {
+    failure = null;
+    tries = 0;
+    retry = 0;
+  }
+
+  Optional<Failure> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** The failures in a row, up to some limit. */
+  int tries() {
+    return tries;
+  }
+
+  boolean hasSmallestPages() {
+    return pageBytes == MIN_PAGE_BYTES;
+  }
+
+  int pageBytes() {
+    return pageBytes;
+  }
+}

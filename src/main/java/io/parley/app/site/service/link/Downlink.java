@@ -1,0 +1,98 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.LinkException;
+import io.parley.app.site.Wire;
+import io.parley.app.site.exchange.ErasureReceiver;
+import io.parley.app.site.exchange.ErasureRepeat;
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.Source;
+import io.parley.app.site.proto.DownRequest;
+import io.parley.app.site.proto.DownResponse;
+import io.parley.app.site.proto.Progress;
+import io.parley.app.site.proto.Rules;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.site.service.transfer.Receiver;
+import io.parley.replica.internal.Provenance;
+import java.util.List;
+
+/** Polls headquarters for erasures, entries and registers. For one thread at a time. */
+final class Downlink {
+  private final Link link;
+  private final Host host;
+  private final Receiver receiver;
+
+  Downlink(Link link) {
+    this.link = link;
+    this.host = link.host;
+    this.receiver = new Receiver(host, origin -> List.of(), source -> entry -> false);
+  }
+
+  Direction.Step step() {
+    Rules rules = link.records.rules().orElseThrow();
+    new ErasureRepeat(host).requestRelayed();
+    Progress progress = Received.from(host.records(), Provenance.HQ).progress();
+    DownRequest.Builder asking =
+        DownRequest.newBuilder()
+            .setVersion(Wire.VERSION)
+            .setKnowsCorrections(true)
+            .setRules(rules)
+            .setWanted(link.wanted)
+            .setProgress(progress)
+            .setTime(host.now())
+            .setPageBytes(link.down.pageBytes())
+            // After a failure, the status must not wait for a poll to end.
+            .setWait(link.down.failure().isEmpty());
+    LinkException conflict = null;
+    try {
+      link.registers.accept(rules.getRegistersList());
+      link.registers.describe(asking);
+    } catch (LinkException e) {
+      // Erasures and entries still come down.
+      conflict = e;
+      asking.setWait(false);
+    }
+    DownRequest request = asking.build();
+    DownResponse response = link.session.call("down", request, DownResponse.parser());
+    if (!link.isReceiving()) {
+      return Direction.Step.DONE;
+    }
+    link.wanted = response.getWanted();
+    if (!response.getRules().equals(rules)) {
+      link.records.adopt(response.getRules());
+      return Direction.Step.PREPARED;
+    }
+    apply(request, response);
+    boolean more = response.hasPage() || response.hasRegisters();
+    if (conflict != null && !more) {
+      throw conflict;
+    }
+    if (response.getBehind() && !more) {
+      throw new LinkException(
+          LinkException.BEHIND,
+          "The node of headquarters lacks registers that this site has had, and so sends none");
+    }
+    // Erasures come again until all nodes of the site have reported, so they wait for the next
+    // tick.
+    return more ? Direction.Step.MORE : Direction.Step.DONE;
+  }
+
+  private void apply(DownRequest request, DownResponse response) {
+    Source source =
+        new Source(
+            Provenance.HQ,
+            request.getRules().getDownList(),
+            -link.skew(),
+            Long.MAX_VALUE,
+            false,
+            true);
+    if (response.hasErasures()) {
+      new ErasureReceiver(host).receive(source, response.getErasures(), false);
+    }
+    if (response.hasRegisters()) {
+      link.registers.apply(request, response.getRegisters());
+    }
+    if (response.hasPage()) {
+      Host.await(receiver.submit(receiver.receiving(source, response.getPage(), batch -> {})));
+    }
+  }
+}

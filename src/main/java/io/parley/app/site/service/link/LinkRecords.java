@@ -1,0 +1,78 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.Flag;
+import io.parley.app.site.proto.LinkState;
+import io.parley.app.site.proto.Prefixes;
+import io.parley.app.site.proto.Rules;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.node.writer.Write;
+import io.parley.replica.Stamp;
+import java.util.List;
+import java.util.Optional;
+
+/** What the nodes of a site share about its link. Thread-safe. */
+record LinkRecords(Host host) {
+  private static final String RULES = "link/rules";
+  private static final String STATE = "link/state";
+  private static final String PAUSED = "link/paused";
+  private static final String CORRECTION_LOCKS = "link/correction-locks";
+  private static final String BARRIER = "link/barrier";
+
+  /** Empty until headquarters has given any. */
+  Optional<Rules> rules() {
+    return host.records().get(RULES, Rules.parser()).latest();
+  }
+
+  /** Returns whether they were new. */
+  boolean adopt(Rules next) {
+    if (rules().equals(Optional.of(next))) {
+      return false;
+    }
+    host.commit(batch -> SharedRecords.write(batch, RULES, next));
+    return true;
+  }
+
+  /** The streams and patterns that go up, and in which headquarters forbids corrections. */
+  List<String> correctionLocks() {
+    return host.records()
+        .get(CORRECTION_LOCKS, Prefixes.parser())
+        .latest()
+        .<List<String>>map(Prefixes::getAllList)
+        .orElse(List.of());
+  }
+
+  void adoptCorrectionLocks(List<String> locks) {
+    if (!correctionLocks().equals(locks)) {
+      host.commit(
+          batch ->
+              SharedRecords.write(
+                  batch, CORRECTION_LOCKS, Prefixes.newBuilder().addAllAll(locks).build()));
+    }
+  }
+
+  LinkState state() {
+    return host.records()
+        .get(STATE, LinkState.parser())
+        .latest()
+        .orElse(LinkState.getDefaultInstance());
+  }
+
+  Write<Stamp> storing(LinkState state) {
+    return Host.atomic(batch -> SharedRecords.write(batch, STATE, state), 0);
+  }
+
+  boolean isPaused() {
+    return host.records().get(PAUSED, Flag.parser()).latest().map(Flag::getValue).orElse(false);
+  }
+
+  Write<Stamp> pausing(boolean paused) {
+    return Host.atomic(
+        batch -> SharedRecords.write(batch, PAUSED, Flag.newBuilder().setValue(paused).build()), 0);
+  }
+
+  /** Once this write is stable, the node has all that any node of the site wrote before it. */
+  Stamp barrier() {
+    return host.commit(batch -> SharedRecords.write(batch, BARRIER, Flag.getDefaultInstance()));
+  }
+}

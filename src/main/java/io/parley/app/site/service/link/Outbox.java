@@ -1,0 +1,162 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.Wire;
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.Delivered;
+import io.parley.app.site.proto.Deliveries;
+import io.parley.app.site.proto.Rules;
+import io.parley.app.site.proto.UpResponse;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.group.Groups;
+import io.parley.node.config.LinkSettings;
+import io.parley.node.writer.Write;
+import io.parley.replica.EntryFilter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes retention wait for what headquarters may still need. A consumer group has that cursor, and
+ * the lease of the node that sends.
+ */
+record Outbox(Host host) {
+  static final String GROUP = "link.hq";
+
+  private static final String DELIVERED = "link/delivered";
+  private static final Duration LEASE = Duration.ofSeconds(15);
+
+  /** The margin is kept in this many steps, so an entry stays up to one step longer. */
+  private static final int STEPS = 8;
+
+  private static final long MIN_STEP = TimeUnit.SECONDS.toMicros(2);
+
+  /** Before headquarters has given the rules, any stream may have to go up. */
+  private static List<String> streams(Optional<Rules> rules) {
+    return rules
+        .<List<String>>map(one -> one.getUpCount() == 0 ? List.of("_link.none") : one.getUpList())
+        .orElse(List.of("**"));
+  }
+
+  /** The group, if it fits the rules. */
+  Optional<Group> group(Optional<Rules> rules) {
+    return Group.find(host.store()::named, GROUP, host.now())
+        .filter(group -> fits(group, streams(rules)));
+  }
+
+  private static boolean fits(Group group, List<String> streams) {
+    return group.definition().streams().equals(streams)
+        && group.definition().partitions() == 1
+        && group.definition().from() == 0;
+  }
+
+  /** Makes the group anew. It holds all entries until the next {@link #release}. */
+  Write<Boolean> creating(Optional<Rules> rules) {
+    List<String> streams = streams(rules);
+    return Host.atomic(
+        batch -> {
+          Optional<Group> present = Group.find(batch::named, GROUP, batch.now());
+          if (present.filter(group -> fits(group, streams)).isPresent()) {
+            return false;
+          }
+          present.ifPresent(group -> Groups.delete(batch, GROUP));
+          return Groups.put(batch, GROUP, new Groups.Options(streams, 1, 0, LEASE, 1, 1));
+        },
+        0);
+  }
+
+  /**
+   * Notes what headquarters has now, and releases what it has had on all its nodes for the margin.
+   *
+   * @param cursor covers only what the response's position has
+   */
+  void release(UpResponse response, VersionVector cursor) {
+    Rules rules = response.getRules();
+    Group group = group(Optional.of(rules)).orElse(null);
+    if (group == null) {
+      return;
+    }
+    Deliveries stored =
+        host.records()
+            .get(DELIVERED, Deliveries.parser())
+            .latest()
+            .filter(one -> one.getPatternsList().equals(rules.getUpList()))
+            .orElse(Deliveries.getDefaultInstance());
+    List<Delivered> all = new ArrayList<>(stored.getAllList());
+    long now = host.now();
+    long margin = TimeUnit.MICROSECONDS.convert(host.data().settings().get(LinkSettings.MARGIN));
+    VersionVector stable = Wire.vector(response.getStableList());
+    // After a restore of headquarters, what is sent again gets a margin of its own.
+    all.removeIf(one -> one.getTime() > now || !cursor.covers(Wire.vector(one.getCursorList())));
+    int due = all.size() - 1;
+    while (due >= 0
+        && (all.get(due).getTime() > now - margin
+            || !stable.covers(Wire.vector(all.get(due).getAtList())))) {
+      due--;
+    }
+    VersionVector released =
+        due < 0 ? VersionVector.EMPTY : Wire.vector(all.get(due).getCursorList());
+    // The last one stays, to tell whether the position has moved.
+    all.subList(0, Math.max(0, due)).clear();
+    Delivered last = all.isEmpty() ? Delivered.getDefaultInstance() : all.get(all.size() - 1);
+    if (isNew(last, response, cursor, now, margin)) {
+      if (all.size() > 2 * STEPS) {
+        all.remove(all.size() - 1);
+      }
+      all.add(
+          Delivered.newBuilder()
+              .setTime(now)
+              .addAllCursor(Wire.refs(cursor))
+              .addAllAt(response.getAtList())
+              .build());
+    }
+    if (!all.equals(stored.getAllList())) {
+      store(
+          group,
+          Deliveries.newBuilder().addAllPatterns(rules.getUpList()).addAllAll(all).build(),
+          released);
+    } else if (due >= 0 && passesEntries(group, released)) {
+      store(group, null, released);
+    }
+  }
+
+  private static boolean isNew(
+      Delivered last, UpResponse response, VersionVector cursor, long now, long margin) {
+    return now - last.getTime() >= Math.max(MIN_STEP, margin / STEPS)
+        && !(last.getCursorList().equals(Wire.refs(cursor))
+            && last.getAtList().equals(response.getAtList()));
+  }
+
+  private boolean passesEntries(Group group, VersionVector cursor) {
+    VersionVector held = group.partition(0).latest().cursor();
+    EntryFilter filter = group.definition().filter();
+    return cursor.above(held).entrySet().stream()
+        .anyMatch(
+            end ->
+                held.get(end.getKey()) < host.state().cuts().get(end.getKey())
+                    || !host.log()
+                        .local()
+                        .headers(filter, end.getKey(), held.get(end.getKey()), end.getValue(), 1)
+                        .isEmpty());
+  }
+
+  private void store(Group group, @Nullable Deliveries deliveries, VersionVector released) {
+    host.commit(
+        batch -> {
+          if (deliveries != null) {
+            SharedRecords.write(batch, DELIVERED, deliveries);
+          }
+          host.data()
+              .groups()
+              .progress(batch, GROUP, group.epoch().toString(), host.self())
+              .acknowledge(Map.of(0, released), Set.of());
+          return true;
+        });
+  }
+}

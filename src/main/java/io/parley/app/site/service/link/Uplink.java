@@ -1,0 +1,251 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.LinkException;
+import io.parley.app.site.Position;
+import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.Wire;
+import io.parley.app.site.exchange.Locks;
+import io.parley.app.site.exchange.Sender;
+import io.parley.app.site.exchange.SentCorrections;
+import io.parley.app.site.proto.Item;
+import io.parley.app.site.proto.LinkState;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.proto.Progress;
+import io.parley.app.site.proto.Ref;
+import io.parley.app.site.proto.Report;
+import io.parley.app.site.proto.UpRequest;
+import io.parley.app.site.proto.UpResponse;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Provenance;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a site's erasures and entries. It asks for its position at each start and after each
+ * failure, so either end may crash or be restored at any time. One thread at a time calls {@link
+ * #step}.
+ */
+final class Uplink {
+  private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+  private static final long HEARTBEAT = 15 * SECOND;
+
+  /** How soon a forked site hears that it may resync. */
+  private static final long FORKED_HEARTBEAT = 2 * SECOND;
+
+  /** Less cannot be told from latency. */
+  private static final long MIN_SKEW = 5 * SECOND;
+
+  /** After this many, a node of headquarters may take entries that another one has too. */
+  private static final int TRIES_BEHIND = 4;
+
+  private final Link link;
+  private final Host host;
+  private final Sender sender;
+  private final Locks locks;
+
+  /** Null if the position must be asked for. */
+  private volatile @Nullable UpResponse last;
+
+  private volatile LinkState state = LinkState.getDefaultInstance();
+  private List<Ref> seen = List.of();
+  private int behind;
+  private boolean announced;
+  private Report reported = Report.getDefaultInstance();
+  private long erasuresSent;
+  private @Nullable Stamp barrier;
+
+  /** The time for which the barrier was written. */
+  private long asked;
+
+  /** What this node had when the barrier became stable. Later entries delay no confirmation. */
+  private Sender.@Nullable Complete complete;
+
+  Uplink(Link link) {
+    this.link = link;
+    this.host = link.host;
+    this.sender = new Sender(host);
+    this.locks = new Locks(host);
+  }
+
+  /** As of the last exchange; its contact is 0 if this node has had none. */
+  LinkState state() {
+    return state;
+  }
+
+  /** Another node may have sent meanwhile. */
+  void forget() {
+    last = null;
+  }
+
+  Direction.Step step() {
+    UpResponse known = last;
+    if (link.records.isPaused()) {
+      // Headquarters is told once, if it can be reached.
+      if (!announced && state.getContact() > 0) {
+        announced = true;
+        exchange(UpRequest.newBuilder());
+      }
+      last = null;
+      return Direction.Step.DONE;
+    }
+    announced = false;
+    if (known == null) {
+      exchange(UpRequest.newBuilder());
+      return Direction.Step.PREPARED;
+    }
+    Progress progress = known.getProgress();
+    List<String> patterns = known.getRules().getUpList();
+    UpRequest.Builder request = UpRequest.newBuilder();
+    long now = host.now();
+    if (Math.abs(now - erasuresSent) >= SECOND) {
+      link.erasures
+          .next(progress, link.session.site(), Provenance.HQ, Set.copyOf(patterns))
+          .ifPresent(request::setErasures);
+      erasuresSent = request.hasErasures() ? now : erasuresSent;
+    }
+    Sender.Reading reading =
+        sender.read(
+            progress,
+            new Sender.Order(
+                Provenance.HQ,
+                patterns,
+                0,
+                progress.getResync(),
+                fallback(progress),
+                complete(known),
+                link.up.pageBytes()));
+    Page page = reading.page();
+    boolean forked = page == null ? progress.getForkedCount() > 0 : page.getForkedCount() > 0;
+    if (!forked && (page == null || !page.getRestarted())) {
+      link.outbox.release(known, reading.cursor());
+      state = state.toBuilder().setProgress(progress).build();
+    }
+    if (page != null) {
+      request.setPage(page);
+    }
+    boolean due = Math.abs(now - state.getContact()) >= (forked ? FORKED_HEARTBEAT : HEARTBEAT);
+    if (page == null
+        && !request.hasErasures()
+        && !due
+        && !hasNews()
+        && link.records.rules().equals(Optional.of(known.getRules()))) {
+      return Direction.Step.DONE;
+    }
+    exchange(request);
+    return page == null ? Direction.Step.DONE : Direction.Step.MORE;
+  }
+
+  /** A position that this database has compared with its logs. A backup holds an earlier one. */
+  private Position fallback(Progress progress) {
+    Progress stored = link.records.state().getProgress();
+    return stored.getEpoch() == progress.getEpoch()
+        ? Position.of(stored.getLanesList())
+        : Position.NONE;
+  }
+
+  /**
+   * The time that headquarters waits for, once this node has all that was written before it asked.
+   */
+  private Sender.@Nullable Complete complete(UpResponse known) {
+    long wanted = Math.max(known.getWanted(), link.wanted);
+    List<String> patterns = known.getRules().getUpList();
+    if (wanted <= Position.of(known.getProgress().getLanesList()).complete(patterns)
+        || host.now() < wanted) {
+      barrier = null;
+      return null;
+    }
+    Stamp written = barrier;
+    if (written == null
+        || asked != wanted
+        || written.version() > host.state().version(written.origin())) {
+      written = link.records.barrier();
+      barrier = written;
+      asked = wanted;
+      complete = null;
+    }
+    if (!host.reports().isStable(written)) {
+      complete = null;
+    } else if (complete == null) {
+      complete = new Sender.Complete(wanted, host.state().version());
+    }
+    return complete;
+  }
+
+  private boolean hasNews() {
+    Report.Builder now = link.report();
+    return !now.getFailure().getType().equals(reported.getFailure().getType())
+        || (now.hasErased() && !now.getErased().equals(reported.getErased()))
+        || !now.getGap().equals(reported.getGap());
+  }
+
+  private void exchange(UpRequest.Builder request) {
+    Report.Builder report = link.report().setSkew(state.getSkew());
+    // What this page holds counts as sent, unless pages are being refused.
+    boolean sent = request.getPage().getLanesCount() > 0 && link.up.failure().isEmpty();
+    LinkStatus.Lag lag = link.lag(sent ? request.getPage().getLanesList() : link.lanes());
+    report.setWaiting(lag.entries()).setOldest(lag.oldest());
+    request
+        .setVersion(SentCorrections.areIn(request.getPage()) ? Wire.WITH_CORRECTIONS : Wire.VERSION)
+        .setReport(report);
+    if (behind < TRIES_BEHIND) {
+      request.addAllSeen(seen);
+    }
+    last = null;
+    UpResponse response;
+    try {
+      response = link.session.call("up", request.build(), UpResponse.parser());
+    } catch (LinkException e) {
+      behind += e.type().equals(LinkException.BEHIND) ? 1 : 0;
+      throw named(e, request.getPage());
+    }
+    long now = host.now();
+    long skew = now - response.getTime();
+    if (Math.abs(skew - state.getSkew()) < MIN_SKEW) {
+      skew = state.getSkew();
+    }
+    behind = 0;
+    seen = response.getAtList();
+    reported = report.build();
+    Progress.Builder checked =
+        (state.getContact() == 0 ? link.records.state() : state).getProgress().toBuilder();
+    Progress theirs = response.getProgress();
+    checked.clearForked().addAllForked(theirs.getResync() ? List.of() : theirs.getForkedList());
+    state =
+        LinkState.newBuilder()
+            .setSite(link.session.site())
+            .setContact(now)
+            .setSkew(Math.abs(skew) < MIN_SKEW ? 0 : skew)
+            .setProgress(checked)
+            .build();
+    link.records.adopt(response.getRules());
+    locks.adopt(response.getLocksList());
+    link.records.adoptCorrectionLocks(response.getCorrectionLocksList());
+    last = response;
+  }
+
+  /** Headquarters cannot name the entry if it has not read the body, or knows no corrections. */
+  private LinkException named(LinkException refusal, Page page) {
+    if (SentCorrections.areIn(page)
+        && refusal.getMessage() != null
+        && refusal.getMessage().contains(Wire.WRONG_VERSION)) {
+      return SentCorrections.refusal(
+          page,
+          "it is a correction, and headquarters is of a release without corrections. Upgrade headquarters");
+    }
+    if (!refusal.type().equals(LinkException.TOO_LARGE)
+        || !link.up.hasSmallestPages()
+        || RefusedEntry.in(refusal.getMessage()).isPresent()) {
+      return refusal;
+    }
+    return page.getItemsList().stream()
+        .max(Comparator.comparingInt(Item::getSerializedSize))
+        .map(item -> RefusedEntry.message(page, item, refusal.getMessage()))
+        .map(message -> new LinkException(refusal.type(), message, refusal))
+        .orElse(refusal);
+  }
+}

@@ -1,0 +1,213 @@
+package io.parley.app.site.service.transfer;
+
+import io.parley.app.site.LinkException;
+import io.parley.app.site.Position;
+import io.parley.app.site.SiteCopy;
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.Shortfalls;
+import io.parley.app.site.exchange.Source;
+import io.parley.app.site.proto.Missed;
+import io.parley.crdt.Origin;
+import io.parley.entry.Original;
+import io.parley.merkle.Hash;
+import io.parley.node.config.LimitSettings;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.LogIndex;
+import io.parley.replica.LogStart;
+import io.parley.replica.NewEntry;
+import io.parley.replica.internal.Provenance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Finds those of a page's entries that this cluster does not have yet. It may have one from an
+ * earlier page, from the same shop under another name, or from an import. For one use.
+ */
+final class Arrivals {
+  /**
+   * An entry to store.
+   *
+   * @param first whether it lies beyond all that its log has sent before
+   */
+  record Arrival(Entry original, NewEntry copy, boolean first) {}
+
+  final List<Arrival> all = new ArrayList<>();
+
+  /** They were probably here before, but can no longer be looked up. */
+  final List<Entry> unverified = new ArrayList<>();
+
+  private final Host host;
+  private final Source source;
+
+  /**
+   * @param senders gives the names under which a log was sent
+   */
+  Arrivals(
+      Host host,
+      Source source,
+      List<Original> originals,
+      Position position,
+      Function<Origin, List<String>> senders) {
+    this.host = host;
+    this.source = source;
+    List<Original> foreign = originals.stream().filter(one -> !isImported(one.entry())).toList();
+    requireOneName(foreign, senders);
+    addUnknown(foreign, position);
+  }
+
+  /** Whether this cluster has the entry itself, because a file with its log was imported. */
+  private boolean isImported(Entry entry) {
+    long version = host.state().version(entry.origin());
+    if (version > 0 && host.writer().status().importing()) {
+      throw new LinkException(
+          LinkException.BUSY,
+          "A file that may hold the same entries is partly imported. The link waits for that");
+    }
+    if (entry.version() > version) {
+      return false;
+    }
+    Entry here = host.log().entry(EntryRef.of(entry), EntryFilter.ALL).orElse(null);
+    if (here != null) {
+      return here.digest().equals(entry.digest());
+    }
+    boolean cut =
+        host.store()
+            .start(entry.origin())
+            .filter(start -> entry.timestamp() <= start.timestamp())
+            .isPresent();
+    if (cut) {
+      unverified.add(entry);
+    }
+    return cut;
+  }
+
+  /** A copy's id and its erasure depend on the site's name, so a shop cannot change that. */
+  private void requireOneName(List<Original> originals, Function<Origin, List<String>> senders) {
+    Map<Origin, List<Original>> byLog = new LinkedHashMap<>();
+    originals.forEach(
+        one -> byLog.computeIfAbsent(one.entry().origin(), first -> new ArrayList<>()).add(one));
+    byLog.forEach(
+        (origin, entries) ->
+            senders.apply(origin).stream()
+                .filter(name -> !name.equals(source.name()))
+                .forEach(name -> requireNotSentAs(name, entries)));
+  }
+
+  private void requireNotSentAs(String name, List<Original> originals) {
+    Position position = Received.from(host.records(), name).position();
+    List<NewEntry> passed =
+        originals.stream()
+            .filter(
+                one ->
+                    one.entry().sequence()
+                        < position.mark(one.entry().stream(), one.entry().origin()).getSize())
+            .map(one -> SiteCopy.of(one, name, source.skew()))
+            .toList();
+    if (passed.isEmpty()) {
+      return;
+    }
+    // Shops that began with the same database share an origin, so the position is not enough.
+    Map<Hash, List<LogIndex.Location>> found = locate(passed);
+    long forgotten = forgottenUpTo();
+    for (NewEntry copy : passed) {
+      if (isAmong(copy, found) || localTime(copy) < forgotten) {
+        throw new LinkException(
+            LinkException.CONFLICT,
+            "This shop has sent stream \"%s\" as site %s, and its entries would count twice as %s. Define the site %s again and give the shop its token, or let %s send only other streams"
+                .formatted(copy.stream(), name, source.name(), name, source.name()));
+      }
+    }
+  }
+
+  /**
+   * An append recognizes an id only for a limited time. So an entry that may have come before, in a
+   * log that is sent again or under another origin, is looked up whatever its age.
+   */
+  private void addUnknown(List<Original> originals, Position position) {
+    Map<List<?>, Long> latest = new HashMap<>();
+    List<Arrival> candidates = new ArrayList<>();
+    for (Original original : originals) {
+      Entry entry = original.entry();
+      long passed =
+          latest.computeIfAbsent(
+              List.of(entry.stream(), entry.origin()),
+              key -> position.mark(entry.stream(), entry.origin()).getLatest());
+      candidates.add(
+          new Arrival(
+              entry,
+              SiteCopy.of(original, source.name(), source.skew()),
+              entry.timestamp() > passed && entry.attributes().copyOf() == null));
+    }
+    List<NewEntry> doubtful =
+        candidates.stream().filter(one -> !one.first()).map(Arrival::copy).toList();
+    Map<Hash, List<LogIndex.Location>> found = doubtful.isEmpty() ? Map.of() : locate(doubtful);
+    long forgotten = doubtful.isEmpty() ? 0 : forgottenUpTo();
+    for (Arrival one : candidates) {
+      if (one.first()) {
+        all.add(one);
+      } else if (!isAmong(one.copy(), found)) {
+        if (one.original().attributes().copyOf() == null && localTime(one.copy()) < forgotten) {
+          unverified.add(one.original());
+        } else {
+          all.add(one);
+        }
+      }
+    }
+  }
+
+  /** For each stream and log, the range of the {@link #unverified} entries. */
+  List<Missed> unverifiedRanges() {
+    Map<List<?>, Missed> ranges = new LinkedHashMap<>();
+    for (Entry entry : unverified) {
+      ranges.merge(
+          List.of(entry.stream(), entry.origin()),
+          Shortfalls.single(entry, false).toBuilder().clearCount().build(),
+          (first, last) -> first.toBuilder().setTo(last.getTo()).build());
+    }
+    return List.copyOf(ranges.values());
+  }
+
+  private static long localTime(NewEntry copy) {
+    return Objects.requireNonNull(copy.attributes().from()).localTime();
+  }
+
+  private Map<Hash, List<LogIndex.Location>> locate(List<NewEntry> copies) {
+    Set<Hash> identities = new HashSet<>();
+    copies.forEach(copy -> identities.add(Objects.requireNonNull(copy.identity())));
+    return host.log().local().locate(identities);
+  }
+
+  /** Entries from before this time may have been cut, and their ids forgotten. */
+  private long forgottenUpTo() {
+    long cut =
+        host.state().cuts().asMap().keySet().stream()
+            .flatMap(origin -> host.store().start(origin).stream())
+            .mapToLong(LogStart::timestamp)
+            .max()
+            .orElse(0);
+    Duration retention = host.data().settings().get(LimitSettings.IDENTITY_RETENTION);
+    return Math.min(cut, host.now() - TimeUnit.MICROSECONDS.convert(retention));
+  }
+
+  private boolean isAmong(NewEntry copy, Map<Hash, List<LogIndex.Location>> found) {
+    long time = Objects.requireNonNull(copy.attributes().from()).time();
+    return found.getOrDefault(copy.identity(), List.of()).stream()
+        .flatMap(place -> host.log().local().find(place).stream())
+        .anyMatch(
+            stored -> {
+              Provenance its = stored.attributes().from();
+              return copy.hasContentOf(stored) && (its == null || its.time() == time);
+            });
+  }
+}

@@ -1,0 +1,305 @@
+package io.parley.app.site.service.transfer;
+
+import io.parley.app.site.LinkException;
+import io.parley.app.site.Position;
+import io.parley.app.site.Proofs;
+import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.Shortfalls;
+import io.parley.app.site.exchange.Source;
+import io.parley.app.site.proto.EntryName;
+import io.parley.app.site.proto.Gap;
+import io.parley.app.site.proto.Missed;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.proto.Progress;
+import io.parley.app.site.service.transfer.Arrivals.Arrival;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.crdt.Origin;
+import io.parley.entry.FirstWrite;
+import io.parley.entry.Original;
+import io.parley.merkle.Hash;
+import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.ParleyException;
+import io.parley.node.error.TooLargeException;
+import io.parley.node.state.EventLog;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
+import io.parley.replica.Entry;
+import io.parley.replica.NewEntry;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.retention.internal.Originals;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Checks a page, and commits its copies together with the new position (I27). Thread-safe. */
+public final class Receiver {
+  private static final int MAX_POSITION_BYTES = 256 * 1024;
+
+  private final Host host;
+  private final Function<Origin, List<String>> senders;
+  private final Function<Source, Predicate<Entry>> erased;
+
+  /**
+   * @param senders gives the names under which a log was sent
+   * @param erased selects a sender's entries that equal a copy which was erased here
+   */
+  public Receiver(
+      Host host,
+      Function<Origin, List<String>> senders,
+      Function<Source, Predicate<Entry>> erased) {
+    this.host = host;
+    this.senders = senders;
+    this.erased = erased;
+  }
+
+  /**
+   * Verifies a page, and returns the write that stores it. That changes nothing if the position has
+   * moved meanwhile. Pass it to {@link #submit}.
+   *
+   * @param also stages what must be committed with the page
+   */
+  public Write<Received> receiving(Source source, Page page, Consumer<WriteBatch> also) {
+    Received before = Received.from(host.records(), source.name());
+    if (!page.getPatternsList().equals(source.patterns()) || !follows(page, before)) {
+      return new Write<>(Operation.local(batch -> before), 0);
+    }
+    Arrivals arrivals =
+        new Arrivals(
+            host, source, verified(source, page, before.progress()), before.position(), senders);
+    ArrivingCorrections corrections =
+        new ArrivingCorrections(host, source, page, arrivals.all, before.position());
+    List<Hash> identities = new ArrayList<>();
+    int bytes = 0;
+    for (Arrival one : arrivals.all) {
+      NewEntry copy = one.copy();
+      identities.add(Objects.requireNonNull(copy.identity()));
+      bytes +=
+          copy.payload().length + Objects.requireNonNull(copy.attributes().from()).proof().length;
+    }
+    Write<Received> write =
+        Host.atomic(
+            batch -> {
+              Received present = Received.from(batch, source.name());
+              if (!follows(page, present)) {
+                return present;
+              }
+              also.accept(batch);
+              return Received.store(
+                  batch, source.name(), stage(batch, source, page, arrivals, corrections, present));
+            },
+            bytes);
+    return new Write<>(Operation.appending(identities, write.operation()), write.bytes());
+  }
+
+  public CompletableFuture<Received> submit(Write<Received> write) {
+    return host.data().log().submit(write);
+  }
+
+  private static boolean follows(Page page, Received received) {
+    return page.getBase().equals(received.position().hash());
+  }
+
+  private List<Original> verified(Source source, Page page, Progress progress) {
+    List<Original> originals;
+    try {
+      if (Page.newBuilder()
+              .addAllLanes(page.getLanesList())
+              .addAllForked(page.getForkedList())
+              .build()
+              .getSerializedSize()
+          > MAX_POSITION_BYTES) {
+        throw new IllegalArgumentException(
+            "position: got more than " + MAX_POSITION_BYTES + " bytes");
+      }
+      var unused = Position.filter(Position.of(page.getLanesList()).patterns());
+      page.getForkedList().forEach(Origin::parse);
+      page.getMissedList().forEach(one -> Shortfalls.requireValid(one, source.patterns()));
+      originals = Proofs.verify(page);
+    } catch (IllegalArgumentException e) {
+      throw new LinkException(LinkException.INVALID, "page: " + e.getMessage(), e);
+    }
+    for (Original original : originals) {
+      Entry entry = original.entry();
+      if (isAside(entry, progress)) {
+        continue;
+      }
+      if (!Patterns.anyCovers(source.patterns(), entry.stream())
+          || StatementStreams.includes(entry.stream())) {
+        throw new LinkException(
+            LinkException.FORBIDDEN,
+            RefusedEntry.message(entry, "the stream is not one of " + source.patterns()));
+      }
+      if (source.isSite() && entry.attributes().from() != null) {
+        throw new LinkException(
+            LinkException.FORBIDDEN,
+            RefusedEntry.message(entry, "it is a copy, and a site can send only its own entries"));
+      }
+      Optional<String> refusal = ArrivingCorrections.refusal(host, source, entry);
+      if (refusal.isPresent()) {
+        throw new LinkException(
+            LinkException.FORBIDDEN, RefusedEntry.message(entry, refusal.get()));
+      }
+    }
+    return originals;
+  }
+
+  private static boolean isAside(Entry entry, Progress progress) {
+    return progress.getAsideCount() > 0
+        && progress.getAsideList().contains(RefusedEntry.name(entry));
+  }
+
+  private Progress stage(
+      WriteBatch batch,
+      Source source,
+      Page page,
+      Arrivals arrivals,
+      ArrivingCorrections corrections,
+      Received present) {
+    Progress.Builder next = present.progress().toBuilder().clearForked().clearResync();
+    if (page.getForkedCount() > 0) {
+      return next.addAllForked(page.getForkedList()).build();
+    }
+    long used = present.bytesOfDay(batch.now());
+    if (used >= source.bytesPerDay() && !arrivals.all.isEmpty()) {
+      throw new LinkException(
+          LinkException.QUOTA,
+          "Site %s has sent %d bytes today, and its quota is %d. Raise quota.bytesPerDay, or wait until 00:00 UTC"
+              .formatted(source.name(), used, source.bytesPerDay()));
+    }
+    RemovalSet.Erasures erasures = host.views().removals().erasures();
+    List<Missed> dropped = new ArrayList<>(arrivals.unverifiedRanges());
+    Predicate<Entry> repeatsErased = erased.apply(source);
+    List<Arrival> kept = new ArrayList<>();
+    List<Entry> covered = new ArrayList<>();
+    for (Arrival one : arrivals.all) {
+      Entry original = one.original();
+      used += original.header().size() + original.salt().length;
+      if (isAside(original, present.progress())) {
+        dropped.add(Shortfalls.single(original, false));
+      } else if (isErased(one, erasures) || repeatsErased.test(original)) {
+        covered.add(original);
+      } else {
+        kept.add(one);
+      }
+    }
+    EventLog.Copied copied =
+        copy(batch, source, corrections.arrange(batch, kept, covered, dropped));
+    long gap =
+        arrivals.unverified.stream().mapToLong(Entry::timestamp).reduce(page.getGap(), Math::max);
+    if (gap > 0) {
+      next.setGap(
+          Gap.newBuilder()
+              .setTime(batch.now())
+              .setLatest(Math.max(next.getGap().getLatest(), gap)));
+    }
+    if (source.isSite()) {
+      List<Entry> late = kept.stream().filter(one -> !one.first()).map(Arrival::original).toList();
+      Shortfalls.stage(batch, source.name(), present, page, dropped, late);
+      if (next.hasGap()) {
+        next.getGapBuilder().setCounted(true);
+      }
+    }
+    return next.clearLanes()
+        .addAllLanes(page.getLanesList())
+        .clearAside()
+        .addAllAside(stillAside(present.progress(), page))
+        .setEpoch(page.getRestarted() ? batch.nextTimestamp() : next.getEpoch())
+        .setEntries(next.getEntries() + copied.entries())
+        .setConflicts(next.getConflicts() + copied.conflicts())
+        .setUnverified(next.getUnverified() + arrivals.unverified.size())
+        .setDay(TimeUnit.MICROSECONDS.toDays(batch.now()))
+        .setDayBytes(used)
+        .build();
+  }
+
+  /** A copy is later than the erasures here, so they are tested with its original's time. */
+  private static boolean isErased(Arrival one, RemovalSet.Erasures erasures) {
+    Provenance from = Objects.requireNonNull(one.copy().attributes().from());
+    return !erasures.all().isEmpty()
+        && erasures.covers(
+            FirstWrite.at(one.original(), Originals.firstWritten(one.original(), from)));
+  }
+
+  /** A restored sender may use the sequence of a passed entry for another one. */
+  private static List<EntryName> stillAside(Progress before, Page page) {
+    if (before.getAsideCount() == 0 || page.getRestarted()) {
+      return List.of();
+    }
+    Position after = Position.of(page.getLanesList());
+    return before.getAsideList().stream()
+        .filter(
+            one ->
+                page.getPatternsList().stream()
+                    .map(pattern -> after.mark(pattern, Origin.parse(one.getOrigin())))
+                    .anyMatch(mark -> mark.getSize() <= one.getSequence()))
+        .toList();
+  }
+
+  private EventLog.Copied copy(WriteBatch batch, Source source, List<Arrival> arrivals) {
+    try {
+      return append(batch, source, arrivals);
+    } catch (TooLargeException e) {
+      throw culprit(batch, source, arrivals, e)
+          .map(entry -> new TooLargeException(RefusedEntry.message(entry, e.getMessage())))
+          .orElse(e);
+    } catch (LimitReachedException e) {
+      // An entry of an existing stream meets only the storage limit, which stops all entries alike.
+      List<Arrival> creating =
+          arrivals.stream()
+              .filter(one -> !host.log().local().streams().containsKey(one.copy().stream()))
+              .toList();
+      throw culprit(batch, source, creating, e)
+          .map(entry -> new LimitReachedException(RefusedEntry.message(entry, e.getMessage())))
+          .orElse(e);
+    }
+  }
+
+  private EventLog.Copied append(WriteBatch batch, Source source, List<Arrival> arrivals) {
+    Set<NewEntry> first = Collections.newSetFromMap(new IdentityHashMap<>());
+    arrivals.stream().filter(Arrival::first).forEach(one -> first.add(one.copy()));
+    String tenant = source.isSite() ? Original.writer(source.name()) : null;
+    EventLog log = host.data().log();
+    int entries = 0;
+    int conflicts = 0;
+    for (List<NewEntry> run : ArrivingCorrections.apart(arrivals)) {
+      EventLog.Copied copied = log.copy(batch, run, first::contains, tenant);
+      if (ArrivingCorrections.isCorrection(run.get(0))) {
+        // An event's corrections share an identity, and their repeats are left out already.
+        if (copied.entries() == 0) {
+          log.stageCorrection(batch, run.get(0));
+        }
+        entries++;
+      } else {
+        entries += copied.entries();
+        conflicts += copied.conflicts();
+      }
+    }
+    return new EventLog.Copied(entries, conflicts);
+  }
+
+  /** The first entry that is refused in the same way by itself. The refusal undoes these tries. */
+  private Optional<Entry> culprit(
+      WriteBatch batch, Source source, List<Arrival> arrivals, ParleyException refusal) {
+    for (Arrival one : arrivals) {
+      try {
+        var unused = append(batch, source, List.of(one));
+      } catch (ParleyException e) {
+        return Optional.of(one.original()).filter(entry -> e.getClass() == refusal.getClass());
+      }
+    }
+    return Optional.empty();
+  }
+}

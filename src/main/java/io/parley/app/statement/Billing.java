@@ -1,0 +1,312 @@
+package io.parley.app.statement;
+
+import io.parley.app.statement.IdentityBlock.Kind;
+import io.parley.app.statement.IdentityBlock.Listed;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Period;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.Revision;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.index.ViewRow.Identified;
+import io.parley.app.view.index.ViewRow.Status;
+import io.parley.app.view.rows.Key;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a row counts, given the statements so far (I25). What a statement has billed
+ * counts for ever, and {@link Sighting#fate} decides the rest. A row's own status is ignored,
+ * because it also depends on entries beyond the cursor. For one thread.
+ */
+public final class Billing {
+  private static final Comparator<ViewRow> LOG_ORDER =
+      Comparator.<ViewRow>comparingLong(row -> row.stamp().timestamp())
+          .thenComparing(row -> row.stamp().origin());
+
+  /**
+   * What becomes of a row.
+   *
+   * @param fixed whether statements have decided it, so that no other entry can change it
+   * @param elsewhere whether it repeats an entry that another period has billed, and that is gone
+   */
+  public record Verdict(Status status, boolean fixed, boolean elsewhere) {}
+
+  /** What one statement has read of its period. */
+  private record Range(Period period, VersionVector after, VersionVector upTo) {
+    boolean has(ViewRow row) {
+      return period.has(row.reading().time())
+          && row.ref().isCoveredBy(upTo)
+          && !row.ref().isCoveredBy(after);
+    }
+  }
+
+  private final ViewDefinition view;
+  private final Chain chain;
+  private final VersionVector upTo;
+  private final List<Statement> lacking;
+  private final Function<Statement, List<IdentityBlock>> source;
+  private final Map<EntryRef, List<IdentityBlock>> identities = new HashMap<>();
+  private final Map<EntryRef, Range> ranges = new HashMap<>();
+  private @Nullable Period lastPeriod;
+  private @Nullable MissedCredits missed;
+
+  /**
+   * @param upTo rows beyond it are ignored
+   * @param lacking the statements that may have billed entries which are gone
+   * @param source reads the identities that a statement lists
+   */
+  public Billing(
+      ViewDefinition view,
+      Chain chain,
+      VersionVector upTo,
+      List<Statement> lacking,
+      Function<Statement, List<IdentityBlock>> source) {
+    this.view = view;
+    this.chain = chain;
+    this.upTo = upTo;
+    this.lacking = lacking;
+    this.source = source;
+  }
+
+  /** Lets it hold back the corrections of billed entries that these rows no longer have. */
+  Billing knowing(History history, PeriodRows rows) {
+    missed = new MissedCredits(history, rows, this::identities);
+    return this;
+  }
+
+  /** Whether a statement of the row's period has read it. */
+  public boolean isRead(ViewRow row) {
+    List<Statement> closed = chain.of(periodOf(row));
+    return !closed.isEmpty() && row.ref().isCoveredBy(range(closed.get(closed.size() - 1)).upTo());
+  }
+
+  /** Whether this statement is the one that has read a row. */
+  public boolean isReadBy(Statement statement, ViewRow row) {
+    return range(statement).has(row);
+  }
+
+  /** Whether the next statement of the row's period reads it. */
+  public boolean isNew(ViewRow row) {
+    return row.ref().isCoveredBy(upTo) && !isRead(row);
+  }
+
+  /**
+   * Works for any row that the cursor covers.
+   *
+   * @param copies all rows of the view with its identity. May be empty if there is no other
+   */
+  public Verdict judge(ViewRow row, List<ViewRow> copies) {
+    return judge(row, copies, upTo);
+  }
+
+  /** What the statement that has read a row has made of it, whatever corrections have followed. */
+  public Status statusWhenRead(ViewRow row, List<ViewRow> copies) {
+    return judge(row, copies, readerOf(row).map(one -> one.summary().cursor()).orElse(upTo))
+        .status();
+  }
+
+  /**
+   * Whether the next statement of the row's period is the first to see a correction of it, after
+   * another has read it.
+   */
+  public boolean isNewlyVoided(ViewRow row) {
+    return row.isVoidedAt(upTo) && isRead(row) && !row.isVoidedAt(chain.cursor(periodOf(row)));
+  }
+
+  private Optional<Statement> readerOf(ViewRow row) {
+    return chain.of(periodOf(row)).stream().filter(one -> isReadBy(one, row)).findFirst();
+  }
+
+  private Verdict judge(ViewRow row, List<ViewRow> copies, VersionVector corrections) {
+    Verdict verdict =
+        row.status() == Status.CORRECTION
+            ? new Verdict(Status.CORRECTION, false, false)
+            : judgeCopies(row, copies);
+    if (verdict.status() != Status.DUPLICATE
+        && verdict.status() != Status.CORRECTION
+        && row.isVoidedAt(corrections)) {
+      return new Verdict(Status.VOIDED, verdict.fixed(), false);
+    }
+    return row.isUncreditedVoid() || (verdict.status() == Status.COUNTED && isHeldBack(row))
+        ? new Verdict(Status.CONFLICT, true, false)
+        : verdict;
+  }
+
+  /** Whether a row is a replacement that must not be billed on top of what it replaces. */
+  private boolean isHeldBack(ViewRow row) {
+    if (missed == null || row.correction() == null) {
+      return false;
+    }
+    Statement reader = readerOf(row).orElse(null);
+    return reader == null
+        ? owing(row).isPresent()
+        : reader.summary().account().total().mayHave(Fate.CONFLICT)
+            && IdentityBlock.sightings(identities(reader), Kind.REPLACEMENTS, row.event())
+                .noneMatch(Listed.sightingOf(row)::equals);
+  }
+
+  /** See {@link MissedCredits#periodOf}. */
+  Optional<Period> owing(ViewRow correction) {
+    return missed == null ? Optional.empty() : missed.periodOf(correction);
+  }
+
+  /** As {@link #judge}, but as if there were no corrections. */
+  Verdict judgeCopies(ViewRow row, List<ViewRow> copies) {
+    Status alone = row.reading().rejection() == null ? Status.COUNTED : Status.REJECTED;
+    Key identity = row.identity();
+    Identified identified = row.identified();
+    if (identity == null || identified == null) {
+      return new Verdict(alone, false, false);
+    }
+    List<ViewRow> present =
+        copies.isEmpty()
+            ? List.of(row)
+            : copies.stream().filter(this::isCovered).sorted(LOG_ORDER).toList();
+    List<Sighting> others = new ArrayList<>();
+    boolean elsewhere = present.size() == 1;
+    for (Statement statement : mayList(row, present)) {
+      for (Listed listed : IdentityBlock.find(identities(statement), identity)) {
+        ViewRow billed = billedRow(statement, listed, present);
+        if (billed != null && billed.ref().equals(row.ref())) {
+          return new Verdict(Status.COUNTED, true, false);
+        }
+        boolean here = statement.period().equals(periodOf(row));
+        elsewhere &= !here;
+        Sighting sighting = billed == null ? listed.sighting() : billed.sighting();
+        if (sighting != null) {
+          others.add(sighting);
+        } else if (here || view.time() == null) {
+          // An earlier release has listed only the identity, and took any entry with it for a
+          // repeat.
+          others.add(row.sighting());
+        }
+      }
+      if (statement.heading().rules() >= Heading.CORRECTION_RULES) {
+        elsewhere &= !others.addAll(voidedRivals(statement, row, present));
+      }
+    }
+    boolean beaten = identified.status(others) != Status.COUNTED;
+    present.stream()
+        .filter(one -> LOG_ORDER.compare(one, row) < 0)
+        .forEach(one -> others.add(one.sighting()));
+    Status status = identified.status(others);
+    boolean read = isRead(row);
+    if (status == Status.COUNTED) {
+      // A statement has left it out for a rival that is gone now, or that rival was corrected.
+      status =
+          (read || outlivesCorrectedRival(row, copies)) && alone == Status.COUNTED
+              ? Status.CONFLICT
+              : alone;
+    }
+    return new Verdict(status, read || beaten, beaten && elsewhere && status == Status.DUPLICATE);
+  }
+
+  private static boolean outlivesCorrectedRival(ViewRow row, List<ViewRow> copies) {
+    return Revision.isRival(row) && copies.stream().allMatch(one -> one.voidedBy().isEmpty());
+  }
+
+  /** A voided entry that is gone still stands for its event, as a billed one does. */
+  private List<Sighting> voidedRivals(Statement statement, ViewRow row, List<ViewRow> present) {
+    return IdentityBlock.sightings(identities(statement), Kind.VOIDED, row.event())
+        .filter(voided -> present.stream().noneMatch(one -> voided.isSameAppend(one.sighting())))
+        .filter(voided -> voided.appended() < row.sighting().appended() || !isRead(row))
+        .toList();
+  }
+
+  private boolean isCovered(ViewRow row) {
+    return row.ref().isCoveredBy(upTo);
+  }
+
+  /** The statements that can list a rival of a row. */
+  private List<Statement> mayList(ViewRow row, List<ViewRow> present) {
+    List<Statement> statements = new ArrayList<>();
+    Set<Period> periods = new HashSet<>();
+    for (ViewRow one : present) {
+      if (periods.add(periodOf(one))) {
+        statements.addAll(chain.of(periodOf(one)));
+      }
+    }
+    for (Statement one : lacking) {
+      if (mayHaveLostRival(view, one, row) && !periods.contains(one.period())) {
+        statements.add(one);
+      }
+    }
+    return statements;
+  }
+
+  /** Whether a statement of another period may have billed a rival of a row that is gone now. */
+  static boolean mayHaveLostRival(ViewDefinition view, Statement statement, ViewRow row) {
+    return view.time() == null || mayBeConcurrent(statement, row);
+  }
+
+  /** An event with another time is a rival only if its node did not have the billed one. */
+  private static boolean mayBeConcurrent(Statement statement, ViewRow row) {
+    long later = row.sighting().appended() - statement.stamp().timestamp();
+    return later <= 0
+        || (!statement.summary().missing().isEmpty()
+            && later <= Objects.requireNonNull(row.identified()).window().retention());
+  }
+
+  /** Null if it is gone. */
+  private @Nullable ViewRow billedRow(Statement statement, Listed listed, List<ViewRow> present) {
+    Sighting sighting = listed.sighting();
+    return present.stream()
+        .filter(one -> isReadBy(statement, one) && one.reading().rejection() == null)
+        .filter(one -> sighting == null || sighting.isSameAppend(one.sighting()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Whether a new row counts by the {@link Heading#FIRST_RULES}, under which an identity counts
+   * only once. Statements that were made by them must recompute by them.
+   */
+  public boolean countsByFirstRules(ViewRow row, List<ViewRow> copies) {
+    Key identity = row.identity();
+    if (row.reading().rejection() != null || identity == null) {
+      return row.reading().rejection() == null;
+    }
+    return !lists(periodOf(row), identity)
+        && copies.stream()
+            .filter(this::isCovered)
+            .noneMatch(copy -> LOG_ORDER.compare(copy, row) < 0 || lists(periodOf(copy), identity));
+  }
+
+  private boolean lists(Period period, Key identity) {
+    return chain.of(period).stream()
+        .anyMatch(one -> !IdentityBlock.find(identities(one), identity).isEmpty());
+  }
+
+  private List<IdentityBlock> identities(Statement statement) {
+    return identities.computeIfAbsent(
+        statement.summary().place().opening(), first -> source.apply(statement));
+  }
+
+  private Range range(Statement statement) {
+    return ranges.computeIfAbsent(
+        statement.summary().place().opening(),
+        first ->
+            new Range(
+                statement.period(), chain.cursorBefore(statement), statement.summary().cursor()));
+  }
+
+  private Period periodOf(ViewRow row) {
+    if (lastPeriod == null || !lastPeriod.has(row.reading().time())) {
+      lastPeriod = view.periodAt(row.reading().time());
+    }
+    return lastPeriod;
+  }
+}

@@ -1,0 +1,166 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.Period;
+import io.parley.app.view.Versions;
+import io.parley.app.view.ViewDefinition;
+import io.parley.crdt.VersionVector;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements of one view that count (I25). Each names the one before it, whatever its period,
+ * because copies of an identity can lie in different periods. Of rivals with the same predecessor,
+ * a sealed one wins, and otherwise the first in log order. Immutable.
+ */
+public final class Chain {
+  public static final Chain EMPTY = new Chain(List.of(), List.of());
+
+  private static final Comparator<Statement> PREFERRED =
+      Comparator.<Statement, Boolean>comparing(one -> !one.isSealed())
+          .thenComparingLong(one -> one.stamp().timestamp())
+          .thenComparing(one -> one.stamp().origin());
+
+  private final List<Statement> all;
+  private final List<Statement> superseded;
+  private final NavigableMap<Long, List<Statement>> byPeriod;
+
+  private Chain(List<Statement> all, List<Statement> superseded) {
+    this.all = List.copyOf(all);
+    this.superseded = List.copyOf(superseded);
+    this.byPeriod =
+        all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    one -> one.period().start(), TreeMap::new, Collectors.toUnmodifiableList()));
+  }
+
+  /** From all statements of a view, in any order. */
+  public static Chain of(Collection<Statement> statements) {
+    List<Statement> all = new ArrayList<>();
+    List<Statement> superseded = new ArrayList<>();
+    List<Statement> sorted = new ArrayList<>(statements);
+    sorted.sort(
+        Comparator.<Statement>comparingLong(one -> one.summary().serial())
+            .thenComparing(PREFERRED));
+    for (Statement one : sorted) {
+      boolean counts =
+          (one.isSealed() || one.intact())
+              && follows(one, all.isEmpty() ? null : all.get(all.size() - 1));
+      (counts ? all : superseded).add(one);
+    }
+    return new Chain(all, superseded);
+  }
+
+  /** If retention has removed the first ones, the chain begins with a sealed one. */
+  private static boolean follows(Statement one, @Nullable Statement last) {
+    return last == null
+        ? one.summary().previous() == null || one.isSealed()
+        : last.summary().place().opening().equals(one.summary().previous());
+  }
+
+  /** The oldest first. */
+  public List<Statement> all() {
+    return all;
+  }
+
+  /** Those that a rival has replaced, and those that followed them. */
+  public List<Statement> superseded() {
+    return superseded;
+  }
+
+  public Optional<Statement> last() {
+    return all.isEmpty() ? Optional.empty() : Optional.of(all.get(all.size() - 1));
+  }
+
+  /** By number. */
+  public List<Statement> of(Period period) {
+    return byPeriod.getOrDefault(period.start(), List.of());
+  }
+
+  /** By the start of their period. */
+  public Map<Long, List<Statement>> byPeriod() {
+    return byPeriod;
+  }
+
+  /** What the statements of a period have read. */
+  public VersionVector cursor(Period period) {
+    List<Statement> closed = of(period);
+    return closed.isEmpty()
+        ? VersionVector.EMPTY
+        : closed.get(closed.size() - 1).summary().cursor();
+  }
+
+  /** What the statements of its period had read before one of them. */
+  public VersionVector cursorBefore(Statement one) {
+    return of(one.period()).stream()
+        .filter(other -> other.summary().serial() < one.summary().serial())
+        .reduce((earlier, later) -> later)
+        .map(last -> last.summary().cursor())
+        .orElse(VersionVector.EMPTY);
+  }
+
+  /**
+   * The bounds of the closed periods, as far as today's rules for the view's zone give others, and
+   * their definitions.
+   */
+  public ClosedBounds bounds(ViewDefinition view) {
+    ViewDefinition known = view.with(ClosedBounds.NONE);
+    for (Statement one : all) {
+      Heading heading = one.heading();
+      if (heading.number() == 1) {
+        known = known.withClosed(one.period().name(), heading.definition().bounds(one.period()));
+        known = Versions.keeping(known, one.period(), heading.definition());
+      }
+    }
+    return known.closed();
+  }
+
+  /** Whether each statement was made with one of a view's definitions. */
+  public boolean fits(ViewDefinition view) {
+    // Neighbours mostly have equal definitions, and those are quick to compare.
+    ViewDefinition checked = null;
+    for (Statement one : all) {
+      ViewDefinition its = one.heading().definition();
+      if (!its.equals(checked) && Versions.indexOf(view, its) < 0) {
+        return false;
+      }
+      checked = its;
+    }
+    return true;
+  }
+
+  /** The view that its statements were made with, and the changes that they show. */
+  public Optional<ViewDefinition> definition() {
+    ViewDefinition view = null;
+    for (List<Statement> closed : byPeriod.values()) {
+      Heading heading = closed.get(0).heading();
+      ViewDefinition its = heading.definition().with(ClosedBounds.NONE);
+      if (view == null) {
+        view = its;
+      } else if (Versions.indexOf(view, its) < 0) {
+        view = Versions.changed(view, its, heading.period().name());
+      }
+    }
+    return Optional.ofNullable(view);
+  }
+
+  /** The chain as it was when one of its statements was made. */
+  public Chain before(Statement one) {
+    return new Chain(
+        all.stream().takeWhile(other -> !other.id().equals(one.id())).toList(), List.of());
+  }
+
+  /** Only the statements that are final. */
+  public Chain sealed() {
+    return new Chain(all.stream().takeWhile(Statement::isSealed).toList(), List.of());
+  }
+}

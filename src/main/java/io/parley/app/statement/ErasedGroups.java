@@ -1,0 +1,256 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.index.Cell;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.RemovalSet.Erasures;
+import io.parley.app.view.index.Trace;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryHeader;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Provenance;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the groups of a statement's lines whose entries were erased after they had been billed, or
+ * by an erasure that had not reached the statement's node. For one thread.
+ */
+public final class ErasedGroups {
+  private final Erasures erasures;
+  private final long opened;
+
+  /** By {@link Trace#group}. */
+  private final Map<Integer, Long> counts = new HashMap<>();
+
+  /** The same, without the groups of the lines that were seen. */
+  private final Map<Integer, Long> outside;
+
+  /**
+   * Whether entries may have been erased that have left no trace here, and that no key explains.
+   */
+  private boolean untraced;
+
+  /** The sites of whose entries the same holds. */
+  private final Set<String> untracedSites = new HashSet<>();
+
+  /** The stream and partition of each erased entry that may be billed, and has left no trace. */
+  private final Set<Place> untracedPlaces = new HashSet<>();
+
+  /** The groups of erased entries that the statement may or may not have left out. */
+  private final Set<Integer> doubtful = new HashSet<>();
+
+  /** The erasures of keys that are older than the statement, which may not have known them. */
+  private final List<ErasureCell> unheardKeys;
+
+  /** At a site, the erasures of other sites, whose entries are among those from headquarters. */
+  private final List<ErasureCell> relayed = new ArrayList<>();
+
+  private final ReadHeaders headers;
+  private final boolean ownKeys;
+  private final long earliest;
+  private boolean hidesTooMuch;
+
+  /** The partition is that of no key if the view takes its keys from the payload. */
+  private record Place(String stream, int partition) {}
+
+  public ErasedGroups(
+      Statement statement, ReadHeaders headers, PeriodRows rows, Erasures erasures) {
+    Summary summary = statement.summary();
+    this.erasures = erasures;
+    this.headers = headers;
+    this.opened = summary.place().opened();
+    this.earliest = summary.figures().earliest();
+    this.ownKeys = summary.heading().definition().key() == null;
+    VersionVector cursor = summary.cursor();
+    List<ErasureCell> later =
+        erasures.all().stream()
+            .filter(one -> time(one) >= opened || isUnheard(one, summary, cursor))
+            .toList();
+    List<ErasureCell> unheard = later.stream().filter(one -> time(one) < opened).toList();
+    this.unheardKeys = unheard.stream().filter(one -> one.entry() == null).toList();
+    Set<EntryRef> traced = readTraces(statement, rows, unheard);
+    this.outside = new HashMap<>(counts);
+    boolean unread =
+        Math.max(rows.state().unreadErased(), rows.state().unreadExpired()) >= earliest;
+    for (ErasureCell one : later) {
+      Provenance.Scope scope = one.scope();
+      EntryRef entry = one.entry();
+      if (scope != null && !scope.site().equals(Provenance.HQ)) {
+        relayed.add(one);
+      }
+      if (scope == null) {
+        untraced |= unread && (entry != null || !ownKeys);
+        if (!untraced && entry != null && !traced.contains(entry)) {
+          noteUntraced(entry);
+        }
+      } else if (scope.to() > earliest
+          && (scope.ofEntry()
+              ? scope.from() < opened
+              : unread && (!ownKeys || scope.to() < opened))) {
+        untracedSites.add(scope.site());
+      }
+    }
+  }
+
+  private static long time(ErasureCell erasure) {
+    return erasure.absence().time();
+  }
+
+  /** A statement of an earlier release has no versions of the nodes that had written no entry. */
+  private static boolean isUnheard(ErasureCell erasure, Summary summary, VersionVector cursor) {
+    VersionVector erasers = summary.erasers();
+    long read = (erasers == null ? cursor : cursor.merge(erasers)).get(erasure.origin());
+    return time(erasure) > summary.figures().earliest()
+        && erasure.version() > read
+        && (read > 0 || erasers != null || summary.missing().contains(erasure.origin().node()));
+  }
+
+  /** Returns the entries within the statement's cursor that have a trace. */
+  private Set<EntryRef> readTraces(
+      Statement statement, PeriodRows rows, List<ErasureCell> unheard) {
+    Set<Long> times = unheard.stream().map(ErasedGroups::time).collect(Collectors.toSet());
+    boolean leftOut = statement.summary().account().total().mayHave(Fate.ERASED);
+    Set<EntryRef> traced = new HashSet<>();
+    rows.forEachErased(
+        statement.period(),
+        chunk -> {
+          for (Trace one : chunk) {
+            if (headers.covers(one.ref())) {
+              traced.add(one.ref());
+              boolean early = times.contains(one.erased());
+              if (one.erased() >= opened || (early && !leftOut)) {
+                counts.merge(one.group(), 1L, Long::sum);
+              } else if (early) {
+                doubtful.add(one.group());
+              }
+            }
+          }
+        });
+    return traced;
+  }
+
+  /** An entry that had expired before its erasure had no row that could leave a trace. */
+  private void noteUntraced(EntryRef entry) {
+    if (headers.mayHaveBilled(entry)) {
+      if (headers.isCut(entry)) {
+        untraced = true;
+      } else {
+        headers.header(entry).map(this::placeOf).ifPresent(untracedPlaces::add);
+      }
+    }
+  }
+
+  private Place placeOf(Entry entry) {
+    return new Place(
+        entry.stream(), ownKeys ? entry.header().partition() : EntryHeader.NO_PARTITION);
+  }
+
+  private Place placeOf(Cell group) {
+    String key = ownKeys ? group.key() : null;
+    return new Place(group.stream(), new EntryAttributes(key, null, null).partition());
+  }
+
+  /** Whether totals must leave a group out, because its entries were erased. */
+  public boolean hasAll(Cell group) {
+    if (coversKey(erasures, group, opened) || count(group) >= group.sums().count()) {
+      return true;
+    }
+    long until = unheardUntil(group);
+    if (until == 0) {
+      return false;
+    }
+    // The key may have been used again between its erasure and the statement.
+    Place place = placeOf(group);
+    if (headers.anySince(until, group.stream(), one -> placeOf(one).equals(place))) {
+      return false;
+    }
+    hidesTooMuch |= headers.isCutSince(until);
+    return true;
+  }
+
+  /**
+   * Whether totals must leave a credit out, because the erasure of its key hides what it takes
+   * back.
+   */
+  public boolean hasCredit(Cell credit) {
+    return coversKey(erasures, credit, opened);
+  }
+
+  /** Whether a group that was left out may also have had entries that were not erased. */
+  public boolean mayHideTooMuch() {
+    return hidesTooMuch;
+  }
+
+  private static boolean coversKey(Erasures some, Cell group, long since) {
+    String key = group.key();
+    return key != null && some.coversKey(key, group.stream(), group.site(), since);
+  }
+
+  /** The time before which an unheard erasure takes the entries of a group's key; or 0. */
+  private long unheardUntil(Cell group) {
+    if (unheardKeys.isEmpty() || !coversKey(erasures, group, earliest)) {
+      return 0;
+    }
+    long until = 0;
+    for (ErasureCell one : unheardKeys) {
+      if (coversKey(new Erasures(List.of(one)), group, earliest)) {
+        Provenance.Scope scope = one.scope();
+        until = Math.max(until, scope == null ? time(one) : scope.to());
+      }
+    }
+    return until;
+  }
+
+  /** Whether the group's figures may include an erased entry. */
+  public boolean mayHaveSome(Line line, Cell group) {
+    return untraced
+        || untracedSites.contains(group.site())
+        || (!untracedPlaces.isEmpty() && untracedPlaces.contains(placeOf(group)))
+        || (Provenance.HQ.equals(group.site())
+            && relayed.stream().anyMatch(one -> mayReach(one, group)))
+        || unheardUntil(group) > 0
+        || (line.detail() == Line.Detail.FIELDS
+            ? count(group) > 0 || (!doubtful.isEmpty() && doubtful.contains(Trace.groupOf(group)))
+            : !counts.isEmpty() || !doubtful.isEmpty());
+  }
+
+  private boolean mayReach(ErasureCell erasure, Cell group) {
+    String key = group.key();
+    return (erasure.stream() == null || group.stream().equals(erasure.stream()))
+        && (!ownKeys
+            || Objects.requireNonNull(erasure.scope()).ofEntry()
+            || (key != null && ErasureCell.hashOf(key).equals(erasure.target())));
+  }
+
+  /** Takes note of a line that still exists. */
+  public void see(Line line) {
+    if (counts.isEmpty()) {
+      return;
+    }
+    if (line.detail() == Line.Detail.FIELDS) {
+      line.groups().forEach(group -> outside.remove(Trace.groupOf(group)));
+    } else {
+      // Any erased entry may be one of this line.
+      outside.clear();
+    }
+  }
+
+  /** How many billed entries were certainly erased and are in none of the lines seen. */
+  public long outsideLines() {
+    return outside.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private long count(Cell group) {
+    return counts.isEmpty() ? 0 : counts.getOrDefault(Trace.groupOf(group), 0L);
+  }
+}

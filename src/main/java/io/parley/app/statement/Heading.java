@@ -1,0 +1,115 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+
+/**
+ * What a statement is about. Its opening holds only this, so a customer may see it.
+ *
+ * @param definition without the grace. It knows the period's bounds, whatever the zone's rules say
+ *     now
+ * @param number from 1 within the period. Those after the first are supplements
+ * @param rules the earliest that give this statement
+ */
+public record Heading(
+    String view, ViewDefinition definition, Period period, int number, int rules) {
+  /** An identity counts once in its stream. */
+  public static final int FIRST_RULES = 1;
+
+  /**
+   * An id that is reused for another event counts again; see {@link io.parley.app.view.Sighting}.
+   */
+  public static final int REUSE_RULES = 2;
+
+  /**
+   * As the {@link #REUSE_RULES}, for a statement whose definition or entries only a reader with the
+   * {@link ViewDefinition#LENIENT_RULES} understands.
+   */
+  public static final int LENIENT_RULES = 3;
+
+  /** As the {@link #LENIENT_RULES}, for a period that a correction concerns. */
+  public static final int CORRECTION_RULES = 4;
+
+  /** The first protocol version whose nodes can read statements with the {@link #REUSE_RULES}. */
+  public static final int REUSE_SINCE = 17;
+
+  /**
+   * A member of the definition. Verifiers that know only the first rules refuse it and print its
+   * name, which is why the name is a phrase. It comes first, because they name only one unknown
+   * member.
+   */
+  public static final String RULES = "rules of a later release";
+
+  /** A member beside the definition, with the view's own rules. Earlier verifiers ignore it. */
+  private static final String READING = "reading";
+
+  /** Raises the rules to those that the definition needs. */
+  public Heading {
+    rules = definition.usesLaterMembers() ? Math.max(rules, LENIENT_RULES) : rules;
+  }
+
+  public Heading(String view, ViewDefinition definition, Period period, int number) {
+    this(view, definition, period, number, FIRST_RULES);
+  }
+
+  /** The JSON of the opening. */
+  public JsonObjectBuilder opening() {
+    return Records.object().add("type", Records.OPENING).addAll(json());
+  }
+
+  /** The members that name the statement. A line and a seal repeat them for their readers. */
+  public JsonObjectBuilder title() {
+    return Records.object().add("view", view).add("period", period.name()).add("number", number);
+  }
+
+  JsonObjectBuilder json() {
+    ClosedBounds.Bounds bounds = definition.bounds(period);
+    JsonObjectBuilder signed = Records.object(definition.json());
+    JsonObjectBuilder json = title();
+    if (definition.rules() != ViewDefinition.STRICT_RULES) {
+      json.add(READING, definition.rules());
+    }
+    return json.add("start", bounds.start())
+        .add("end", bounds.end())
+        .add(
+            "definition",
+            rules == FIRST_RULES ? signed : Records.object().add(RULES, rules).addAll(signed));
+  }
+
+  /** Reads an opening or a summary, within {@link Records#read}. */
+  public static Heading parse(JsonObject json) {
+    JsonObject signed = Records.member(json, "definition").asJsonObject();
+    long rules = signed.containsKey(RULES) ? Records.number(signed, RULES) : FIRST_RULES;
+    long reading =
+        json.containsKey(READING) ? Records.number(json, READING) : ViewDefinition.STRICT_RULES;
+    if (rules < FIRST_RULES
+        || rules > CORRECTION_RULES
+        || reading < ViewDefinition.STRICT_RULES
+        || reading > ViewDefinition.LENIENT_RULES) {
+      throw new IllegalArgumentException("the statement follows the rules of a later release");
+    }
+    ViewDefinition definition =
+        ViewDefinition.parse(
+            Records.object(signed).remove(RULES).add("rules", reading).build().toString());
+    if (definition.period() == null) {
+      throw new IllegalArgumentException("the definition of a statement has no period");
+    }
+    String name = Records.name(json, "period");
+    ClosedBounds.Bounds bounds =
+        new ClosedBounds.Bounds(Records.name(json, "start"), Records.name(json, "end"));
+    return new Heading(
+        Records.name(json, "view"),
+        definition.withClosed(name, bounds),
+        bounds.period(name),
+        Math.toIntExact(Records.number(json, "number")),
+        (int) rules);
+  }
+
+  @Override
+  public String toString() {
+    return "statement %s of %s in view \"%s\"".formatted(number, period.name(), view);
+  }
+}

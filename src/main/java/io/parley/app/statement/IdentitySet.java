@@ -1,0 +1,73 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.rows.Key;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Identities, by the first 64 bits of their hashes. */
+public final class IdentitySet {
+  /** Open addressing, because boxed numbers would take five times the memory. 0 is a free slot. */
+  private long[] slots = new long[16];
+
+  private int size;
+
+  /** See {@link io.parley.app.view.index.ViewRow#identity}. */
+  static long hash(Key identity) {
+    long bits = ByteBuffer.wrap(identity.bytes()).getLong();
+    return bits == 0 ? 1 : bits;
+  }
+
+  public int size() {
+    return size;
+  }
+
+  public boolean has(Key identity) {
+    return has(hash(identity));
+  }
+
+  private boolean has(long hash) {
+    return slots[slotOf(hash)] != 0;
+  }
+
+  /** Whether one of its hashes ends with any of these 32 bits. */
+  public boolean mayHaveAny(int[] endings) {
+    int mask = slots.length - 1;
+    for (int ending : endings) {
+      for (int slot = ending & mask; slots[slot] != 0; slot = (slot + 1) & mask) {
+        if ((int) slots[slot] == ending) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Keeps those of a block that it has. */
+  public IdentityBlock among(IdentityBlock block) {
+    return block.filter(this::has);
+  }
+
+  public void add(Key identity) {
+    add(hash(identity));
+  }
+
+  private void add(long hash) {
+    int slot = slotOf(hash);
+    if (slots[slot] == 0) {
+      slots[slot] = hash;
+      if (++size > slots.length / 4 * 3) {
+        long[] before = slots;
+        slots = new long[2 * before.length];
+        Arrays.stream(before).filter(one -> one != 0).forEach(one -> slots[slotOf(one)] = one);
+      }
+    }
+  }
+
+  private int slotOf(long hash) {
+    int slot = (int) hash & (slots.length - 1);
+    while (slots[slot] != 0 && slots[slot] != hash) {
+      slot = (slot + 1) & (slots.length - 1);
+    }
+    return slot;
+  }
+}

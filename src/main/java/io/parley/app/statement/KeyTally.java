@@ -1,0 +1,170 @@
+package io.parley.app.statement;
+
+import io.parley.app.statement.Line.Detail;
+import io.parley.app.view.Measure;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.index.Cell;
+import io.parley.app.view.index.Sums;
+import io.parley.app.view.index.ViewRow;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up the rows of one key. The result does not depend on their order. */
+final class KeyTally {
+  private static final int MAX_GROUPS = 1000;
+
+  /** Leaves room for the rest of the line in an entry. */
+  private static final int MAX_BYTES = 512 * 1024;
+
+  /** About the memory of one group. */
+  private static final int GROUP_BYTES = 500;
+
+  /** So many characters take the memory of one group. */
+  private static final int CHARS_IN_A_GROUP = 256;
+
+  private record Dimensions(
+      boolean credit, String stream, @Nullable String site, List<List<String>> fields) {
+    int weight() {
+      return 1
+          + fields.stream().flatMap(List::stream).mapToInt(text -> 24 + text.length()).sum()
+              / CHARS_IN_A_GROUP;
+    }
+
+    /** Sorts alike at every node. */
+    String sortKey() {
+      StringBuilder key = new StringBuilder(stream);
+      if (site != null) {
+        key.append('\2').append(site);
+      }
+      for (List<String> field : fields) {
+        key.append('\0');
+        field.forEach(text -> key.append('\1').append(text).append('\1').append(text.length()));
+      }
+      return key.toString();
+    }
+  }
+
+  private final ViewDefinition view;
+  private final @Nullable String key;
+  private Map<Dimensions, Sums> groups = new HashMap<>();
+  private Detail detail = Detail.FIELDS;
+  private int groupsWeight;
+
+  /** By the position of a value. One with too many is left out. */
+  private final Map<Integer, TextSet> distinct = new HashMap<>();
+
+  private long earlier;
+
+  KeyTally(ViewDefinition view, @Nullable String key, TextSet.Numbers numbers) {
+    this.view = view;
+    this.key = key;
+    for (int i = 0; i < view.values().size(); i++) {
+      if (view.values().get(i).kind() == Measure.Kind.UNIQUE) {
+        distinct.put(i, new TextSet(numbers));
+      }
+    }
+  }
+
+  /** Its memory, in groups. */
+  int weight() {
+    long bytes = 0;
+    for (TextSet seen : distinct.values()) {
+      bytes += seen.bytes();
+    }
+    return 1 + groupsWeight + (int) (bytes / GROUP_BYTES);
+  }
+
+  /** Adds a row that the statement credits. */
+  void credit(ViewRow row) {
+    addToGroup(true, row);
+  }
+
+  private void addToGroup(boolean credit, ViewRow row) {
+    group(credit, row.stream(), row.site(), row.reading().fields().subList(0, view.fields().size()))
+        .add(row);
+    if (detail == Detail.FIELDS && groups.size() > MAX_GROUPS) {
+      dropFields();
+    }
+  }
+
+  void add(ViewRow row) {
+    addToGroup(false, row);
+    distinct.forEach((index, seen) -> row.reading().values().get(index).forEach(seen::add));
+    distinct.values().removeIf(seen -> seen.size() > ViewLimits.DISTINCT);
+  }
+
+  private Sums group(
+      boolean credit, String stream, @Nullable String site, List<List<String>> fields) {
+    return groups.computeIfAbsent(
+        new Dimensions(credit, stream, site, detail == Detail.FIELDS ? fields : List.of()),
+        first -> {
+          groupsWeight += first.weight();
+          return new Sums(view.values());
+        });
+  }
+
+  private void dropFields() {
+    Map<Dimensions, Sums> before = groups;
+    groups = new HashMap<>();
+    groupsWeight = 0;
+    detail = Detail.STREAMS;
+    before.forEach(
+        (dimensions, sums) ->
+            group(dimensions.credit(), dimensions.stream(), dimensions.site(), List.of())
+                .add(sums));
+  }
+
+  void addEarlier(ViewRow row) {
+    earlier++;
+    distinct.forEach((index, seen) -> row.reading().values().get(index).forEach(seen::exclude));
+  }
+
+  /**
+   * @param billed how many entries of this key the period's earlier statements have
+   */
+  Line line(long billed) {
+    Sums all = new Sums(view.values());
+    Sums credits = new Sums(view.values());
+    addTo(all, credits);
+    List<@Nullable String> values = Sums.net(view.values(), all, credits);
+    if (earlier >= billed) {
+      distinct.forEach((index, seen) -> values.set(index, Integer.toString(seen.remaining())));
+    }
+    Line line =
+        new Line(key, all.count(), values, detail, cells(false), credits.count(), cells(true));
+    if (detail == Detail.FIELDS && isTooLarge(line)) {
+      dropFields();
+      line = new Line(key, all.count(), values, detail, cells(false), credits.count(), cells(true));
+    }
+    return detail == Detail.STREAMS && isTooLarge(line)
+        ? new Line(key, all.count(), values, Detail.NONE, List.of(), credits.count(), List.of())
+        : line;
+  }
+
+  void addTo(Sums billed, Sums credited) {
+    groups.forEach((dimensions, sums) -> (dimensions.credit() ? credited : billed).add(sums));
+  }
+
+  private List<Cell> cells(boolean credit) {
+    return groups.entrySet().stream()
+        .filter(group -> group.getKey().credit() == credit)
+        .sorted(Comparator.comparing(group -> group.getKey().sortKey()))
+        .map(
+            one ->
+                new Cell(
+                    one.getKey().stream(),
+                    one.getKey().site(),
+                    key,
+                    one.getKey().fields(),
+                    one.getValue()))
+        .toList();
+  }
+
+  private boolean isTooLarge(Line line) {
+    return Records.bytes(line.json(view)).length > MAX_BYTES;
+  }
+}

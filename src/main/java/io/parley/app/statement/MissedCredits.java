@@ -1,0 +1,106 @@
+package io.parley.app.statement;
+
+import io.parley.app.statement.IdentityBlock.Kind;
+import io.parley.app.statement.IdentityBlock.Listed;
+import io.parley.app.view.Correction;
+import io.parley.app.view.Period;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.ViewRow;
+import io.parley.replica.EntryRef;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds the versions of an event that were billed, and that were gone before they could be
+ * credited.
+ *
+ * @param lists reads the identities that a statement lists
+ */
+record MissedCredits(
+    History history, PeriodRows rows, Function<Statement, List<IdentityBlock>> lists) {
+  /** For the row of a correction, the period that owes such a credit. */
+  Optional<Period> periodOf(ViewRow row) {
+    return history.lacking().stream()
+        .filter(one -> owesOriginal(one, row) || owesReplacement(one, row))
+        .map(Statement::period)
+        .findFirst()
+        .or(() -> owingUnlisted(row));
+  }
+
+  private boolean owesOriginal(Statement statement, ViewRow row) {
+    return IdentityBlock.find(lists.apply(statement), row.event()).stream()
+        .map(Listed::sighting)
+        .filter(billed -> billed == null || correction(row).covers(billed))
+        .anyMatch(
+            billed ->
+                Stream.concat(listed(Kind.VOIDED, row), originals(row))
+                    .noneMatch(other -> billed == null || billed.isSameAppend(other)));
+  }
+
+  private boolean owesReplacement(Statement statement, ViewRow row) {
+    return IdentityBlock.sightings(lists.apply(statement), Kind.REPLACEMENTS, row.event())
+        .filter(
+            billed -> correction(row).covers(billed) && billed.event() < row.stamp().timestamp())
+        .filter(billed -> listed(Kind.VOIDED_REPLACEMENTS, row).noneMatch(billed::equals))
+        .anyMatch(
+            billed ->
+                rows.versionsOf(row).stream()
+                    .filter(ViewRow::hasEvent)
+                    .map(Listed::sightingOf)
+                    .noneMatch(billed::equals));
+  }
+
+  /**
+   * A statement does not list the entries without an identity that it bills, so any statement that
+   * covers one may have billed it, unless something shows otherwise.
+   */
+  private Optional<Period> owingUnlisted(ViewRow row) {
+    EntryRef original = correction(row).original();
+    if (original == null) {
+      return Optional.empty();
+    }
+    List<Period> possible =
+        history.lacking().stream()
+            .filter(
+                one ->
+                    one.summary().figures().entries() > 0
+                        && original.isCoveredBy(one.summary().cursor())
+                        && !original.isCoveredBy(history.chain().cursorBefore(one))
+                        && !row.ref().isCoveredBy(one.summary().cursor()))
+            .map(Statement::period)
+            .toList();
+    if (possible.isEmpty()
+        || Stream.concat(listed(Kind.VOIDED, row), listed(Kind.REPLACEMENTS, row))
+            .findAny()
+            .isPresent()
+        || originals(row).findAny().isPresent()
+        || !history.source().isGoneUnlisted(original)
+        || rows.periodOfTrace(original).filter(its -> !possible.contains(its)).isPresent()) {
+      return Optional.empty();
+    }
+    return possible.stream()
+        .filter(one -> one.has(correction(row).appended()))
+        .findFirst()
+        .or(() -> possible.stream().filter(any -> history.view().time() != null).findFirst());
+  }
+
+  private Stream<Sighting> originals(ViewRow row) {
+    return rows.versionsOf(row).stream()
+        .filter(one -> one.correction() == null)
+        .map(Listed::sightingOf);
+  }
+
+  private Stream<Sighting> listed(Kind kind, ViewRow row) {
+    return history.chain().all().stream()
+        .filter(one -> one.heading().rules() >= Heading.CORRECTION_RULES)
+        .flatMap(one -> IdentityBlock.sightings(lists.apply(one), kind, row.event()));
+  }
+
+  private static Correction correction(ViewRow row) {
+    return Objects.requireNonNull(row.correction());
+  }
+}

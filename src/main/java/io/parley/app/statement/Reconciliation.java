@@ -1,0 +1,213 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.Period;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.PeriodState;
+import io.parley.app.view.index.Revision;
+import io.parley.app.view.index.Ruling;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.index.ViewRow.Status;
+import io.parley.app.view.rows.Key;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a view's rows follow its final statements, so that totals, searches and tables count what
+ * was billed. The log's order alone would count a repeat once the billed entry is gone, or a rival
+ * that has arrived after the statement. For one thread.
+ */
+public final class Reconciliation {
+  /** One step compares so many versions of each log. */
+  private static final long STEP_VERSIONS = 65_536;
+
+  private static final int PINS_AT_ONCE = 1024;
+
+  private final History history;
+  private final Chain chain;
+  private final PeriodRows rows;
+  private final VersionVector upTo;
+  private final Predicate<Statement> whole;
+  private final Consumer<Ruling> target;
+
+  /**
+   * @param history of the final statements only
+   * @param upTo how far the rows have read the log
+   * @param whole whether a statement still has its list of identities
+   * @param target commits a ruling, or throws
+   */
+  public Reconciliation(
+      History history,
+      PeriodRows rows,
+      VersionVector upTo,
+      Predicate<Statement> whole,
+      Consumer<Ruling> target) {
+    this.history = history;
+    this.chain = history.chain();
+    this.rows = rows;
+    this.upTo = upTo;
+    this.whole = whole;
+    this.target = target;
+  }
+
+  /** Returns whether there is more to do. */
+  public boolean step() {
+    PeriodState state = rows.state();
+    for (Statement one : chain.all()) {
+      long serial = one.summary().serial();
+      if (serial == state.serial() && !one.id().equals(state.statement())) {
+        target.accept(new Ruling.Rebuild());
+      } else if (serial > state.serial()) {
+        boolean read = upTo.covers(one.summary().cursor());
+        if (read) {
+          settle(one, state);
+        }
+        return read;
+      }
+    }
+    // Another thread may have followed a newer chain than this one.
+    long last = chain.last().map(one -> one.summary().serial()).orElse(0L);
+    return last == state.serial() && !state.compared().covers(upTo) && compare(state.compared());
+  }
+
+  private void settle(Statement statement, PeriodState state) {
+    Period period = statement.period();
+    VersionVector cursor = statement.summary().cursor();
+    VersionVector compared = state.compared().minimum(cursor);
+    if (rows.hasRivals() || history.lacking().contains(statement) || statement.hasLeftOutRivals()) {
+      History.Chunks chunks = History.after(rows, period, chain.cursorBefore(statement));
+      if (pin(chunks, statement) < statement.summary().figures().entries()) {
+        // A billed entry is gone, and its rivals may be anywhere.
+        compared = VersionVector.EMPTY;
+      }
+    }
+    if (statement.summary().figures().credited() > 0 && rows.hasConflicts()) {
+      // A correction may have been held back while its credit was provisional.
+      compared = VersionVector.EMPTY;
+    }
+    rows.forEachTrace(
+        period,
+        chunk ->
+            target.accept(
+                new Ruling.Forget(
+                    period, chunk.stream().filter(one -> one.ref().isCoveredBy(cursor)).toList())));
+    target.accept(
+        new Ruling.Settle(statement.id(), statement.summary().serial(), period, cursor, compared));
+  }
+
+  private boolean compare(VersionVector from) {
+    VersionVector next = upTo;
+    if (!chain.all().isEmpty() && (rows.hasRivals() || !history.lacking().isEmpty())) {
+      Map<Origin, Long> step = new HashMap<>();
+      upTo.above(from)
+          .forEach(
+              (origin, end) -> step.put(origin, Math.min(end, from.get(origin) + STEP_VERSIONS)));
+      next = VersionVector.of(step);
+      pin(action -> rows.forEachBetween(from, VersionVector.of(step), action), null);
+    }
+    target.accept(new Ruling.Compared(from.merge(next)));
+    return true;
+  }
+
+  /**
+   * Fixes the statuses that statements have decided, of some rows and their copies.
+   *
+   * @param settling null unless the rows are those of this statement
+   * @return how many of the entries that it has billed are among them
+   */
+  private long pin(History.Chunks chunks, @Nullable Statement settling) {
+    Billing billing = history.billing(rows, chunks, upTo);
+    Map<EntryRef, ViewRow> pins = new LinkedHashMap<>();
+    long[] billed = {0};
+    chunks.forEach(
+        chunk -> {
+          Map<Key, List<ViewRow>> all = rows.copies(chunk);
+          for (ViewRow row : chunk) {
+            List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
+            boolean its = settling != null && billing.isReadBy(settling, row);
+            if (row.correction() != null && row.ref().isCoveredBy(upTo)) {
+              ViewRow ruled = ruleOnCorrection(billing, row);
+              if (ruled.status() != row.status()) {
+                pins.put(row.ref(), ruled);
+              }
+            }
+            // A row without copies was compared when its own statement was settled.
+            if (!row.copied() && !its && billing.isRead(row)) {
+              continue;
+            }
+            billed[0] += its && billing.statusWhenRead(row, copies) == Status.COUNTED ? 1 : 0;
+            // Two rows that both count are no rivals, so an id that is reused daily costs little.
+            collect(billing, row, copies, pins);
+            copies.stream()
+                .filter(one -> one.status() != Status.COUNTED || row.status() != Status.COUNTED)
+                .forEach(one -> collect(billing, one, copies, pins));
+            if (pins.size() >= PINS_AT_ONCE) {
+              flush(pins);
+            }
+          }
+          reportLostCredits(billing, chunk);
+        });
+    flush(pins);
+    return billed[0];
+  }
+
+  /** A billed replacement cannot be held back, and these rows may never have had its original. */
+  private void reportLostCredits(Billing billing, List<ViewRow> chunk) {
+    Map<Period, List<ViewRow>> owed = new LinkedHashMap<>();
+    for (ViewRow row : chunk) {
+      if (row.correction() != null
+          && !history.lacking().isEmpty()
+          && billing.isRead(row)
+          && billing.judge(row, List.of()).status() == Status.COUNTED) {
+        billing
+            .owing(row)
+            .filter(period -> !row.ref().isCoveredBy(chain.cursor(period)))
+            .ifPresent(period -> owed.computeIfAbsent(period, first -> new ArrayList<>()).add(row));
+      }
+    }
+    owed.forEach((period, its) -> target.accept(new Ruling.Uncredited(period, its)));
+  }
+
+  /** A correction is a conflict if an entry that it takes back cannot be credited. */
+  private ViewRow ruleOnCorrection(Billing billing, ViewRow row) {
+    if (row.status() == Status.VOIDED) {
+      // A void may have been a conflict only because its credit was provisional.
+      return row.hasEvent() || billing.owing(row).isPresent() ? row : row.withoutEvent(null);
+    }
+    if (row.hasEvent()) {
+      return isListed(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;
+    }
+    return row.withoutEvent(
+        billing.owing(row).filter(any -> Revision.isLast(row, rows.versionsOf(row))).orElse(null));
+  }
+
+  private void collect(
+      Billing billing, ViewRow row, List<ViewRow> copies, Map<EntryRef, ViewRow> pins) {
+    if (row.ref().isCoveredBy(upTo) && !pins.containsKey(row.ref())) {
+      Billing.Verdict verdict = billing.judgeCopies(row, copies);
+      boolean counts = verdict.status() == Status.COUNTED && row.status() == Status.COUNTED;
+      if (verdict.fixed() && !counts && row.identity() != null && isListed(row)) {
+        pins.put(row.ref(), row.with(verdict.status(), row.copied()));
+      }
+    }
+  }
+
+  private boolean isListed(ViewRow row) {
+    return chain.of(history.view().periodAt(row.reading().time())).stream().allMatch(whole);
+  }
+
+  private void flush(Map<EntryRef, ViewRow> pins) {
+    if (!pins.isEmpty()) {
+      target.accept(new Ruling.Pin(List.copyOf(pins.values())));
+      pins.clear();
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.query.Slice;
+import io.parley.concurrent.LruMap;
+import io.parley.replica.internal.StatementStreams;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Remembers what some sites have of a statement, because it takes all its lines to find out.
+ * Thread-safe.
+ */
+public final class SiteSummaries {
+  private static final int CAPACITY = 8192;
+
+  private record Name(Summary.Place statement, Slice slice, int erasures) {}
+
+  private final Map<Name, Optional<Summary>> known =
+      Collections.synchronizedMap(new LruMap<>(CAPACITY));
+
+  /** It computes the summary again after each removal that may have taken a line. */
+  public Optional<Summary> get(
+      Statement statement, Slice slice, RemovalSet removals, Supplier<Optional<Summary>> compute) {
+    Summary.Place place = statement.summary().place();
+    if (removals
+        .expiries()
+        .covers(place.opening(), StatementStreams.of(statement.heading().view()))) {
+      return compute.get();
+    }
+    Name name = new Name(place, slice, removals.erasures().all().size());
+    // computeIfAbsent would hold the lock while the lines are read.
+    Optional<Summary> summary = Objects.requireNonNullElseGet(known.get(name), compute);
+    known.put(name, summary);
+    return summary;
+  }
+}

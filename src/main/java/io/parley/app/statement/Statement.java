@@ -1,0 +1,48 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Period;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Stamp;
+import jakarta.json.JsonObjectBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A complete statement as a log has it.
+ *
+ * @param stamp of its summary
+ * @param sequence of its summary
+ * @param seal null while a rival may still replace it
+ * @param intact false if the resolution of a fork, or restamping, has moved what it has read
+ */
+public record Statement(
+    Summary summary, Stamp stamp, long sequence, @Nullable EntryRef seal, boolean intact) {
+
+  public String id() {
+    return summary.id();
+  }
+
+  public Heading heading() {
+    return summary.heading();
+  }
+
+  public Period period() {
+    return heading().period();
+  }
+
+  public boolean isSealed() {
+    return seal != null;
+  }
+
+  /** The JSON of a seal for it, which a customer may see. */
+  public JsonObjectBuilder newSeal() {
+    return Records.of(Records.SEAL, id()).addAll(heading().title());
+  }
+
+  /** Whether it has left out entries for their rivals, which may be gone by now. */
+  public boolean hasLeftOutRivals() {
+    Fates fates = summary.account().total();
+    return fates.count(Fate.REPEATED) + fates.count(Fate.CONFLICT) > 0;
+  }
+}

@@ -1,0 +1,184 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.EventTime;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.EntryRef;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last entry of a statement, which completes it.
+ *
+ * @param serial its place among all statements of the view, from 1
+ * @param previous the opening of the statement before it, which may be of another period
+ * @param logs how far it has read each log
+ * @param erasers the versions of those origins without a log whose erasures it has applied; null if
+ *     an earlier release has made it
+ * @param account of the entries that it has read, and no earlier statement of the period
+ * @param missing the nodes that had not reported when it was forced
+ * @param partial whether entries may have expired before they could be billed
+ * @param by who asked for it; null if it was due
+ */
+public record Summary(
+    Heading heading,
+    Place place,
+    long serial,
+    @Nullable EntryRef previous,
+    List<Log> logs,
+    @Nullable VersionVector erasers,
+    Figures figures,
+    Account account,
+    boolean forced,
+    List<String> missing,
+    boolean partial,
+    @Nullable String by) {
+
+  /** A log up to a version, which has so many entries and this Merkle root. */
+  public record Log(Origin origin, long version, long size, Hash root) {}
+
+  /**
+   * Where the other entries are.
+   *
+   * @param opening names the statement
+   * @param opened the opening's timestamp
+   * @param linesAfter the version of the last entry before the lines
+   * @param hash the SHA-256 of the digests of the identities' entries and the lines, in their order
+   */
+  public record Place(EntryRef opening, long opened, long linesAfter, Hash hash) {}
+
+  /**
+   * What all lines add up to.
+   *
+   * @param entries those that it bills
+   * @param keys the number of lines
+   * @param rejected the entries of the period so far that the view cannot read
+   * @param repeats those that it leaves out because another period has billed an expired copy
+   * @param earliest the least timestamp of a billed entry; the opening's if there is none
+   * @param values {@code unique} is null, because keys may share values
+   * @param credited the entries of earlier statements that it takes back
+   */
+  public record Figures(
+      long entries,
+      long keys,
+      long rejected,
+      long repeats,
+      long earliest,
+      List<@Nullable String> values,
+      long credited) {
+    /** Of a statement without credits. */
+    public Figures(
+        long entries,
+        long keys,
+        long rejected,
+        long repeats,
+        long earliest,
+        List<@Nullable String> values) {
+      this(entries, keys, rejected, repeats, earliest, values, 0);
+    }
+  }
+
+  /** As in the member {@code statement} of its entries. */
+  public String id() {
+    return place.opening().toString();
+  }
+
+  /** It bills the period's entries that this covers, except those of earlier statements. */
+  public VersionVector cursor() {
+    return VersionVector.of(logs.stream().collect(Collectors.toMap(Log::origin, Log::version)));
+  }
+
+  public JsonObjectBuilder json() {
+    JsonArrayBuilder all = Records.array();
+    for (Log log : logs) {
+      all.add(
+          Records.object()
+              .add("origin", log.origin().toString())
+              .add("version", log.version())
+              .add("size", log.size())
+              .add("root", log.root().hex()));
+    }
+    JsonObjectBuilder versions = Records.object();
+    if (erasers != null) {
+      erasers.asMap().forEach((origin, version) -> versions.add(origin.toString(), version));
+    }
+    JsonObjectBuilder json =
+        Records.of(Records.SUMMARY, id())
+            .addAll(heading.json())
+            .add("serial", serial)
+            .add("previous", Records.value(previous == null ? null : previous.toString()))
+            .add("logs", all)
+            .add("erasers", versions)
+            .add("entries", figures.entries())
+            .add("keys", figures.keys())
+            .add("rejected", figures.rejected())
+            .add("repeats", figures.repeats())
+            .add("account", account.json())
+            .add("earliest", EventTime.instant(figures.earliest()).toString())
+            .add("values", Records.values(heading.definition().values(), figures.values()))
+            .add("opened", EventTime.instant(place.opened()).toString())
+            .add("linesAfter", place.linesAfter())
+            .add("hash", place.hash().hex())
+            .add("forced", forced)
+            .add("missing", Records.strings(missing))
+            .add("partial", partial)
+            .add("by", Records.value(by));
+    return figures.credited() == 0 ? json : json.add("credited", figures.credited());
+  }
+
+  /** Call it within {@link Records#read}. */
+  public static Summary parse(JsonObject json) {
+    Heading heading = Heading.parse(json);
+    String previous = Records.text(json, "previous");
+    return new Summary(
+        heading,
+        new Place(
+            EntryRef.parse(Records.name(json, "statement")),
+            time(json, "opened"),
+            Records.number(json, "linesAfter"),
+            Hash.parse(Records.name(json, "hash"))),
+        Records.number(json, "serial"),
+        previous == null ? null : EntryRef.parse(previous),
+        Records.member(json, "logs").asJsonArray().getValuesAs(Summary::log),
+        json.get("erasers") instanceof JsonObject erasers ? versions(erasers) : null,
+        new Figures(
+            Records.number(json, "entries"),
+            Records.number(json, "keys"),
+            Records.number(json, "rejected"),
+            json.containsKey("repeats") ? Records.number(json, "repeats") : 0,
+            time(json, "earliest"),
+            Records.values(heading.definition().values(), Records.member(json, "values")),
+            json.containsKey("credited") ? Records.number(json, "credited") : 0),
+        json.get("account") instanceof JsonObject account
+            ? Account.parse(account)
+            : Account.ofBilled(Records.number(json, "entries"), json.getBoolean("partial", false)),
+        json.getBoolean("forced", false),
+        Records.strings(json, "missing"),
+        json.getBoolean("partial", false),
+        Records.text(json, "by"));
+  }
+
+  private static VersionVector versions(JsonObject json) {
+    return VersionVector.of(
+        json.keySet().stream()
+            .collect(Collectors.toMap(Origin::parse, origin -> Records.number(json, origin))));
+  }
+
+  private static Log log(JsonObject json) {
+    return new Log(
+        Origin.parse(Records.name(json, "origin")),
+        Records.number(json, "version"),
+        Records.number(json, "size"),
+        Hash.parse(Records.name(json, "root")));
+  }
+
+  private static long time(JsonObject json, String name) {
+    return EventTime.micros(Instant.parse(Records.name(json, name)));
+  }
+}

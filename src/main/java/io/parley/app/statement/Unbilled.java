@@ -1,0 +1,273 @@
+package io.parley.app.statement;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.Trace;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.index.ViewRow.Status;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.rows.Key;
+import io.parley.crdt.VersionVector;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a period that its next statement reads. For one thread. */
+public final class Unbilled {
+  /** Gets each row that the statement bills. */
+  @FunctionalInterface
+  public interface Observer {
+    /** The rules are the earliest by which the row counts; see {@link Heading#rules}. */
+    void accept(ViewRow row, int rules);
+
+    /** Gets each row that the statement is the first to see voided. */
+    default void voided(ViewRow row) {}
+  }
+
+  /**
+   * What a pass has found.
+   *
+   * @param repeats the rows that repeat an entry of another period's statement, which is gone
+   * @param credits the billed rows that corrections have voided since
+   */
+  public record Found(Account account, long repeats, long credits) {}
+
+  /** The lines are made as they are consumed. */
+  public record Pass(Tally tally, Stream<Line> lines, Found found) {}
+
+  private final History history;
+  private final PeriodRows rows;
+  private final Period period;
+  private final Slice slice;
+  private final VersionVector base;
+  private final VersionVector upTo;
+  private final History.Chunks chunks;
+  private final Billing billing;
+
+  /**
+   * @param upTo the cursor of the next statement
+   */
+  public Unbilled(History history, PeriodRows rows, Period period, VersionVector upTo) {
+    this(history, rows, period, upTo, Slice.ALL);
+  }
+
+  /** Reads only the rows of a slice. Its account still has all entries that are gone. */
+  public Unbilled(
+      History history, PeriodRows rows, Period period, VersionVector upTo, Slice slice) {
+    this.slice = slice;
+    this.history = history;
+    this.rows = rows;
+    this.period = period;
+    this.base = history.chain().cursor(period);
+    this.upTo = upTo;
+    this.chunks = slice.isAll() ? History.after(rows, period, base) : this::readSlice;
+    this.billing = history.billing(rows, chunks, upTo);
+  }
+
+  private void readSlice(Consumer<List<ViewRow>> action) {
+    Consumer<List<ViewRow>> unread =
+        chunk ->
+            action.accept(
+                chunk.stream()
+                    .filter(row -> isInSlice(row) && !row.ref().isCoveredBy(base))
+                    .toList());
+    // A closed period usually has fewer late rows than one site has rows.
+    if (slice.keys().isEmpty() && base.size() > 0) {
+      rows.forEachAfter(period, base, unread);
+    } else {
+      rows.forEachIn(period, slice, unread);
+    }
+  }
+
+  private boolean isInSlice(ViewRow row) {
+    return slice.has(row.reading().key(), row.site());
+  }
+
+  /** Gives an observer the rows that count, and accounts for all others. */
+  public Found forEach(Observer observer) {
+    return forEach(observer, row -> {});
+  }
+
+  /** As {@link #forEach(Observer)}, and gives another the rows that the statement credits. */
+  public Found forEach(Observer observer, Consumer<ViewRow> credits) {
+    Account gone = traces();
+    Account.Builder account = new Account.Builder().add(gone);
+    Scan scan = new Scan(account, observer);
+    chunks.forEach(scan::add);
+    long[] credited = {0};
+    history.forEachVoided(
+        rows,
+        period,
+        upTo,
+        (row, before) -> {
+          if (!isInSlice(row)) {
+            return;
+          }
+          if (before != Status.DUPLICATE) {
+            observer.voided(row);
+            Fate was = before == Status.COUNTED ? Fate.BILLED : before.fate();
+            account.add(row.site(), Fates.of(was, -1).plus(Fates.of(Fate.VOIDED, 1)));
+          }
+          if (before == Status.COUNTED) {
+            credited[0]++;
+            credits.accept(row);
+          }
+        });
+    Account now = traces();
+    if (!now.equals(gone)) {
+      // A row that has left meanwhile may or may not have been passed.
+      account.addAnywhere(Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
+      if (now.total().count(Fate.LOST) != gone.total().count(Fate.LOST)) {
+        account.addAnywhere(Fates.unknown(Fate.LOST));
+      }
+    }
+    return new Found(account.build(), scan.repeats, credited[0]);
+  }
+
+  private Account traces() {
+    Account.Builder account = new Account.Builder();
+    Consumer<List<Trace>> count =
+        chunk -> {
+          for (Trace trace : chunk) {
+            if (trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base)) {
+              account.add(trace.site(), Fates.of(trace.fate(), 1));
+            }
+          }
+        };
+    rows.forEachTrace(period, count);
+    rows.forEachLostCredit(period, count);
+    return account.build();
+  }
+
+  private final class Scan {
+    private final Account.Builder account;
+    private final Observer observer;
+
+    /** The counted rows that have copies, by their identity, and also with the number of copies. */
+    private final IdentitySet passed = new IdentitySet();
+
+    private final IdentitySet passedAmong = new IdentitySet();
+    private long repeats;
+
+    Scan(Account.Builder account, Observer observer) {
+      this.account = account;
+      this.observer = observer;
+    }
+
+    void add(List<ViewRow> chunk) {
+      Map<Key, List<ViewRow>> all = rows.copies(chunk);
+      for (ViewRow row : chunk) {
+        if (billing.isNew(row)) {
+          List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
+          Billing.Verdict verdict = billing.judge(row, copies);
+          if (verdict.status() != Status.CORRECTION) {
+            account.add(row.site(), Fates.of(verdict.status().fate(), 1));
+          }
+          if (verdict.status() == Status.VOIDED) {
+            observer.voided(row);
+          }
+          repeats += verdict.elsewhere() ? 1 : 0;
+          if (verdict.status() == Status.COUNTED) {
+            requireSameCopies(row, copies);
+            observer.accept(
+                row,
+                billing.countsByFirstRules(row, copies)
+                    ? Heading.FIRST_RULES
+                    : Heading.REUSE_RULES);
+          }
+        }
+      }
+    }
+
+    /** If a copy is erased after it was passed, its rival looks like the first. */
+    private void requireSameCopies(ViewRow row, List<ViewRow> copies) {
+      Key identity = row.identity();
+      if (identity == null || (!row.copied() && !passed.has(identity))) {
+        return;
+      }
+      long covered = copies.stream().filter(one -> one.ref().isCoveredBy(upTo)).count();
+      Key among =
+          new Key(
+              ByteBuffer.allocate(Long.BYTES)
+                  .putLong(IdentitySet.hash(identity) + covered)
+                  .array());
+      if (passed.has(identity) && !passedAmong.has(among)) {
+        throw new RowsChangedException(
+            "Entries of %s were removed while it was read; try again".formatted(period.name()));
+      }
+      passed.add(identity);
+      passedAmong.add(among);
+    }
+  }
+
+  /**
+   * Makes one pass.
+   *
+   * @param observer gets every row that counts, whatever its key
+   */
+  public Pass tally(@Nullable String after, int maxKeys, Observer observer) {
+    ViewDefinition view = history.view().at(period);
+    List<Statement> earlier = history.chain().of(period);
+    Tally tally = new Tally(view, after, maxKeys);
+    Found found =
+        forEach(
+            new Observer() {
+              @Override
+              public void accept(ViewRow row, int rules) {
+                observer.accept(row, rules);
+                tally.add(row);
+              }
+
+              @Override
+              public void voided(ViewRow row) {
+                observer.voided(row);
+              }
+            },
+            tally::credit);
+    if (earlier.isEmpty()
+        || view.values().stream().noneMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
+      return new Pass(tally, tally.lines(key -> 0), found);
+    }
+    long[] present = {0};
+    Billing voided = history.billing(rows, action -> rows.forEachRevised(period, action), upTo);
+    rows.forEachIn(
+        period,
+        slice,
+        chunk ->
+            chunk.stream()
+                .filter(row -> row.ref().isCoveredBy(base) && wasBilled(row, voided))
+                .forEach(
+                    row -> {
+                      present[0]++;
+                      tally.addEarlier(row);
+                    }));
+    boolean whole =
+        present[0] == earlier.stream().mapToLong(one -> one.summary().figures().entries()).sum();
+    return new Pass(
+        tally,
+        tally.lines(
+            key ->
+                whole
+                    ? 0
+                    : earlier.stream()
+                        .mapToLong(one -> history.source().entriesOf(one, key))
+                        .sum()),
+        found);
+  }
+
+  private boolean wasBilled(ViewRow row, Billing voided) {
+    if (row.status() != Status.VOIDED) {
+      return row.status() == Status.COUNTED;
+    }
+    List<ViewRow> alone = List.of(row);
+    return voided.statusWhenRead(row, rows.copies(alone).getOrDefault(row.identity(), List.of()))
+        == Status.COUNTED;
+  }
+}

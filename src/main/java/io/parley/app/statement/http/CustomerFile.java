@@ -1,0 +1,252 @@
+package io.parley.app.statement.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.access.Caller;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.api.tlog.ReceiptRequest;
+import io.parley.api.tlog.SignedLogs;
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Records;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.service.StatementReader;
+import io.parley.app.statement.service.VisibleBooks;
+import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.Origin;
+import io.parley.node.error.UnknownNameException;
+import io.parley.replica.Entry;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The line of one key with its receipts, which shows nothing of other keys. For one thread at a
+ * time.
+ */
+public final class CustomerFile {
+  private static final String FORMAT = "parley-statement@v1";
+
+  private final StatementQuery query;
+  private final SignedLogs logs;
+  private final Caller reader;
+  private final ReceiptRequest.Query options;
+  private final boolean withEntries;
+  private final String key;
+  private final Statement statement;
+
+  /** The members before the receipts. */
+  private final JsonObject readable;
+
+  private final Map<String, ReceiptRequest> receipts = new LinkedHashMap<>();
+
+  /** The key's last entry in each log. A head that covers it covers the others too. */
+  private final List<ReceiptRequest> lastEntries = new ArrayList<>();
+
+  /** It may block as the query's reads do. */
+  public CustomerFile(
+      StatementQuery query, SignedLogs logs, Caller caller, String period, String number) {
+    this.query = query;
+    this.logs = logs;
+    // The right to the view's streams includes its statements, whose own stream is another one.
+    this.reader = new Caller(caller.name(), caller.roles(), caller.current());
+    this.options =
+        new ReceiptRequest.Query(query.parameter("witnesses"), query.parameter("wait"), "true");
+    this.withEntries = QueryFlag.of("entries", query.parameter("entries"));
+    this.key = requireKey(query.key());
+    this.statement = query.find(period, number);
+    StatementReader.StoredLine line = query.line(statement, key).orElseThrow(this::noLine);
+    this.readable = readable(line.line());
+    VisibleBooks entries = query.books();
+    add("opening", entries.opening(statement));
+    add("line", Optional.of(line.entry()));
+    if (statement.isSealed()) {
+      add("seal", entries.seal(statement));
+    }
+    if (withEntries) {
+      Map<Origin, Long> last = new HashMap<>();
+      Consumer<ViewRow> note = row -> last.merge(row.stamp().origin(), row.sequence(), Math::max);
+      query.forEachEntry(statement, key, note);
+      query.forEachCredit(statement, key, note);
+      last.forEach(
+          (origin, sequence) ->
+              unlessExpired(() -> Optional.of(request(origin, sequence)))
+                  .ifPresent(lastEntries::add));
+    }
+  }
+
+  private static String requireKey(@Nullable String key) {
+    if (key == null) {
+      throw RequestException.invalid("key: got none, want the key whose line the file is to hold");
+    }
+    return key;
+  }
+
+  private UnknownNameException noLine() {
+    return new UnknownNameException(
+        "key: got %s, which has no line in %s. It had no entry there, or its line was removed"
+            .formatted(query.isSliced() ? "a key" : Quoted.of(key), statement.heading()));
+  }
+
+  private RequestException gone(String part) {
+    return new RequestException(
+        ProblemKind.EXPIRED,
+        "The %s of %s was erased or has expired".formatted(part, statement.heading()));
+  }
+
+  private void add(String part, Optional<Entry> found) {
+    Entry entry = found.orElseThrow(() -> gone(part));
+    receipts.put(part, request(entry.origin(), entry.sequence()).of(entry.digest()));
+  }
+
+  private ReceiptRequest request(Origin origin, long sequence) {
+    return new ReceiptRequest(logs, reader, origin.toString(), Long.toString(sequence), options);
+  }
+
+  private JsonObject readable(Line line) {
+    Heading heading = statement.heading();
+    return Json.object()
+        .add("format", FORMAT)
+        .addAll(heading.title())
+        .addAll(StatementJson.bounds(heading.definition(), heading.period()))
+        .add("status", StatementJson.status(statement))
+        .add("key", key)
+        .add("entries", line.entries())
+        // Earlier verifiers name the first member that they do not know.
+        .addAll(StatementJson.count(Heading.RULES, line.credited() == 0 ? 0 : heading.rules()))
+        .addAll(StatementJson.count("credited", line.credited()))
+        .add("values", Records.values(heading.definition().values(), line.values()))
+        .build();
+  }
+
+  /** Needs no escapes. */
+  public String name() {
+    Heading heading = statement.heading();
+    return "%s-%s-%s.statement.json"
+        .formatted(heading.view(), heading.period().name(), heading.number());
+  }
+
+  /** Whether it can have any length. */
+  boolean hasEntries() {
+    return withEntries;
+  }
+
+  /** Those whose signatures to wait for. */
+  List<ReceiptRequest> awaited() {
+    return Stream.concat(receipts.values().stream(), lastEntries.stream()).toList();
+  }
+
+  long payloadBytes() {
+    return receipts.values().stream().mapToLong(ReceiptRequest::payloadBytes).sum();
+  }
+
+  /** The whole file in memory. */
+  public byte[] bytes() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      writeTo(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return out.toByteArray();
+  }
+
+  /** If signatures are missing, it fails before it writes anything. */
+  void writeTo(OutputStream out) throws IOException {
+    Map<String, String> proofs = new LinkedHashMap<>();
+    receipts.forEach(
+        (part, request) -> proofs.put(part, request.readWithBody().orElseThrow(() -> gone(part))));
+    lastEntries.forEach(ReceiptRequest::requireSigned);
+
+    write(out, "{\n");
+    for (Map.Entry<String, JsonValue> member : readable.entrySet()) {
+      write(out, "  \"" + member.getKey() + "\": ", member.getValue());
+      write(out, ",\n");
+    }
+    String before = "  \"receipts\": {\n";
+    for (Map.Entry<String, String> proof : proofs.entrySet()) {
+      write(
+          out,
+          before + "    \"" + proof.getKey() + "\": ",
+          Json.PROVIDER.createValue(proof.getValue()));
+      before = ",\n";
+    }
+    write(out, "\n  }");
+    if (withEntries) {
+      writeEntries(out, "entryReceipts", action -> query.forEachEntry(statement, key, action));
+      if (readable.containsKey("credited")) {
+        writeEntries(out, "creditReceipts", action -> query.forEachCredit(statement, key, action));
+      }
+    }
+    write(out, "\n}\n");
+  }
+
+  private void writeEntries(OutputStream out, String member, Consumer<Consumer<ViewRow>> rows)
+      throws IOException {
+    write(out, ",\n  \"" + member + "\": [");
+    boolean[] first = {true};
+    try {
+      rows.accept(
+          row ->
+              unlessExpired(
+                      () ->
+                          request(row.stamp().origin(), row.sequence())
+                              .of(row.digest())
+                              .readWithBody())
+                  .ifPresent(
+                      proof -> {
+                        writeEntry(out, first[0], proof);
+                        first[0] = false;
+                      }));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    write(out, "\n  ]");
+  }
+
+  private static void writeEntry(OutputStream out, boolean first, String proof) {
+    try {
+      write(out, first ? "\n    " : ",\n    ", Json.PROVIDER.createValue(proof));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Retention may cut the log while the file is made. */
+  private static <T> Optional<T> unlessExpired(Supplier<Optional<T>> read) {
+    try {
+      return read.get();
+    } catch (RequestException e) {
+      if (e.kind() != ProblemKind.EXPIRED) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static void write(OutputStream out, String before, JsonValue value) throws IOException {
+    write(out, before);
+    out.write(Json.bytes(value));
+  }
+
+  private static void write(OutputStream out, String text) throws IOException {
+    out.write(text.getBytes(UTF_8));
+  }
+}

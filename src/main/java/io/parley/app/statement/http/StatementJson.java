@@ -1,0 +1,138 @@
+package io.parley.app.statement.http;
+
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.app.statement.Records;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.statement.service.PeriodStatus;
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.http.ScopedJson;
+import io.parley.app.view.http.ViewJson;
+import jakarta.json.JsonObjectBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Periods and statements, as clients see them. */
+enum StatementJson {
+  WHOLE,
+  /** For a link. An account cannot be divided by key, so it has none. */
+  SLICED;
+
+  private JsonObjectBuilder account(JsonObjectBuilder account) {
+    return this == WHOLE ? Json.object().add("account", account) : Json.object();
+  }
+
+  JsonObjectBuilder period(ViewDefinition view, PeriodStatus status) {
+    JsonObjectBuilder json =
+        Json.object()
+            .add("period", status.period().name())
+            .addAll(bounds(view, status.period()))
+            .add("state", Json.label(status.state()))
+            .add("billed", status.billed())
+            .add("unbilled", status.unbilled())
+            .add("rejected", status.rejected());
+    json.addAll(count("credits", status.credits()))
+        .add("partial", status.isPartial())
+        .addAll(account(AccountJson.brief(status.account())));
+    status.due().ifPresent(due -> json.add("due", Times.rfc3339(due)));
+    return json.add("overdue", status.overdue())
+        .add("missing", Json.strings(status.missing()))
+        .add("statements", Json.array(status.statements(), this::statement));
+  }
+
+  /** With its account by site. */
+  JsonObjectBuilder detailed(ViewDefinition view, PeriodStatus status) {
+    return period(view, status).addAll(account(AccountJson.bySite(status.account())));
+  }
+
+  static JsonObjectBuilder bounds(ViewDefinition view, Period period) {
+    ClosedBounds.Bounds bounds = view.bounds(period);
+    return Json.object().add("start", bounds.start()).add("end", bounds.end());
+  }
+
+  /** Of a statement that is not superseded. */
+  static String status(Statement statement) {
+    return statement.isSealed() ? "final" : "provisional";
+  }
+
+  JsonObjectBuilder statement(Statement statement) {
+    Summary summary = statement.summary();
+    ViewDefinition view = statement.heading().definition();
+    JsonObjectBuilder json =
+        statement
+            .heading()
+            .title()
+            .add("status", status(statement))
+            .add("id", statement.id())
+            .add("opened", Times.rfc3339(summary.place().opened()))
+            .addAll(bounds(view, statement.period()))
+            .add("closed", Times.rfc3339(statement.stamp().timestamp()))
+            .add("node", statement.stamp().origin().node());
+    String by = summary.by();
+    if (by != null) {
+      json.add("by", by);
+    }
+    return json.add("forced", summary.forced())
+        .add("missing", Json.strings(summary.missing()))
+        .add("partial", summary.partial())
+        .add("entries", summary.figures().entries())
+        .addAll(count("credited", summary.figures().credited()))
+        .add("keys", summary.figures().keys())
+        .add("rejected", summary.figures().rejected())
+        .add("repeats", summary.figures().repeats())
+        .addAll(account(AccountJson.brief(summary.account())))
+        .add("values", Records.values(view.values(), summary.figures().values()))
+        .add("origin", statement.stamp().origin().toString())
+        .add("sequence", statement.sequence());
+  }
+
+  JsonObjectBuilder superseded(Statement statement) {
+    return statement(statement).add("status", "superseded");
+  }
+
+  /** With what it takes to compute the statement again. */
+  JsonObjectBuilder detailed(Statement statement) {
+    ViewDefinition view = statement.heading().definition();
+    return statement(statement)
+        .addAll(account(AccountJson.bySite(statement.summary().account())))
+        .add("definition", this == WHOLE ? view.json() : ScopedJson.definition(view).build())
+        .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
+        .add("hash", statement.summary().place().hash().hex());
+  }
+
+  private static JsonObjectBuilder log(Summary.Log log) {
+    return Json.object()
+        .add("origin", log.origin().toString())
+        .add("version", log.version())
+        .add("size", log.size())
+        .add("root", log.root().hex());
+  }
+
+  static JsonObjectBuilder item(Breakdown breakdown, Period period, Breakdown.Item item) {
+    ViewDefinition view = breakdown.view();
+    JsonObjectBuilder json = bounds(view, period).add("key", ViewJson.text(item.key()));
+    JsonObjectBuilder fields = Json.object();
+    for (int i = 0; i < breakdown.by().size(); i++) {
+      int dimension = breakdown.by().get(i);
+      (dimension < 0 ? json : fields)
+          .add(ViewJson.name(view, dimension), ViewJson.text(item.group().get(i)));
+    }
+    return json.add("entries", item.entries())
+        .addAll(count("credited", item.credited()))
+        .add("fields", fields)
+        .add("values", Records.values(view.values(), item.values()));
+  }
+
+  /** A member that is left out if it is 0. */
+  static JsonObjectBuilder count(String name, long count) {
+    return count == 0 ? Json.object() : Json.object().add(name, count);
+  }
+
+  /** The members that end a page. */
+  static JsonObjectBuilder end(@Nullable String next) {
+    return (next == null ? Json.object() : Json.object().add("next", next))
+        .add("more", next != null);
+  }
+}

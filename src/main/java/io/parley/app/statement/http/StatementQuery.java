@@ -1,0 +1,374 @@
+package io.parley.app.statement.http;
+
+import io.parley.access.Scope;
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.http.Paths;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.log.EntryJson;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Tally;
+import io.parley.app.statement.service.Books;
+import io.parley.app.statement.service.ClosingRefusedException;
+import io.parley.app.statement.service.PeriodStatus;
+import io.parley.app.statement.service.StatementReader;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.statement.service.VisibleBooks;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.http.ViewType;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.PageToken;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.ViewBehindException;
+import io.parley.app.view.service.Views;
+import io.parley.replica.EntryFilter;
+import jakarta.json.JsonObjectBuilder;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request about a view's periods, on a server or in the in-memory cluster. A read may block for
+ * seconds, and then fail with {@link ProblemKind#BEHIND}. Its result makes the JSON, which takes
+ * the most memory. For one thread at a time.
+ */
+public final class StatementQuery {
+  private static final int DEFAULT_KEYS = 1000;
+  private static final char PERIODS = 'p';
+  private static final char LINES = 'l';
+  private static final char UNBILLED = 'u';
+
+  /**
+   * The items of some keys.
+   *
+   * @param erased the lines among them that are gone
+   */
+  record Page(List<Breakdown.Item> items, int erased, @Nullable String next) {}
+
+  private final Statements statements;
+  private final EntryFilter rights;
+  private final ViewType type;
+  private final View view;
+  private final Map<String, List<String>> parameters;
+  private final Slice slice;
+  private final StatementJson json;
+  private @Nullable VisibleBooks books;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   * @param parameters decoded. Unknown ones are ignored
+   */
+  public StatementQuery(
+      Views views,
+      Statements statements,
+      EntryFilter rights,
+      String name,
+      Map<String, List<String>> parameters) {
+    this(views, statements, rights, null, name, parameters);
+  }
+
+  /** The scope is that of the caller's link, or null. */
+  public StatementQuery(
+      Views views,
+      Statements statements,
+      EntryFilter rights,
+      @Nullable Scope scope,
+      String name,
+      Map<String, List<String>> parameters) {
+    this.statements = statements;
+    this.rights = rights;
+    this.type = new ViewType(views, statements, rights).within(scope);
+    this.view = type.get(name);
+    this.slice = type.slice(view, parameters);
+    this.json = slice.isAll() ? StatementJson.WHOLE : StatementJson.SLICED;
+    this.parameters = parameters;
+    StatementRights.require(StatementRights.cover(rights, view.definition()), name);
+  }
+
+  /** A page of the periods that have entries or statements, the latest first. */
+  public Supplier<byte[]> periods() {
+    int limit = Paging.limit(parameter("limit"));
+    long before = periodsBefore();
+    String state = state();
+    Predicate<PeriodStatus> wanted =
+        one ->
+            one.period().start() < before
+                && (state == null || state.equals(Json.label(one.state())));
+    List<PeriodStatus> found = read(() -> books().periods(wanted, limit + 1L));
+    String next =
+        found.size() > limit
+            ? Cursor.encode(PERIODS, Long.toString(found.get(limit - 1).period().start()))
+            : null;
+    return () ->
+        EntryJson.page(
+            found.subList(0, Math.min(limit, found.size())),
+            one -> Json.bytes(json.period(view.definition(), one)),
+            StatementJson.end(next));
+  }
+
+  private long periodsBefore() {
+    String after = parameter("after");
+    if (after == null) {
+      return Long.MAX_VALUE;
+    }
+    return Long.parseLong(cursor(PERIODS, after, "-?[0-9]{1,18}"));
+  }
+
+  /** A cursor may hold a key, so an error does not repeat it to a link. */
+  private String cursor(char kind, String after, String form) {
+    try {
+      return Optional.of(Cursor.decode(kind, after))
+          .filter(text -> text.matches(form))
+          .orElseThrow(() -> Cursor.notOne(after));
+    } catch (RequestException e) {
+      throw slice.isAll() ? e : PageToken.wrong();
+    }
+  }
+
+  private @Nullable String state() {
+    String state = parameter("state");
+    List<String> labels = Stream.of(PeriodStatus.State.values()).map(Json::label).toList();
+    if (state != null && !labels.contains(state)) {
+      throw RequestException.invalid(
+          "state: got %s, want one of %s".formatted(Quoted.of(state), labels));
+    }
+    return state;
+  }
+
+  /** Any period, even one without entries. */
+  public Supplier<byte[]> period(String name) {
+    PeriodStatus status = read(() -> books().status(named(name)));
+    return () -> Json.bytes(json.detailed(view.definition(), status));
+  }
+
+  /** A period's statements, without their lines. */
+  public Supplier<byte[]> statements(String name) {
+    Period period = named(name);
+    List<Statement> items = read(() -> books().statements(period));
+    List<Statement> superseded = read(() -> books().superseded(period));
+    return () ->
+        Json.bytes(
+            Json.object()
+                .add("items", Json.array(items, json::statement))
+                .add("superseded", Json.array(superseded, json::superseded)));
+  }
+
+  /** A statement with a page of its lines. */
+  public Supplier<byte[]> statement(String period, String number) {
+    Statement statement = find(period, number);
+    Breakdown breakdown = breakdown(statement.heading().definition());
+    int limit = limit(DEFAULT_KEYS);
+    return () -> {
+      Page page = lines(statement, breakdown, parameter("after"), limit);
+      return json(
+          breakdown,
+          statement.period(),
+          page,
+          json.detailed(statement).add("erased", page.erased()));
+    };
+  }
+
+  /** A page of the lines that the period's next statement would have. */
+  public Supplier<byte[]> unbilled(String name) {
+    Period period = named(name);
+    Breakdown breakdown = breakdown(books().definition().at(period));
+    Page page = unbilledLines(period, breakdown, parameter("after"), limit(DEFAULT_KEYS));
+    return () -> json(breakdown, period, page, Json.object());
+  }
+
+  private static byte[] json(
+      Breakdown breakdown, Period period, Page page, JsonObjectBuilder rest) {
+    return EntryJson.page(
+        page.items(),
+        item -> Json.bytes(StatementJson.item(breakdown, period, item)),
+        rest.addAll(StatementJson.end(page.next())));
+  }
+
+  Page lines(Statement statement, Breakdown breakdown, @Nullable String after, int limit) {
+    long version = linesAfter(statement, after);
+    String key = key();
+    if (key != null) {
+      List<Line> line = read(() -> books().line(statement, key)).stream().toList();
+      return new Page(breakdown.first(line).items(), 0, null);
+    }
+    StatementReader.Lines lines = read(() -> books().lines(statement, version, limit));
+    Breakdown.Part part =
+        breakdown.first(lines.items().stream().map(StatementReader.StoredLine::line).toList());
+    if (part.lines() < lines.items().size()) {
+      // Only the reader can tell how many lines are gone from a shorter page.
+      return lines(statement, breakdown, after, part.lines());
+    }
+    return new Page(
+        part.items(),
+        lines.removed(),
+        lines.next().isEmpty()
+            ? null
+            : Cursor.encode(LINES, statement.id() + " " + lines.next().getAsLong()));
+  }
+
+  /** A cursor names its statement, because a rival can take the number between two pages. */
+  private long linesAfter(Statement statement, @Nullable String after) {
+    if (after == null) {
+      return 0;
+    }
+    String[] parts = cursor(LINES, after, "[^ ]* [0-9]{1,18}").split(" ", -1);
+    if (!parts[0].equals(statement.id())) {
+      throw RequestException.invalid(
+          "after: got the next of statement %s, want one of %s. If that has superseded it, start again"
+              .formatted(Quoted.of(parts[0]), statement.id()));
+    }
+    return Long.parseLong(parts[1]);
+  }
+
+  Page unbilledLines(Period period, Breakdown breakdown, @Nullable String after, int limit) {
+    String previous = after == null ? null : cursor(UNBILLED, after, "(?s).*");
+    ResultPage<Line> lines = read(() -> books().unbilled(period, previous, limit));
+    Breakdown.Part part = breakdown.first(lines.items());
+    String last =
+        part.lines() < lines.items().size()
+            ? Objects.requireNonNullElse(lines.items().get(part.lines() - 1).key(), Tally.NO_KEY)
+            : lines.next();
+    return new Page(part.items(), 0, last == null ? null : Cursor.encode(UNBILLED, last));
+  }
+
+  Optional<StatementReader.StoredLine> line(Statement statement, String key) {
+    return read(() -> books().signedLine(statement, key));
+  }
+
+  void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
+    read(
+        () -> {
+          books().forEachEntry(statement, key, action);
+          return true;
+        });
+  }
+
+  void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+    read(
+        () -> {
+          books().forEachCredit(statement, key, action);
+          return true;
+        });
+  }
+
+  /** Orders the period's next statement, and does not wait for it. */
+  public CompletableFuture<Statements.Closed> close(String period, String by) {
+    return statements
+        .close(view, period, isForced(), by)
+        .exceptionally(
+            failure -> {
+              throw refusal(failure);
+            });
+  }
+
+  private RuntimeException refusal(Throwable failure) {
+    if (failure instanceof ClosingRefusedException refused) {
+      String detail = String.valueOf(refused.getMessage());
+      return refused.missing().isEmpty()
+          ? new RequestException(ProblemKind.PERIOD_OPEN, detail)
+          : new RequestException(
+              ProblemKind.PERIOD_WAITING,
+              detail,
+              Json.object().add("missing", Json.strings(refused.missing())).build());
+    }
+    return failure instanceof ViewBehindException behind
+        ? type.refusal(behind)
+        : new CompletionException(failure);
+  }
+
+  boolean isForced() {
+    return QueryFlag.of("force", parameter("force"));
+  }
+
+  /** The body of the response to a closing. */
+  public static byte[] json(Statements.Closed closed) {
+    return Json.bytes(StatementJson.WHOLE.statement(closed.statement()));
+  }
+
+  /** Where a statement is, given the API's base. */
+  public static URI location(URI base, Statement statement) {
+    Heading heading = statement.heading();
+    return Paths.under(
+        base,
+        "views",
+        heading.view(),
+        "periods",
+        heading.period().name(),
+        "statements",
+        Integer.toString(heading.number()));
+  }
+
+  VisibleBooks books() {
+    if (books == null) {
+      Books found = read(() -> statements.books(view));
+      StatementRights.require(
+          StatementRights.cover(rights, found.chain().all())
+              && StatementRights.cover(rights, found.chain().superseded()),
+          view.name());
+      books = found.within(slice);
+    }
+    return books;
+  }
+
+  Period named(String period) {
+    return books().definition().periodNamed(period);
+  }
+
+  Statement find(String period, String number) {
+    if (!number.matches("[1-9][0-9]{0,8}")) {
+      throw RequestException.invalid(
+          "statement: got %s, want a whole number from 1".formatted(Quoted.of(number)));
+    }
+    return read(() -> books().statement(named(period), Integer.parseInt(number)));
+  }
+
+  Breakdown breakdown(ViewDefinition definition) {
+    return Breakdown.of(definition, parameters);
+  }
+
+  int limit(int byDefault) {
+    return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
+  }
+
+  /** A script whose variable is empty would otherwise get the figures of all customers. */
+  @Nullable String key() {
+    if (parameters.getOrDefault("key", List.of()).contains("")) {
+      throw RequestException.invalid("key: got \"\", want a value");
+    }
+    return slice.keys().size() == 1 ? slice.keys().iterator().next() : parameter("key");
+  }
+
+  boolean isSliced() {
+    return !slice.isAll();
+  }
+
+  @Nullable String parameter(String name) {
+    return parameters.getOrDefault(name, List.of()).stream()
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private <T> T read(Supplier<T> query) {
+    return type.caughtUp(query);
+  }
+}

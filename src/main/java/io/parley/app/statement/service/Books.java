@@ -1,0 +1,172 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Unbilled;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Slice;
+import io.parley.crdt.InvalidInputException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.replica.Entry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The periods and statements of one view, for one request. Methods that need the view's rows may
+ * block for seconds, and throw a {@link io.parley.app.view.service.ViewBehindException}.
+ */
+public final class Books implements VisibleBooks {
+  private final Statements.Parts parts;
+  private final Ledger ledger;
+  private final Chain chain;
+  private final StatementReader reader;
+
+  Books(Statements.Parts parts, Ledger ledger, Chain chain, StatementReader reader) {
+    this.parts = parts;
+    this.ledger = ledger;
+    this.chain = chain;
+    this.reader = reader;
+  }
+
+  @Override
+  public ViewDefinition definition() {
+    return ledger.definition();
+  }
+
+  /** What a caller sees who may read only this slice. */
+  public VisibleBooks within(Slice slice) {
+    return slice.isAll() ? this : new SlicedBooks(this, ledger, slice);
+  }
+
+  public Chain chain() {
+    return chain;
+  }
+
+  public StatementReader reader() {
+    return reader;
+  }
+
+  @Override
+  public Statement statement(Period period, long number) {
+    return chain.of(period).stream()
+        .filter(one -> one.heading().number() == number)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UnknownNameException(
+                    "statement: got %s, but period %s has %s at this node"
+                        .formatted(number, period.name(), chain.of(period).size())));
+  }
+
+  /** Those with entries or statements, the latest first. */
+  public List<PeriodStatus> periods() {
+    return read(
+        rows -> ledger.review(rows, ledger.view.cursor(), chain, now(), unreachable()).periods());
+  }
+
+  @Override
+  public List<PeriodStatus> periods(Predicate<PeriodStatus> wanted, long limit) {
+    return periods().stream().filter(wanted).limit(limit).toList();
+  }
+
+  @Override
+  public List<Statement> statements(Period period) {
+    return chain.of(period);
+  }
+
+  @Override
+  public List<Statement> superseded(Period period) {
+    return chain.superseded().stream()
+        .filter(one -> one.period().start() == period.start())
+        .toList();
+  }
+
+  @Override
+  public StatementReader.Lines lines(Statement statement, long after, int limit) {
+    return reader.lines(statement, after, limit);
+  }
+
+  @Override
+  public Optional<Line> line(Statement statement, String key) {
+    return signedLine(statement, key).map(StatementReader.StoredLine::line);
+  }
+
+  @Override
+  public Optional<StatementReader.StoredLine> signedLine(Statement statement, String key) {
+    return reader.line(statement, key);
+  }
+
+  @Override
+  public Optional<Entry> opening(Statement statement) {
+    return reader.opening(statement);
+  }
+
+  @Override
+  public Optional<Entry> seal(Statement statement) {
+    return reader.seal(statement);
+  }
+
+  @Override
+  public PeriodStatus status(Period period) {
+    return read(rows -> ledger.status(rows, chain, period, now(), unreachable()));
+  }
+
+  @Override
+  public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
+    return read(
+        rows -> {
+          Unbilled.Pass pass =
+              ledger
+                  .unbilled(rows, chain, period, ledger.view.cursor())
+                  .tally(after, limit, (row, rules) -> {});
+          return new ResultPage<>(pass.lines().toList(), pass.tally().next());
+        });
+  }
+
+  @Override
+  public void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
+    String obstacle = Catalog.obstacle(chain, ledger.definition());
+    if (obstacle != null) {
+      throw new InvalidInputException("entries: they cannot be found, because " + obstacle);
+    }
+    read(
+        rows -> {
+          ledger.history(chain).forEachBilled(new PeriodRows(rows), statement, key, action);
+          return true;
+        });
+  }
+
+  @Override
+  public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+    read(
+        rows -> {
+          ledger
+              .history(chain)
+              .forEachCredited(
+                  new PeriodRows(rows), statement, row -> key.equals(row.reading().key()), action);
+          return true;
+        });
+  }
+
+  <T> T read(Function<ViewReader, T> query) {
+    return ledger.read(chain, false, query).value();
+  }
+
+  private long now() {
+    return parts.time().getAsLong();
+  }
+
+  private List<String> unreachable() {
+    return parts.reports().unreachable();
+  }
+}

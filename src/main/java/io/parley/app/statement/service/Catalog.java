@@ -1,0 +1,270 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Records;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.crdt.VersionVector;
+import io.parley.head.LogTiles;
+import io.parley.head.PrunedException;
+import io.parley.merkle.Hash;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Writes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Feed;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.StatementStreams;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the statements in the log, and keeps their summaries in memory. Thread-safe. */
+final class Catalog {
+  private static final int PAGE = 1024;
+
+  /** Statements are read again when any of these changes. */
+  private record Version(View index, Counts counts, long generation, MovedRanges moved) {}
+
+  /** An entry of a statement, of which one member is set. */
+  private record Found(@Nullable Summary summary, @Nullable String seals) {}
+
+  private final Views views;
+  private final Writes writer;
+  private final Store store;
+  private final WholeLog log;
+  private final LogTiles tiles;
+  private @Nullable Version version;
+  private Map<Hash, Found> found = Map.of();
+  private Map<String, Chain> chains = Map.of();
+
+  Catalog(Views views, Writes writer, Store store, WholeLog log, LogTiles tiles) {
+    this.views = views;
+    this.writer = writer;
+    this.store = store;
+    this.log = log;
+    this.tiles = tiles;
+  }
+
+  /**
+   * By view. It has every statement that the node had when this was called.
+   *
+   * @throws io.parley.app.view.service.ViewBehindException if they cannot be found in time
+   */
+  Map<String, Chain> chains() {
+    return views
+        .ofStatements()
+        .map(index -> index.read(false, reader -> chains(index, reader)).value())
+        .orElse(Map.of());
+  }
+
+  Chain chain(String view) {
+    return chains().getOrDefault(view, Chain.EMPTY);
+  }
+
+  private synchronized Map<String, Chain> chains(View index, ViewReader reader) {
+    Version now =
+        new Version(
+            index,
+            index.status(stream -> true).counts(),
+            log.local().generation(),
+            Feed.moved(store::named));
+    if (!now.equals(version)) {
+      Map<String, Chain> loaded = load(reader, now.moved());
+      if (!reader.isCurrent()) {
+        return loaded;
+      }
+      chains = loaded;
+      version = now;
+    }
+    return chains;
+  }
+
+  private Map<String, Chain> load(ViewReader reader, MovedRanges moved) {
+    Map<Hash, Found> next = new HashMap<>();
+    Function<ViewRow, Found> read =
+        row ->
+            next.computeIfAbsent(
+                row.digest(), digest -> found.containsKey(digest) ? found.get(digest) : read(row));
+    // Seals go first, so that each has its summary. The earliest of a statement comes last.
+    Map<String, EntryRef> seals = new HashMap<>();
+    for (ViewRow row : search(reader, ofType(Records.SEAL))) {
+      Optional.ofNullable(read.apply(row).seals()).ifPresent(id -> seals.put(id, row.ref()));
+    }
+    Map<String, List<Statement>> all = new HashMap<>();
+    for (ViewRow row : search(reader, ofType(Records.SUMMARY))) {
+      Summary summary = read.apply(row).summary();
+      if (summary != null) {
+        boolean intact =
+            summary.place().opening().origin().equals(row.stamp().origin())
+                && hasItsLogs(summary, moved);
+        all.computeIfAbsent(summary.heading().view(), view -> new ArrayList<>())
+            .add(
+                new Statement(
+                    summary, row.stamp(), row.sequence(), seals.get(summary.id()), intact));
+      }
+    }
+    found = next;
+    Map<String, Chain> resolved = new HashMap<>();
+    all.forEach((view, statements) -> resolved.put(view, Chain.of(statements)));
+    return resolved;
+  }
+
+  private static Selection ofType(String type) {
+    return new Selection(
+        stream -> true, EventTime.MIN, EventTime.MAX, null, Map.of(0, type), Set.of());
+  }
+
+  private static List<ViewRow> search(ViewReader reader, Selection selection) {
+    List<ViewRow> rows = new ArrayList<>();
+    String after = null;
+    do {
+      ResultPage<ViewRow> page = reader.search(selection, after, PAGE);
+      rows.addAll(page.items());
+      after = page.next();
+    } while (after != null);
+    return rows;
+  }
+
+  private Found read(ViewRow row) {
+    // To skip it could bill its period again.
+    Entry entry =
+        entry(row.ref())
+            .filter(one -> one.digest().equals(row.digest()))
+            .orElseThrow(
+                () ->
+                    new ReplicationException(
+                        "Entry %s of a statement cannot be read now; try again in a moment"
+                            .formatted(row.ref())));
+    return isOwn(entry) ? Records.read(entry.payload(), Catalog::found) : new Found(null, null);
+  }
+
+  private static Found found(JsonObject json) {
+    return Records.SEAL.equals(Records.text(json, "type"))
+        ? new Found(null, Records.text(json, "statement"))
+        : new Found(Summary.parse(json), null);
+  }
+
+  /** An earlier release let users append to the stream. */
+  static boolean isOwn(Entry entry) {
+    return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
+  }
+
+  /** Empty if it has no body. */
+  Optional<Entry> entry(EntryRef ref) {
+    return log.entry(ref, EntryFilter.ALL).map(log::resolve).filter(Entry::hasBody);
+  }
+
+  /** Whether its cursor still names the entries that it has read. */
+  private boolean hasItsLogs(Summary summary, MovedRanges moved) {
+    if (moved.all().isEmpty()) {
+      return true;
+    }
+    VersionVector cursor = summary.cursor();
+    ReplicaState state = writer.state();
+    return moved.all().stream()
+        .filter(one -> one.affects(cursor))
+        .flatMap(
+            one ->
+                summary.logs().stream().filter(read -> read.origin().equals(one.range().origin())))
+        .allMatch(read -> read.size() <= state.of(read.origin()).log().size() && hasRoot(read));
+  }
+
+  private boolean hasRoot(Summary.Log read) {
+    try {
+      return log.tiles(tiles).tree(read.origin(), read.size()).root().equals(read.root());
+    } catch (PrunedException e) {
+      // No entry below a cut can be billed any more.
+      return true;
+    }
+  }
+
+  /** The candidates for the line of a key. */
+  List<EntryRef> linesOf(Statement statement, String key) {
+    Summary summary = statement.summary();
+    String stream = StatementStreams.of(summary.heading().view());
+    boolean keyless = key.isEmpty();
+    Selection selection =
+        new Selection(
+            stream::equals,
+            summary.place().opened(),
+            statement.stamp().timestamp(),
+            keyless ? null : key,
+            keyless ? Map.of(0, Records.LINE) : Map.of(),
+            keyless ? Set.of(Selection.KEY) : Set.of());
+    return views
+        .ofStatements()
+        .map(index -> index.read(false, reader -> search(reader, selection)).value())
+        .orElse(List.of())
+        .stream()
+        .map(ViewRow::ref)
+        .toList();
+  }
+
+  /** Those of all statements in a view's stream, also of the superseded and the unfinished ones. */
+  List<ViewDefinition> definitions(String view) {
+    Chain chain = chain(view);
+    List<ViewDefinition> definitions = new ArrayList<>();
+    Set<EntryRef> finished = new HashSet<>();
+    for (Statement one :
+        Stream.concat(chain.all().stream(), chain.superseded().stream()).toList()) {
+      definitions.add(one.heading().definition());
+      finished.add(one.summary().place().opening());
+    }
+    Selection openings =
+        new Selection(
+            StatementStreams.of(view)::equals,
+            EventTime.MIN,
+            EventTime.MAX,
+            null,
+            Map.of(0, Records.OPENING),
+            Set.of());
+    views.ofStatements().stream()
+        .flatMap(index -> index.read(false, reader -> search(reader, openings)).value().stream())
+        .filter(row -> !finished.contains(row.ref()))
+        .flatMap(row -> entry(row.ref()).filter(Catalog::isOwn).stream())
+        .forEach(
+            entry -> definitions.add(Records.read(entry.payload(), Heading::parse).definition()));
+    return definitions;
+  }
+
+  /** Why no statement can follow a chain; null if one can. */
+  static @Nullable String obstacle(Chain chain, ViewDefinition definition) {
+    if (!chain.fits(definition)) {
+      return "its statements were made with another definition, of which only the grace can change."
+          + " Keep that definition, or change it only for later periods, with from=PERIOD (--from in the command): "
+          + chain.last().orElseThrow().heading().definition().stored();
+    }
+    return chain.all().stream()
+        .filter(one -> !one.intact())
+        .findFirst()
+        .map(
+            one ->
+                "%s is final, but has read a history that was given up in a fork or restamped. It can"
+                        .formatted(one.heading())
+                    + " no longer tell which entries it holds. Define the view under another name")
+        .orElse(null);
+  }
+}

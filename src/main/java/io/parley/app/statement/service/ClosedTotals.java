@@ -1,0 +1,280 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.ErasedGroups;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.ReadHeaders;
+import io.parley.app.statement.Statement;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Period;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Window;
+import io.parley.app.view.index.Cell;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Sums;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.Overruns;
+import io.parley.app.view.service.SiteReports;
+import io.parley.app.view.service.View;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes totals, and takes the periods whose entries have begun to expire from their statements.
+ * For one request.
+ */
+public final class ClosedTotals implements BilledPeriods.Totals {
+  private final Statements.Parts parts;
+  private final Ledger ledger;
+  private final Chain chain;
+  private final StatementReader reader;
+  private final TotalsQuery query;
+  private final Selection selection;
+  private final NavigableMap<Long, Long> served = new TreeMap<>();
+
+  /** Whether the entries that a period has lost can be among the selected ones. */
+  private final boolean selectsLosses;
+
+  private boolean partial;
+  private boolean includesErased;
+
+  ClosedTotals(
+      Statements.Parts parts,
+      Ledger ledger,
+      Chain chain,
+      StatementReader reader,
+      TotalsQuery query) {
+    this.parts = parts;
+    this.ledger = ledger;
+    this.chain = chain;
+    this.reader = reader;
+    this.query = query;
+    this.selection = query.selection();
+    long expired = ledger.expiredUpTo(selection.streams());
+    this.selectsLosses = expired > 0 || hasSiteLosses() || ledger.expiredUpTo(stream -> true) == 0;
+    boolean usable = Catalog.obstacle(chain, ledger.definition()) == null;
+    for (List<Statement> closed : chain.byPeriod().values()) {
+      Period period = closed.get(0).period();
+      if (overlaps(period)) {
+        partial |= selectsLosses && closed.stream().anyMatch(one -> one.summary().partial());
+        if (closed.stream()
+            .anyMatch(
+                one ->
+                    one.summary().figures().entries() > 0
+                        && one.summary().figures().earliest() <= expired)) {
+          boolean whole = usable && isWhole(period);
+          partial |= !whole || asksForUnique();
+          if (whole) {
+            served.put(period.start(), period.end());
+          }
+        }
+      }
+    }
+  }
+
+  private boolean hasSiteLosses() {
+    return ledger.shortfalls().stream()
+        .anyMatch(
+            one -> one.cause() == SiteReports.Cause.LOST && selection.matchesSite(one.site()));
+  }
+
+  private boolean overlaps(Period period) {
+    return period.start() < selection.to() && period.end() > selection.from();
+  }
+
+  private boolean isWhole(Period period) {
+    Window window = query.window();
+    return !selection.needsEntries()
+        && selection.from() <= period.start()
+        && period.end() <= selection.to()
+        && (window == null || period.end() <= ledger.definition().end(window, period.start()));
+  }
+
+  private boolean asksForUnique() {
+    return query.neededValues().stream()
+        .anyMatch(index -> ledger.definition().values().get(index).kind() == Measure.Kind.UNIQUE);
+  }
+
+  @Override
+  public <T> View.Result<T> read(boolean allowsPartial, Function<ViewReader, T> action) {
+    return ledger.read(chain, allowsPartial, action);
+  }
+
+  @Override
+  public ResultPage<Total> page(ViewReader rows, @Nullable String after, int limit) {
+    return rows.totals(
+        query,
+        new ViewReader.ClosedPeriods(
+            served, (start, cells, single) -> readPeriod(rows, start, cells, single)),
+        after,
+        limit);
+  }
+
+  @Override
+  public boolean isPartial() {
+    return partial;
+  }
+
+  @Override
+  public boolean includesErased() {
+    return includesErased;
+  }
+
+  @Override
+  public boolean lacksUnbilled(ViewReader rows) {
+    boolean overrun =
+        Overruns.since(ledger.views, ledger.view.name(), 0) > 0
+            || ledger.expiredBefore(chain) > 0
+            || ledger.definition().since() != null;
+    if (!hasSiteLosses() && !(overrun && ledger.expiredUpTo(selection.streams()) > 0)) {
+      return false;
+    }
+    List<PeriodStatus> periods =
+        ledger.review(rows, ledger.view.cursor(), chain, 0, List.of()).periods();
+    // A period that has lost all its entries unread is not among them.
+    Period first = ledger.definition().periodAt(selection.from());
+    return periods.stream().anyMatch(one -> overlaps(one.period()) && one.isPartial())
+        || (chain.of(first).isEmpty()
+            && ledger.unseen(rows, chain).of(first, List.of(), false).total().mayHave(Fate.LOST));
+  }
+
+  private void readPeriod(
+      ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> single) {
+    Period period = ledger.definition().periodAt(start);
+    for (Statement statement : chain.of(period)) {
+      readStatement(new PeriodRows(rows), statement, cells, single);
+    }
+    ledger
+        .unbilled(rows, chain, period, ledger.view.cursor())
+        .forEach((row, rules) -> single.accept(row), row -> credit(row, cells));
+  }
+
+  private void credit(ViewRow row, Consumer<Cell> cells) {
+    Sums sums = new Sums(ledger.definition().values());
+    sums.add(row);
+    credit(
+        new Cell(row.stream(), row.site(), row.reading().key(), row.reading().fields(), sums),
+        cells);
+  }
+
+  private void credit(Cell group, Consumer<Cell> cells) {
+    // A minimum, a maximum or a latest value may be that of the voided entry.
+    partial |=
+        matches(group)
+            && query.neededValues().stream()
+                .anyMatch(index -> !ledger.definition().values().get(index).kind().canBeCredited());
+    cells.accept(
+        new Cell(
+            group.stream(), group.site(), group.key(), group.fields(), group.sums().negated()));
+  }
+
+  /** The rows that still exist take the place of a line that is gone. */
+  private void readStatement(
+      PeriodRows rows, Statement statement, Consumer<Cell> cells, Consumer<ViewRow> single) {
+    RemovalSet removals = ledger.views.removals();
+    ErasedGroups erased =
+        new ErasedGroups(
+            statement,
+            new ReadHeaders(statement, chain, parts.log().index(), parts.writer().state()),
+            rows,
+            removals.erasures());
+    MissingLines missing = new MissingLines(statement, removals);
+    Set<String> keys = selection.keys();
+    if (!keys.isEmpty()) {
+      List<StatementReader.StoredLine> own = reader.lines(statement, keys);
+      if (own.size() == keys.size() || !missing.arePossible()) {
+        own.forEach(one -> add(one.line(), erased, cells));
+        return;
+      }
+    }
+    reader.forEachLine(
+        statement,
+        line -> {
+          missing.see(line);
+          erased.see(line);
+          if (keys.isEmpty() || (line.key() != null && keys.contains(line.key()))) {
+            add(line, erased, cells);
+          }
+        },
+        missing::seeRemoved);
+    if (keys.isEmpty() ? missing.areNeeded(null) : keys.stream().anyMatch(missing::areNeeded)) {
+      long[] found = {0};
+      ledger
+          .history(chain)
+          .forEachBilledAmong(
+              rows,
+              statement,
+              missing::had,
+              row -> {
+                found[0]++;
+                single.accept(row);
+              });
+      ledger
+          .history(chain)
+          .forEachCredited(
+              rows,
+              statement,
+              missing::had,
+              row -> {
+                found[0]++;
+                credit(row, cells);
+              });
+      partial |= found[0] + erased.outsideLines() < missing.entries();
+    }
+  }
+
+  private void add(Line line, ErasedGroups erased, Consumer<Cell> cells) {
+    boolean needsFields =
+        selection.needsFields() || query.by().stream().anyMatch(index -> index >= 0);
+    if (line.detail() == Line.Detail.NONE) {
+      partial = true;
+    }
+    for (Cell group : line.groups()) {
+      if (!isReadable(group) || erased.hasAll(group)) {
+        continue;
+      }
+      if (needsFields && line.detail() != Line.Detail.FIELDS) {
+        partial = true;
+      } else {
+        includesErased |= erased.mayHaveSome(line, group) && matches(group);
+        cells.accept(group);
+      }
+    }
+    for (Cell group : line.credits()) {
+      if (isReadable(group) && !erased.hasCredit(group)) {
+        if (needsFields && line.detail() != Line.Detail.FIELDS) {
+          partial = true;
+        } else {
+          credit(group, cells);
+        }
+      }
+    }
+    partial |= erased.mayHideTooMuch();
+  }
+
+  private boolean isReadable(Cell group) {
+    return selection.streams().test(group.stream())
+        && selection.slice().has(group.key(), group.site());
+  }
+
+  private boolean matches(Cell group) {
+    return selection.matches(
+        group.stream(),
+        group.site(),
+        group.key(),
+        Reading.padded(group.fields(), ledger.definition().fields().size()));
+  }
+}

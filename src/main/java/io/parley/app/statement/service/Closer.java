@@ -1,0 +1,208 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.service.Statements.Closed;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Period;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.service.SiteReports;
+import io.parley.app.view.service.ViewStatus;
+import io.parley.app.view.service.Views;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Reports;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one order to close a period through its steps. It first writes a <b>barrier</b>. Once that
+ * is stable, every node has reported since the order, and this one has caught up with them. The
+ * barrier also asks the sites to report again. For one thread.
+ */
+final class Closer {
+  private static final long REPORTS_TIMEOUT = TimeUnit.SECONDS.toMicros(10);
+  private static final long SEAL_TIMEOUT = TimeUnit.SECONDS.toMicros(10);
+
+  /** What a statement is to be made of. It stays, so that a busy log cannot outrun the view. */
+  private record Target(ReplicaState state, long generation, Optional<String> previous) {}
+
+  final Closing.Order order;
+  final CompletableFuture<Closed> result = new CompletableFuture<>();
+  private final Statements.Parts parts;
+  private @Nullable Stamp barrier;
+  private long deadline;
+
+  /** Null until the wait for the nodes has ended. */
+  private @Nullable List<String> missing;
+
+  private @Nullable Target target;
+  private @Nullable String written;
+
+  /**
+   * @param barrier one that was written after the order was due, if there is any
+   */
+  Closer(Statements.Parts parts, Closing.Order order, @Nullable Stamp barrier) {
+    this.parts = parts;
+    this.order = order;
+    this.barrier = barrier;
+  }
+
+  /** Null unless it has written one, or was given one. */
+  @Nullable Stamp barrier() {
+    return barrier;
+  }
+
+  /** Returns whether it can go on at once. An exception ends the order. */
+  boolean step(Ledger ledger, Chain chain, Reports reports) {
+    long now = parts.time().getAsLong();
+    if (written != null) {
+      Statement own =
+          chain.all().stream().filter(one -> one.id().equals(written)).findFirst().orElse(null);
+      if (own != null) {
+        if (own.isSealed()
+            || order.by() == null
+            || now >= deadline
+            || !reports.unreachable().isEmpty()) {
+          result.complete(new Closed(own, true));
+        }
+        return false;
+      }
+      // A rival has won. It may have left nothing to bill.
+      written = null;
+      target = null;
+    }
+    requireClosable(ledger, chain, reports);
+    if (missing == null) {
+      // A peer or site that can be asked may have entries for a supplement.
+      if (barrier == null
+          && !reports.hasLivePeer()
+          && ledger.sites().stream().noneMatch(SiteReports.Sent::connected)
+          && isClosed(ledger, chain, now)) {
+        return unchanged(chain);
+      }
+      try {
+        missing = awaitReports(reports, ledger, now);
+      } catch (ClosingRefusedException e) {
+        if (isClosed(ledger, chain, now)) {
+          return unchanged(chain);
+        }
+        throw e;
+      }
+    }
+    return missing != null && close(ledger, chain, missing);
+  }
+
+  private void requireClosable(Ledger ledger, Chain chain, Reports reports) {
+    String obstacle = Catalog.obstacle(chain, ledger.definition());
+    if (obstacle != null) {
+      throw new MergeConflictException("view \"%s\": %s".formatted(order.view(), obstacle));
+    }
+    if (!ledger.definition().periodAt(order.period().start()).equals(order.period())) {
+      throw new ReplicationException(
+          "view \"%s\": it has changed; try again".formatted(order.view()));
+    }
+    if (reports.isUnsettled()) {
+      throw new ReplicationException(
+          "No period can be closed while a fork is reported or a file is partly imported");
+    }
+  }
+
+  private boolean isClosed(Ledger ledger, Chain chain, long now) {
+    return !chain.of(order.period()).isEmpty()
+        && ledger
+            .view
+            .reach(parts.writer().state().version())
+            .map(
+                rows ->
+                    !ledger
+                        .status(rows, chain, order.period(), now, List.of())
+                        .pending()
+                        .needsStatement())
+            .orElse(false);
+  }
+
+  private boolean unchanged(Chain chain) {
+    List<Statement> closed = chain.of(order.period());
+    result.complete(new Closed(closed.get(closed.size() - 1), false));
+    return false;
+  }
+
+  /** The nodes and sites that are missing, once it may go on without them; null while it waits. */
+  private @Nullable List<String> awaitReports(Reports reports, Ledger ledger, long now) {
+    Period period = order.period();
+    if (now < period.end() && !order.force()) {
+      throw new ClosingRefusedException(
+          "Period %s ends at %s. Close it after that, or force it and get the rest in a supplement"
+              .formatted(period.name(), EventTime.format(period.end(), ledger.definition().zone())),
+          List.of());
+    }
+    List<SiteReports.Sent> sent = ledger.sites();
+    List<String> nodes = reports.unreachable();
+    if (nodes.isEmpty() || (order.force() && sent.stream().anyMatch(SiteReports.Sent::connected))) {
+      if (barrier == null) {
+        barrier =
+            StatementWriter.commit(
+                parts.writer(),
+                batch -> DefinitionService.record(batch, Views.CLOSING, SiteReports.BARRIER, "0"));
+      }
+      deadline = deadline == 0 ? now + REPORTS_TIMEOUT : deadline;
+      boolean unstable = nodes.isEmpty() && !reports.isStable(barrier);
+      long asked = barrier.timestamp();
+      long due = now >= period.end() ? period.end() : 0;
+      // A connected site reports within seconds.
+      boolean reporting =
+          sent.stream()
+              .anyMatch(one -> one.connected() && (one.complete() < due || one.answered() < asked));
+      if (now < deadline && (unstable || reporting)) {
+        return null;
+      }
+      nodes = unstable ? reports.lacking(barrier) : nodes;
+    }
+    List<String> sites = Missing.sites(sent, period, barrier == null ? 0 : barrier.timestamp());
+    List<String> lacking = Stream.concat(nodes.stream(), sites.stream()).toList();
+    if (lacking.isEmpty() || order.force()) {
+      return lacking;
+    }
+    throw new ClosingRefusedException(
+        "Period %s waits for %s to report. %s, or force it and get their entries in a supplement"
+            .formatted(
+                period.name(),
+                Missing.text(lacking),
+                sites.isEmpty() ? "Start or remove them" : "See why in /sites"),
+        lacking);
+  }
+
+  private boolean close(Ledger ledger, Chain chain, List<String> without) {
+    long generation = parts.log().local().generation();
+    Optional<String> previous = chain.last().map(Statement::id);
+    if (target == null
+        || target.generation() != generation
+        || !target.previous().equals(previous)) {
+      target = new Target(parts.writer().state(), generation, previous);
+    }
+    ViewReader rows = ledger.view.reach(target.state().version()).orElse(null);
+    if (rows == null) {
+      ViewStatus status = ledger.view.status(stream -> false);
+      if (status.problem() != null) {
+        throw new ReplicationException(
+            "view \"%s\": it cannot follow the log. Its status says why".formatted(order.view()));
+      }
+      return false;
+    }
+    written =
+        new Closing(parts, ledger, chain, order)
+            .run(
+                target.state(), rows, without, () -> parts.log().local().generation() == generation)
+            .orElse(null);
+    deadline = parts.time().getAsLong() + SEAL_TIMEOUT;
+    return written != null || unchanged(chain);
+  }
+}

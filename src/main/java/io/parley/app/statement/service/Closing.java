@@ -1,0 +1,236 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Account;
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.IdentityBlock;
+import io.parley.app.statement.IdentityBlock.Kind;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.statement.Unbilled;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Period;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.Sums;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.VersionVector;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.writer.Writes;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ReplicaState;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the next statement of a period. A crash leaves entries that count for nothing. */
+final class Closing implements Unbilled.Observer {
+  /**
+   * Who wants a statement.
+   *
+   * @param by null if the period is due
+   */
+  record Order(String view, Period period, boolean force, @Nullable String by) {}
+
+  private final Writes writer;
+  private final Ledger ledger;
+  private final Chain chain;
+  private final Order order;
+  private final List<Statement> earlier;
+  private final Forgotten forgotten;
+  private final Map<Kind, List<IdentityBlock.Listed>> identities = new EnumMap<>(Kind.class);
+  private int rules = Heading.FIRST_RULES;
+  private @Nullable StatementWriter output;
+  private long earliest = Long.MAX_VALUE;
+
+  /** Whether the opening that was written names rules that have turned out too early. */
+  private boolean abandoned;
+
+  Closing(Statements.Parts parts, Ledger ledger, Chain chain, Order order) {
+    this.writer = parts.writer();
+    this.ledger = ledger;
+    this.chain = chain;
+    this.order = order;
+    this.earlier = chain.of(order.period());
+    this.forgotten = new Forgotten(ledger, parts.store(), chain, order.force());
+  }
+
+  private Heading heading() {
+    int number = earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1;
+    return new Heading(
+        order.view(),
+        ledger.definition().at(order.period()).withoutGrace(),
+        order.period(),
+        number,
+        rules);
+  }
+
+  /**
+   * Returns the statement's id; empty if the period is closed and nothing is new.
+   *
+   * @param state has every statement of the chain
+   * @param rows has read the log up to that state
+   * @param missing the nodes that have not reported
+   * @param unchanged whether the state's versions still name the same writes
+   */
+  Optional<String> run(
+      ReplicaState state, ViewReader rows, List<String> missing, BooleanSupplier unchanged) {
+    Period period = order.period();
+    VersionVector erasers = erasers(state);
+    if (new PeriodRows(rows).hasCorrections()) {
+      // Only then is a void that gets no credit among the period's rows.
+      ledger.follow(rows, chain, true);
+    }
+    if (rows.hasRevisedRows(period)) {
+      rules = Heading.CORRECTION_RULES;
+    } else if (rows.hasLenientRows(period)) {
+      rules = Heading.LENIENT_RULES;
+    }
+    Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
+    Unbilled.Pass pass = unbilled.tally(null, Integer.MAX_VALUE, this);
+    if (abandoned) {
+      abandoned = false;
+      output = null;
+      identities.clear();
+      earliest = Long.MAX_VALUE;
+      pass = unbilled.tally(null, Integer.MAX_VALUE, this);
+    }
+    Unbilled.Found found = pass.found();
+    Account account =
+        found
+            .account()
+            .plus(
+                ledger
+                    .unseen(rows, chain)
+                    .of(period, earlier, found.account().total().count(Fate.UNBILLED) > 0));
+    if (!earlier.isEmpty() && !account.needsStatement()) {
+      return Optional.empty();
+    }
+    writeIdentities();
+    List<Measure> values = heading().definition().values();
+    Sums total = new Sums(values);
+    Sums credits = new Sums(values);
+    long keys = writeLines(pass, total, credits);
+    while (pass.tally().next() != null) {
+      pass = unbilled.tally(pass.tally().next(), Integer.MAX_VALUE, (row, needed) -> {});
+      keys += writeLines(pass, total, credits);
+    }
+    if (total.count() != account.total().count(Fate.UNBILLED)
+        || credits.count() != found.credits()) {
+      throw new ReplicationException(
+          "Entries were removed while %s was written; try again".formatted(heading()));
+    }
+
+    Summary summary =
+        new Summary(
+            heading(),
+            output().place(),
+            chain.last().map(last -> last.summary().serial()).orElse(0L) + 1,
+            chain.last().map(last -> last.summary().place().opening()).orElse(null),
+            logs(state),
+            erasers,
+            new Summary.Figures(
+                total.count(),
+                keys,
+                PeriodStatus.rejected(earlier, account),
+                found.repeats(),
+                Math.min(earliest, output().opened()),
+                Sums.net(values, total, credits),
+                credits.count()),
+            account.billed(),
+            order.force(),
+            missing,
+            account.total().mayHave(Fate.LOST),
+            order.by());
+    output().finish(summary, () -> rows.isCurrent() && unchanged.getAsBoolean());
+    return Optional.of(summary.id());
+  }
+
+  @Override
+  public void accept(ViewRow row, int needed) {
+    if (earlier.isEmpty() && forgotten.mayHold(row)) {
+      throw new MergeConflictException(
+          "view \"%s\": statements that may hold entries of %s have expired, so closing could bill"
+                  .formatted(order.view(), order.period().name())
+              + " those again. Keep statements for longer than their entries");
+    }
+    abandoned |= needed > rules && output != null;
+    rules = Math.max(rules, needed);
+    earliest = Math.min(earliest, row.stamp().timestamp());
+    if (row.identity() != null) {
+      list(Kind.BILLED, row);
+    } else if (row.correction() != null) {
+      list(Kind.REPLACEMENTS, row);
+    }
+  }
+
+  @Override
+  public void voided(ViewRow row) {
+    list(row.correction() == null ? Kind.VOIDED : Kind.VOIDED_REPLACEMENTS, row);
+  }
+
+  private void list(Kind kind, ViewRow row) {
+    if (!abandoned) {
+      List<IdentityBlock.Listed> block =
+          identities.computeIfAbsent(kind, first -> new ArrayList<>());
+      block.add(IdentityBlock.Listed.of(row));
+      if (block.size() == IdentityBlock.SIZE) {
+        writeIdentities();
+      }
+    }
+  }
+
+  private void writeIdentities() {
+    identities.forEach((kind, block) -> output().add(IdentityBlock.of(kind, block)));
+    identities.clear();
+  }
+
+  /** Returns their number. */
+  private long writeLines(Unbilled.Pass pass, Sums total, Sums credits) {
+    long keys = 0;
+    for (Iterator<Line> lines = pass.lines().iterator(); lines.hasNext(); keys++) {
+      output().add(lines.next());
+    }
+    pass.tally().addTo(total, credits);
+    return keys;
+  }
+
+  /** Opens the statement when it has something to write. */
+  private StatementWriter output() {
+    if (output == null) {
+      if (rules == Heading.REUSE_RULES && writer.status().protocol() < Heading.REUSE_SINCE) {
+        throw new ReplicationException(
+            "%s would bill an id that was reused, which an older node cannot read. Upgrade all nodes first"
+                .formatted(heading()));
+      }
+      output = new StatementWriter(writer, heading(), chain.all().isEmpty(), forgotten::opened);
+    }
+    return output;
+  }
+
+  private static List<Summary.Log> logs(ReplicaState state) {
+    return state.origins().values().stream()
+        .filter(one -> one.log().size() > 0)
+        .map(
+            one -> new Summary.Log(one.origin(), one.version(), one.log().size(), one.log().root()))
+        .toList();
+  }
+
+  private VersionVector erasers(ReplicaState state) {
+    return VersionVector.of(
+        ledger.views.removals().erasures().all().stream()
+            .map(ErasureCell::origin)
+            .distinct()
+            .filter(origin -> state.version(origin) > 0 && state.of(origin).log().size() == 0)
+            .collect(Collectors.toMap(origin -> origin, state::version)));
+  }
+}

@@ -1,0 +1,275 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.RowsChangedException;
+import io.parley.app.statement.Statement;
+import io.parley.app.view.columns.IndexClosedException;
+import io.parley.app.view.service.ViewBehindException;
+import io.parley.crdt.VersionVector;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.writer.Reports;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Stamp;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The background work: seals statements, finds the periods that are due, and serves the orders.
+ * Only one thread at a time may call {@link #advance}.
+ */
+final class ClosingWork {
+  private static final System.Logger LOG = System.getLogger(ClosingWork.class.getName());
+
+  private static final int MAX_ORDERS = 64;
+
+  /** Each node leaves a period to those with lower ids for this long, to avoid rivals. */
+  private static final long TURN = TimeUnit.MINUTES.toMicros(10);
+
+  /** A review of many rows is repeated less often. */
+  private static final long MICROS_PER_ROW = 200;
+
+  private static final long RETRY = TimeUnit.MINUTES.toMicros(1);
+
+  private final Statements.Parts parts;
+  private final Catalog catalog;
+  private final Restores restores;
+  private final Queue<Closer> orders = new LinkedBlockingQueue<>(MAX_ORDERS);
+  private final Map<Ledger, Long> nextReview = new HashMap<>();
+  private final Map<String, Long> nextTry = new HashMap<>();
+  private final Map<String, String> problems = new ConcurrentHashMap<>();
+
+  /** The last stable barrier. It serves all periods that were due before it. */
+  private @Nullable Stamp barrier;
+
+  ClosingWork(Statements.Parts parts, Catalog catalog, Restores restores) {
+    this.parts = parts;
+    this.restores = restores;
+    this.catalog = catalog;
+  }
+
+  /** Thread-safe. */
+  CompletableFuture<Statements.Closed> order(Closing.Order order) {
+    Closer closer = new Closer(parts, order, null);
+    if (!orders.offer(closer)) {
+      throw new ReplicationException(
+          "%d closings are waiting, which is the limit; try again later".formatted(MAX_ORDERS));
+    }
+    return closer.result;
+  }
+
+  /** By view, why its periods do not close. Thread-safe. */
+  Map<String, String> problems() {
+    return problems;
+  }
+
+  /** Thread-safe. */
+  boolean hasOrders() {
+    return !orders.isEmpty();
+  }
+
+  /** Thread-safe. */
+  void cancel(RuntimeException why) {
+    for (Closer next = orders.poll(); next != null; next = orders.poll()) {
+      next.result.completeExceptionally(why);
+    }
+  }
+
+  /** Returns whether more is due at once. */
+  boolean advance(Map<String, Ledger> ledgers) {
+    problems.keySet().retainAll(ledgers.keySet());
+    nextTry.keySet().retainAll(ledgers.keySet());
+    nextReview.keySet().retainAll(ledgers.values());
+    restores.review(ledgers.values());
+    if (ledgers.isEmpty() && orders.isEmpty()) {
+      return false;
+    }
+    // In this order, the chains have every rival of a stable statement.
+    Reports reports = parts.reports();
+    Map<String, Chain> chains;
+    try {
+      chains = catalog.chains();
+    } catch (ViewBehindException | ReplicationException e) {
+      cancel(e);
+      return false;
+    } catch (RuntimeException e) {
+      cancel(e);
+      ledgers.keySet().forEach(view -> problems.put(view, cause(e)));
+      throw e;
+    }
+    boolean more = false;
+    for (Map.Entry<String, Chain> chain : chains.entrySet()) {
+      more |= seal(chain.getKey(), chain.getValue(), reports);
+    }
+    if (more) {
+      nextReview.clear();
+      return true;
+    }
+    for (Ledger ledger : ledgers.values()) {
+      review(ledger, chains.getOrDefault(ledger.view.name(), Chain.EMPTY), reports);
+    }
+    for (Closer closer : new ArrayList<>(orders)) {
+      // After a new statement, the chains must be read again.
+      if (step(closer, ledgers.get(closer.order.view()), chains, reports)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The node that wrote a statement seals it, and the lowest other one if that is gone. */
+  private boolean seal(String view, Chain chain, Reports reports) {
+    String self = parts.writer().state().current().node();
+    List<NewEntry> seals = new ArrayList<>();
+    for (Statement one : chain.all()) {
+      String node = one.stamp().origin().node();
+      if (!one.isSealed()) {
+        boolean mine = node.equals(self) || (!reports.isPeer(node) && reports.rank(self) == 0);
+        if (!mine || !reports.isStable(one.stamp()) || seals.size() == MAX_ORDERS) {
+          break;
+        }
+        seals.add(StatementWriter.entry(view, null, one.newSeal()));
+      }
+    }
+    if (seals.isEmpty() || !reports.isWritable()) {
+      return false;
+    }
+    return StatementWriter.commit(
+        parts.writer(),
+        batch -> {
+          batch.together(() -> seals.forEach(batch::append));
+          return true;
+        });
+  }
+
+  private void review(Ledger ledger, Chain chain, Reports reports) {
+    long now = parts.time().getAsLong();
+    String view = ledger.view.name();
+    if (now < nextReview.getOrDefault(ledger, 0L)) {
+      return;
+    }
+    try {
+      ledger.keepBounds(chain);
+      VersionVector read = ledger.view.cursor();
+      ledger
+          .view
+          .reached(read)
+          .ifPresent(
+              rows -> {
+                ledger.follow(rows, chain, true);
+                Ledger.Review review = ledger.review(rows, read, chain, now, reports.unreachable());
+                ledger.view.secure(rows);
+                if (rows.isCurrent()) {
+                  ledger.reviewed = review;
+                  nextReview.put(ledger, now + review.work() * MICROS_PER_ROW);
+                  if (!restores.holds(ledger.view)) {
+                    orderDue(view, review, reports, now);
+                  }
+                }
+              });
+      String obstacle = Catalog.obstacle(chain, ledger.definition());
+      if (obstacle != null) {
+        problems.put(view, obstacle);
+      } else if (now >= nextTry.getOrDefault(view, 0L)) {
+        problems.remove(view);
+      }
+    } catch (ViewBehindException | RowsChangedException | IndexClosedException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The periods will be reviewed again", e);
+    } catch (RuntimeException e) {
+      failed(view, e);
+      nextReview.put(ledger, now + RETRY);
+    }
+  }
+
+  /** Orders the earliest period that is due. */
+  private void orderDue(String view, Ledger.Review review, Reports reports, long now) {
+    if (!reports.isWritable()
+        || !reports.unreachable().isEmpty()
+        || now < nextTry.getOrDefault(view, 0L)
+        || orders.stream().anyMatch(one -> one.order.view().equals(view))) {
+      return;
+    }
+    long turn = now - TURN * reports.rank(parts.writer().state().current().node());
+    review.periods().stream()
+        .filter(one -> one.due().orElse(Long.MAX_VALUE) <= turn && one.missing().isEmpty())
+        .reduce((later, earlier) -> earlier)
+        .ifPresent(
+            one ->
+                orders.offer(
+                    new Closer(
+                        parts,
+                        new Closing.Order(view, one.period(), false, null),
+                        barrier != null
+                                && barrier.timestamp() >= one.due().getAsLong()
+                                && reports.isStable(barrier)
+                            ? barrier
+                            : null)));
+  }
+
+  private boolean step(
+      Closer closer, @Nullable Ledger ledger, Map<String, Chain> chains, Reports reports) {
+    String view = closer.order.view();
+    boolean more = false;
+    try {
+      if (ledger == null) {
+        throw new UnknownNameException("view \"%s\": it has no period any more".formatted(view));
+      }
+      // The record of another node's restore may have arrived since the order.
+      if (closer.order.by() == null && restores.holds(ledger.view)) {
+        throw new ClosingRefusedException("The view waits for an administrator", List.of());
+      }
+      more =
+          closer.step(ledger, ledger.keepBounds(chains.getOrDefault(view, Chain.EMPTY)), reports);
+    } catch (RowsChangedException | IndexClosedException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The period will be read again", e);
+    } catch (RuntimeException e) {
+      closer.result.completeExceptionally(e);
+      if (closer.order.by() == null && !(e instanceof ClosingRefusedException)) {
+        failed(view, e);
+      }
+    }
+    Stamp its = closer.barrier();
+    if (its != null && reports.isStable(its)) {
+      barrier = its;
+    }
+    if (closer.result.isDone()) {
+      orders.remove(closer);
+      if (ledger != null
+          && closer.order.by() != null
+          && !closer.result.isCompletedExceptionally()) {
+        restores.confirm(ledger.view);
+        nextReview.remove(ledger);
+      }
+      // The next period may be due as well.
+      more = !closer.result.isCompletedExceptionally() && closer.result.join().created();
+    }
+    if (more) {
+      nextReview.remove(ledger);
+    }
+    return more;
+  }
+
+  private void failed(String view, RuntimeException e) {
+    nextTry.put(view, parts.time().getAsLong() + RETRY);
+    // A node that is stopping takes no commit, and readiness reports a failing store.
+    boolean expected = e instanceof ReplicationException || e instanceof MergeConflictException;
+    LOG.log(
+        expected ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+        "The periods of view \"" + view + "\" will be tried again: " + cause(e),
+        e);
+    problems.put(view, cause(e));
+  }
+
+  private static String cause(RuntimeException e) {
+    return e.getMessage() == null ? e.toString() : e.getMessage();
+  }
+}

@@ -1,0 +1,58 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Statement;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.service.Views;
+import io.parley.node.state.DefinitionService;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Entry;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.StatementStreams;
+
+/** Knows whether statements of a view have themselves expired, so that nothing is billed again. */
+final class Forgotten {
+  private final String record;
+
+  /**
+   * The timestamp of the view's first opening; 0 if it is unknown, and the greatest if there is
+   * none.
+   */
+  private final long first;
+
+  private final long expired;
+
+  Forgotten(Ledger ledger, Store store, Chain chain, boolean force) {
+    String stream = StatementStreams.of(ledger.view.name());
+    this.record = "first." + ledger.view.name();
+    this.expired = ledger.views.removals().expiries().latest(one -> one.name().equals(stream));
+    // An earlier release has left no record, and its users could append other entries that expire.
+    boolean hadNone =
+        expired == 0 || force || CellKinds.policies(store::named, stream).own(stream) == null;
+    this.first =
+        ledger.views.closingRecords().stream()
+            .filter(one -> one.name().equals(record))
+            .map(one -> Long.valueOf(one.json()))
+            .findFirst()
+            .or(() -> chain.all().stream().findFirst().map(Forgotten::ifFirst))
+            .orElse(hadNone ? Long.MAX_VALUE : 0);
+  }
+
+  private static long ifFirst(Statement oldest) {
+    return oldest.summary().previous() == null ? oldest.summary().place().opened() : 0;
+  }
+
+  /** Whether a statement that has expired may have billed a row. */
+  boolean mayHold(ViewRow row) {
+    return expired >= first && row.stamp().timestamp() <= expired;
+  }
+
+  /** Call it in the commit of each opening. */
+  void opened(WriteBatch batch, Entry opening) {
+    if (DefinitionService.present(batch, Views.CLOSING, record).isEmpty()) {
+      DefinitionService.record(
+          batch, Views.CLOSING, record, Long.toString(Math.min(first, opening.timestamp())));
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Tally;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.ViewRow;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryHeader;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.StatementStreams;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether a statement has lost lines that totals need. They do not need the line of a key
+ * that was erased in all streams. Show it all of the statement's lines first. For one thread.
+ */
+final class MissingLines {
+  /**
+   * The writes of one commit are a microsecond apart, and a request erases at most this many lines
+   * just before their key.
+   */
+  private static final long SAME_REQUEST = 1000;
+
+  private final Statement statement;
+  private final String stream;
+
+  /** The erasures of entries among the statement's lines. */
+  private final Map<EntryRef, ErasureCell> ofLines = new HashMap<>();
+
+  /** The erasures of keys since the statement was opened, by their time. */
+  private final NavigableMap<Long, ErasureCell> ofKeys = new TreeMap<>();
+
+  private final List<ErasureCell> ofKeysInStatements = new ArrayList<>();
+  private final Set<String> present = new HashSet<>();
+  private final Set<Integer> neededPartitions = new HashSet<>();
+  private final boolean possible;
+  private long removed;
+  private long entries;
+
+  MissingLines(Statement statement, RemovalSet removals) {
+    this.statement = statement;
+    this.stream = StatementStreams.of(statement.heading().view());
+    for (ErasureCell one : removals.erasures().all()) {
+      EntryRef entry = one.entry();
+      if (entry != null) {
+        if (isAmongLines(entry)) {
+          ofLines.put(entry, one);
+        }
+      } else if (one.absence().time() >= statement.summary().place().opened()) {
+        ofKeys.put(one.absence().time(), one);
+        if (one.stream() == null
+            ? !Patterns.anyCovers(one.except(), stream)
+            : stream.equals(one.stream())) {
+          ofKeysInStatements.add(one);
+        }
+      }
+    }
+    this.possible =
+        !ofLines.isEmpty()
+            || !ofKeysInStatements.isEmpty()
+            || removals.expiries().covers(statement.summary().place().opening(), stream);
+  }
+
+  private boolean isAmongLines(EntryRef entry) {
+    return entry.origin().equals(statement.stamp().origin())
+        && entry.version() > statement.summary().place().linesAfter()
+        && entry.version() < statement.stamp().version();
+  }
+
+  /** False if no line can be gone. It needs no lines to tell that. */
+  boolean arePossible() {
+    return possible;
+  }
+
+  void see(Line line) {
+    if (possible) {
+      present.add(Objects.requireNonNullElse(line.key(), Tally.NO_KEY));
+      entries += line.entries() + line.credited();
+    }
+  }
+
+  void seeRemoved(Entry line) {
+    removed++;
+    if (!wentWithItsKey(line)) {
+      neededPartitions.add(line.header().partition());
+    }
+  }
+
+  /** The header of a line keeps only the partition of its key. */
+  private boolean wentWithItsKey(Entry line) {
+    ErasureCell own = ofLines.get(EntryRef.of(line));
+    if (own == null) {
+      List<ErasureCell> candidates =
+          ofKeysInStatements.stream().filter(one -> one.covers(line)).toList();
+      return !candidates.isEmpty() && candidates.stream().allMatch(this::isErasedEverywhere);
+    }
+    Map.Entry<Long, ErasureCell> next = ofKeys.higherEntry(own.absence().time());
+    if (next == null || next.getKey() - own.absence().time() > SAME_REQUEST) {
+      return false;
+    }
+    ErasureCell key = next.getValue();
+    return key.stream() == null
+        && key.reason().equals(own.reason())
+        && key.name().equals(ErasureCell.nameOf(line.header().partition()));
+  }
+
+  private boolean isErasedEverywhere(ErasureCell key) {
+    return ofKeys.values().stream()
+        .filter(one -> one.target().equals(key.target()) && one.stream() == null)
+        .anyMatch(one -> one.except().stream().noneMatch(this::mayBeBilled));
+  }
+
+  private boolean mayBeBilled(String name) {
+    return !StatementStreams.includes(name)
+        && (Patterns.hasWildcard(name) || statement.heading().definition().reads(name));
+  }
+
+  /**
+   * Whether totals may need a line that is gone.
+   *
+   * @param key null for any key
+   */
+  boolean areNeeded(@Nullable String key) {
+    if (!possible || (key != null && present.contains(key))) {
+      return false;
+    }
+    // A line that was cut from the log has no header either.
+    if (present.size() + removed < statement.summary().figures().keys()
+        || neededPartitions.contains(EntryHeader.NO_PARTITION)) {
+      return true;
+    }
+    return key == null
+        ? !neededPartitions.isEmpty()
+        : key.chars().noneMatch(Character::isISOControl)
+            && neededPartitions.contains(new EntryAttributes(key, null, null).partition());
+  }
+
+  /** Whether a billed row belongs to a line that is gone. */
+  boolean had(ViewRow row) {
+    return !present.contains(Tally.keyOf(row));
+  }
+
+  /** How many entries the lines that are gone have billed or credited. */
+  long entries() {
+    return statement.summary().figures().entries()
+        + statement.summary().figures().credited()
+        - entries;
+  }
+}

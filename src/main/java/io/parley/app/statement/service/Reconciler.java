@@ -1,0 +1,82 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.History;
+import io.parley.app.statement.Reconciliation;
+import io.parley.app.statement.Statement;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.ViewBehindException;
+import io.parley.crdt.VersionVector;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Runs the {@link Reconciliation} of one view, in one thread at a time. Thread-safe. */
+final class Reconciler {
+  /** How long a reader works on it, or waits for another thread that does. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final View view;
+  private final StatementReader reader;
+  private final Lock running = new ReentrantLock(true);
+
+  Reconciler(View view, StatementReader reader) {
+    this.view = view;
+    this.reader = reader;
+  }
+
+  /**
+   * @param background whether to go on however long it takes
+   * @throws ViewBehindException if it has not finished
+   */
+  void follow(ViewReader read, History history, VersionVector upTo, boolean background) {
+    PeriodRows rows = new PeriodRows(read);
+    if (!background
+        && !rows.hasRivals()
+        && history.lacking().isEmpty()
+        && history.chain().all().stream().noneMatch(Statement::hasLeftOutRivals)) {
+      // No statement can disagree with the log's order.
+      return;
+    }
+    Map<String, Boolean> whole = new HashMap<>();
+    Reconciliation work =
+        new Reconciliation(
+            history,
+            rows,
+            upTo,
+            one -> whole.computeIfAbsent(one.id(), id -> reader.opening(one).isPresent()),
+            ruling -> view.apply(read, ruling));
+    long deadline = System.nanoTime() + CATCH_UP.toNanos();
+    while (step(work)) {
+      if (!background && System.nanoTime() - deadline > 0) {
+        throw behind();
+      }
+    }
+  }
+
+  private boolean step(Reconciliation work) {
+    try {
+      if (!running.tryLock(CATCH_UP.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw behind();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw behind();
+    }
+    try {
+      return work.step();
+    } finally {
+      running.unlock();
+    }
+  }
+
+  private ViewBehindException behind() {
+    return new ViewBehindException(
+        "view \"%s\": it is being compared with its statements; try again in a moment"
+            .formatted(view.name()));
+  }
+}

@@ -1,0 +1,91 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.node.state.DefinitionService;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Keeps periods from closing by themselves after a restore or an import. The data may lack
+ * statements that customers already have, so a closing could issue their numbers again. A view is
+ * held until an administrator closes one of its periods, or changes its definition.
+ *
+ * <p>The hold is replicated, because the other nodes may have been started empty. Thread-safe.
+ */
+final class Restores {
+  /** The record of the latest restore or import at any node. It holds a time. */
+  private static final String RESTORED = "restored";
+
+  /** A view's name follows it. The record holds the time of the restore that was confirmed. */
+  private static final String CONFIRMED = "confirmed.";
+
+  private final Statements.Parts parts;
+  private volatile List<String> warnings = List.of();
+
+  Restores(Statements.Parts parts) {
+    this.parts = parts;
+  }
+
+  /** As of the last {@link #review}. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  /** One warning for each view that is held. It may read the store. */
+  List<String> describe(Collection<Ledger> ledgers) {
+    return ledgers.stream()
+        .map(ledger -> ledger.view)
+        .filter(this::holds)
+        .map(
+            view ->
+                ("view \"%s\": no period closes by itself, because a restore or an import may have lost"
+                        + " statements that were issued. Compare with your invoices, and then close one"
+                        + " of its periods with parley close")
+                    .formatted(view.name()))
+        .toList();
+  }
+
+  /** Finds the views that are held, and tells the other nodes if they do not know of it yet. */
+  void review(Collection<Ledger> ledgers) {
+    warnings = describe(ledgers);
+    long time = parts.restored().getAsLong();
+    if (!warnings.isEmpty() && time > recorded(RESTORED) && parts.reports().isWritable()) {
+      record(RESTORED, time);
+    }
+  }
+
+  boolean holds(View view) {
+    if (view.definition().grace() == null) {
+      return false;
+    }
+    return latest() > Math.max(view.stored().time(), recorded(CONFIRMED + view.name()));
+  }
+
+  /**
+   * Call it when an administrator's request has found a period of the view closed, or closed it.
+   */
+  void confirm(View view) {
+    if (holds(view)) {
+      record(CONFIRMED + view.name(), latest());
+    }
+  }
+
+  private long latest() {
+    return Math.max(parts.restored().getAsLong(), recorded(RESTORED));
+  }
+
+  private long recorded(String name) {
+    return parts.views().closingRecords().stream()
+        .filter(record -> record.name().equals(name))
+        .mapToLong(record -> Long.parseLong(record.json()))
+        .max()
+        .orElse(0);
+  }
+
+  private void record(String name, long time) {
+    StatementWriter.commit(
+        parts.writer(),
+        batch -> DefinitionService.record(batch, Views.CLOSING, name, Long.toString(time)));
+  }
+}

@@ -1,0 +1,325 @@
+package io.parley.app.statement.service;
+
+import io.parley.access.ForbiddenException;
+import io.parley.app.statement.Account;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.StatementSlice;
+import io.parley.app.statement.Summary;
+import io.parley.app.statement.Unbilled;
+import io.parley.app.statement.service.StatementReader.StoredLine;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
+import io.parley.crdt.InvalidInputException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.EventLog;
+import io.parley.replica.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The books of some keys or sites. Periods and statements in which they have no part are left out.
+ */
+final class SlicedBooks implements VisibleBooks {
+  private final Books books;
+  private final Ledger ledger;
+  private final Slice slice;
+
+  SlicedBooks(Books books, Ledger ledger, Slice slice) {
+    this.books = books;
+    this.ledger = ledger;
+    this.slice = slice;
+  }
+
+  @Override
+  public ViewDefinition definition() {
+    return books.definition();
+  }
+
+  @Override
+  public List<PeriodStatus> periods(Predicate<PeriodStatus> wanted, long limit) {
+    Map<Long, Fates> rows = rowsByPeriod();
+    return books.periods().stream()
+        .filter(wanted)
+        .map(one -> narrowed(one, rows))
+        .filter(one -> !one.statements().isEmpty() || one.unbilled() + one.rejected() > 0)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public PeriodStatus status(Period period) {
+    return narrowed(books.status(period), rowsByPeriod());
+  }
+
+  /** The counted and the rejected rows by the start of their period, as if none were billed. */
+  private Map<Long, Fates> rowsByPeriod() {
+    return books.read(
+        reader -> {
+          Selection own = Selection.of(stream -> true, slice);
+          Map<Long, Fates> all = new HashMap<>();
+          reader
+              .countByPeriod(own)
+              .forEach((start, count) -> all.put(start, Fates.of(Fate.UNBILLED, count)));
+          reader.forEachListed(
+              own,
+              row ->
+                  all.merge(
+                      definition().periodAt(row.reading().time()).start(),
+                      Fates.of(row.status().fate(), 1),
+                      Fates::plus));
+          return all;
+        });
+  }
+
+  private PeriodStatus narrowed(PeriodStatus whole, Map<Long, Fates> rows) {
+    Fates pending = rows.getOrDefault(whole.period().start(), Fates.NONE);
+    if (!whole.statements().isEmpty()) {
+      pending =
+          Fates.of(Fate.REJECTED, pending.count(Fate.REJECTED))
+              .plus(whole.unbilled() == 0 ? Fates.NONE : late(whole.period()));
+    }
+    // Nothing tells the key of a lost entry, so it may be one of the slice.
+    if (whole.isPartial()) {
+      pending = pending.plus(Fates.unknown(Fate.LOST));
+    }
+    return new PeriodStatus(
+        whole.period(),
+        whole.state(),
+        narrowed(whole.statements()),
+        new Account.Builder().addAnywhere(pending).build(),
+        OptionalLong.empty(),
+        false,
+        List.of());
+  }
+
+  private List<Statement> narrowed(List<Statement> whole) {
+    List<Statement> parts = new ArrayList<>();
+    for (Statement one : whole) {
+      Optional<Summary> summary =
+          slice.keys().isEmpty()
+              ? ledger.siteSummaries.get(one, slice, ledger.views.removals(), () -> summary(one))
+              : summary(one);
+      summary.ifPresent(
+          its ->
+              parts.add(new Statement(its, one.stamp(), one.sequence(), one.seal(), one.intact())));
+    }
+    return parts;
+  }
+
+  private Optional<Summary> summary(Statement statement) {
+    StatementSlice sums = new StatementSlice(statement.summary(), slice);
+    whileLines(
+        statement,
+        0,
+        one -> {
+          sums.add(one.line());
+          return true;
+        });
+    return sums.summary();
+  }
+
+  /** Reads the whole lines of the slice's keys after a version, until the action returns false. */
+  private void whileLines(Statement statement, long after, Predicate<StoredLine> action) {
+    if (slice.keys().isEmpty()) {
+      books.reader().whileLines(statement, after, action);
+      return;
+    }
+    for (StoredLine one : books.reader().lines(statement, slice.keys())) {
+      if (one.entry().version() > after && !action.test(one)) {
+        return;
+      }
+    }
+  }
+
+  private Fates late(Period period) {
+    return books.read(
+        rows -> {
+          long[] count = {0};
+          long credits = unread(rows, period).forEach((row, rules) -> count[0]++).credits();
+          return Fates.of(Fate.UNBILLED, count[0]).plus(Fates.of(Fate.BILLED, -credits));
+        });
+  }
+
+  private Unbilled unread(ViewReader rows, Period period) {
+    return new Unbilled(
+        ledger.history(books.chain()), new PeriodRows(rows), period, ledger.view.cursor(), slice);
+  }
+
+  @Override
+  public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
+    List<Measure> measures = definition().at(period).values();
+    return books.read(
+        rows -> {
+          Unbilled.Pass pass = unread(rows, period).tally(after, limit, (row, rules) -> {});
+          // In a supplement, a unique value would depend on what other sites have billed.
+          Stream<Line> lines =
+              pass.lines().map(one -> StatementSlice.part(one, slice, measures).orElse(one));
+          return new ResultPage<>(lines.toList(), pass.tally().next());
+        });
+  }
+
+  @Override
+  public List<Statement> statements(Period period) {
+    return narrowed(books.statements(period));
+  }
+
+  @Override
+  public List<Statement> superseded(Period period) {
+    return narrowed(books.superseded(period));
+  }
+
+  @Override
+  public Statement statement(Period period, long number) {
+    List<Statement> whole =
+        books.statements(period).stream().filter(one -> one.heading().number() == number).toList();
+    return narrowed(whole).stream()
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UnknownNameException(
+                    "Period %s has no statement %s for this link at this node."
+                        .formatted(period.name(), number)));
+  }
+
+  @Override
+  public StatementReader.Lines lines(Statement statement, long after, int limit) {
+    List<StoredLine> page = new ArrayList<>();
+    long[] bytes = {0};
+    boolean[] more = {false};
+    whileLines(
+        statement,
+        after,
+        one -> {
+          Optional<Line> part = part(statement, one.line());
+          more[0] = part.isPresent() && (page.size() == limit || bytes[0] >= EventLog.PAGE_BYTES);
+          if (part.isPresent() && !more[0]) {
+            page.add(new StoredLine(part.get(), one.entry()));
+            bytes[0] += one.entry().header().size();
+          }
+          return !more[0];
+        });
+    return new StatementReader.Lines(
+        page,
+        0,
+        more[0]
+            ? OptionalLong.of(page.get(page.size() - 1).entry().version())
+            : OptionalLong.empty());
+  }
+
+  private Optional<Line> part(Statement statement, Line line) {
+    return StatementSlice.part(line, slice, statement.heading().definition().values());
+  }
+
+  @Override
+  public Optional<Line> line(Statement statement, String key) {
+    return books.line(statement, key).flatMap(one -> part(statement, one));
+  }
+
+  @Override
+  public Optional<StoredLine> signedLine(Statement statement, String key) {
+    Optional<StoredLine> found =
+        books.signedLine(statement, key).filter(one -> part(statement, one.line()).isPresent());
+    if (found.stream()
+        .flatMap(one -> Stream.concat(one.line().groups().stream(), one.line().credits().stream()))
+        .anyMatch(group -> !slice.hasSite(group.site()))) {
+      throw new ForbiddenException(
+          "The signed line of this key also has figures from outside the link's sites. Ask for a link to the key without sites.");
+    }
+    return found;
+  }
+
+  @Override
+  public Optional<Entry> opening(Statement statement) {
+    return books.opening(statement);
+  }
+
+  @Override
+  public Optional<Entry> seal(Statement statement) {
+    return books.seal(statement);
+  }
+
+  @Override
+  public void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
+    // The obstacle's own text may quote a definition.
+    if (Catalog.obstacle(books.chain(), definition()) != null) {
+      throw new InvalidInputException(
+          "entries: they cannot be found, because the view no longer fits its statements");
+    }
+    books.read(
+        reader -> {
+          PeriodRows rows = new PeriodRows(reader);
+          ledger
+              .history(books.chain())
+              .forEachBilled(
+                  rows,
+                  whole(statement),
+                  key,
+                  row -> {
+                    if (mayShowReceipt(rows, row)) {
+                      action.accept(row);
+                    }
+                  });
+          return true;
+        });
+  }
+
+  @Override
+  public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+    books.read(
+        reader -> {
+          PeriodRows rows = new PeriodRows(reader);
+          ledger
+              .history(books.chain())
+              .forEachCredited(
+                  rows,
+                  whole(statement),
+                  row -> key.equals(row.reading().key()) && mayShowReceipt(rows, row),
+                  action);
+          return true;
+        });
+  }
+
+  private Statement whole(Statement part) {
+    return books.statement(part.period(), part.heading().number());
+  }
+
+  /**
+   * A correction's receipt holds its reason and its own key. If the event may have belonged to
+   * another customer, both may name that customer.
+   */
+  private boolean mayShowReceipt(PeriodRows rows, ViewRow row) {
+    if (!slice.has(row.reading().key(), row.site())) {
+      return false;
+    }
+    if (row.correction() == null || slice.keys().isEmpty()) {
+      return true;
+    }
+    List<ViewRow> versions = rows.versionsOf(row);
+    return versions.stream().anyMatch(one -> one.correction() == null)
+        && versions.stream().noneMatch(this::hasOtherKey);
+  }
+
+  /** For a rejected row, only the entry's own key is known. */
+  private boolean hasOtherKey(ViewRow row) {
+    String key = row.reading().key() == null ? row.entryKey() : row.reading().key();
+    return key != null && !slice.hasKey(key);
+  }
+}

@@ -1,0 +1,272 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.History;
+import io.parley.app.statement.IdentityBlock;
+import io.parley.app.statement.IdentitySet;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Records;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.merkle.Hash;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Reads the entries of statements from the log and the archive. It may block. Thread-safe. */
+public final class StatementReader implements History.Source {
+  private static final int PAGE = 1024;
+
+  /** A line, and the entry that holds it. */
+  public record StoredLine(Line line, Entry entry) {}
+
+  /**
+   * Some lines, by key.
+   *
+   * @param removed the entries among them that were erased or have expired
+   * @param next continues after them; empty at the end
+   */
+  public record Lines(List<StoredLine> items, int removed, OptionalLong next) {}
+
+  /** The last 32 bits of each hash of the {@link IdentityBlock} at a version. */
+  private record Hashes(long version, int[] endings) {}
+
+  /** By the digest of a statement's entries. A view without time looks up each new row in them. */
+  private final Map<Hash, SoftReference<List<Hashes>>> hashes = new ConcurrentHashMap<>();
+
+  /**
+   * A large statement's hashes are costly to read and to hold, so threads do not read them twice.
+   */
+  private final Object readingHashes = new Object();
+
+  private final Catalog catalog;
+  private final WholeLog log;
+
+  StatementReader(Catalog catalog, WholeLog log) {
+    this.catalog = catalog;
+    this.log = log;
+  }
+
+  /**
+   * At most {@code limit} lines, and about a page's bytes.
+   *
+   * @param after the {@link Lines#next} of the page before, or 0
+   */
+  public Lines lines(Statement statement, long after, int limit) {
+    List<StoredLine> lines = new ArrayList<>();
+    int[] removed = {0};
+    long[] bytes = {0};
+    long end = statement.stamp().version() - 1;
+    long reached =
+        read(
+            statement,
+            Math.max(after, statement.summary().place().linesAfter()),
+            end,
+            entry -> {
+              removed[0] += entry.hasBody() ? 0 : 1;
+              bytes[0] += entry.hasBody() ? entry.header().size() : 0;
+              line(statement, entry).ifPresent(lines::add);
+              return lines.size() < limit && bytes[0] < EventLog.PAGE_BYTES;
+            });
+    return new Lines(
+        lines, removed[0], reached < end ? OptionalLong.of(reached) : OptionalLong.empty());
+  }
+
+  /** The lines that it has of these keys, in its own order. */
+  List<StoredLine> lines(Statement statement, Set<String> keys) {
+    return keys.stream()
+        .flatMap(key -> line(statement, key).stream())
+        .sorted(Comparator.comparingLong(one -> one.entry().version()))
+        .toList();
+  }
+
+  /** Gives the lines after a version to an action, until it returns false. */
+  void whileLines(Statement statement, long after, Predicate<StoredLine> action) {
+    read(
+        statement,
+        Math.max(after, statement.summary().place().linesAfter()),
+        statement.stamp().version() - 1,
+        entry -> line(statement, entry).map(action::test).orElse(true));
+  }
+
+  /** The entries that were erased or have expired go to {@code removed}. */
+  void forEachLine(Statement statement, Consumer<Line> action, Consumer<Entry> removed) {
+    read(
+        statement,
+        statement.summary().place().linesAfter(),
+        statement.stamp().version() - 1,
+        entry -> {
+          if (!entry.hasBody()) {
+            removed.accept(entry);
+          }
+          line(statement, entry).ifPresent(one -> action.accept(one.line()));
+          return true;
+        });
+  }
+
+  /**
+   * Empty if the statement has no entry of the key, or its line was erased.
+   *
+   * @param key see {@link io.parley.app.statement.Tally#keyOf}
+   */
+  public Optional<StoredLine> line(Statement statement, String key) {
+    return catalog.linesOf(statement, key).stream()
+        .flatMap(ref -> catalog.entry(ref).stream())
+        .flatMap(entry -> line(statement, entry).stream())
+        .findFirst();
+  }
+
+  private static Optional<StoredLine> line(Statement statement, Entry entry) {
+    return !Catalog.isOwn(entry)
+        ? Optional.empty()
+        : Records.read(
+            entry.payload(),
+            json ->
+                Records.is(json, Records.LINE, statement.id())
+                    ? Optional.of(
+                        new StoredLine(Line.parse(statement.heading().definition(), json), entry))
+                    : Optional.empty());
+  }
+
+  /** Empty if it has expired. */
+  public Optional<Entry> opening(Statement statement) {
+    return catalog.entry(statement.summary().place().opening());
+  }
+
+  /** Empty while the statement is not final. */
+  public Optional<Entry> seal(Statement statement) {
+    return Optional.ofNullable(statement.seal()).flatMap(catalog::entry);
+  }
+
+  @Override
+  public boolean isGoneUnlisted(EntryRef entry) {
+    return log
+        .index()
+        .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
+        .stream()
+        .allMatch(
+            header ->
+                header.header().identity() == null
+                    && header.absence() != null
+                    && !header.isArchived());
+  }
+
+  @Override
+  public long entriesOf(Statement statement, String key) {
+    return line(statement, key).map(one -> one.line().entries()).orElse(0L);
+  }
+
+  @Override
+  public List<IdentityBlock> identitiesAmong(Statement statement, IdentitySet candidates) {
+    List<IdentityBlock> found = new ArrayList<>();
+    if (candidates.size() > 0) {
+      for (Hashes one : hashesOf(statement)) {
+        if (candidates.mayHaveAny(one.endings())) {
+          forEachBlock(
+              statement,
+              one.version() - 1,
+              one.version(),
+              (version, block) -> found.add(candidates.among(block)));
+        }
+      }
+    }
+    found.removeIf(block -> block.hashes().length == 0);
+    return found;
+  }
+
+  private List<Hashes> hashesOf(Statement statement) {
+    Summary.Place place = statement.summary().place();
+    Supplier<Optional<List<Hashes>>> known =
+        () -> Optional.ofNullable(hashes.get(place.hash())).map(SoftReference::get);
+    return known
+        .get()
+        .orElseGet(
+            () -> {
+              synchronized (readingHashes) {
+                return known.get().orElseGet(() -> readHashes(statement, place));
+              }
+            });
+  }
+
+  private List<Hashes> readHashes(Statement statement, Summary.Place place) {
+    List<Hashes> all = new ArrayList<>();
+    forEachBlock(
+        statement,
+        place.opening().version(),
+        place.linesAfter(),
+        (version, block) ->
+            all.add(
+                new Hashes(
+                    version, Arrays.stream(block.hashes()).mapToInt(one -> (int) one).toArray())));
+    hashes.put(place.hash(), new SoftReference<>(all));
+    return all;
+  }
+
+  private void forEachBlock(
+      Statement statement, long after, long upTo, BiConsumer<Long, IdentityBlock> action) {
+    read(
+        statement,
+        after,
+        upTo,
+        entry -> {
+          if (Catalog.isOwn(entry)) {
+            Optional.of(Records.read(entry.payload(), json -> json))
+                .filter(json -> Records.is(json, Records.IDENTITIES, statement.id()))
+                .ifPresent(json -> action.accept(entry.version(), IdentityBlock.parse(json)));
+          }
+          return true;
+        });
+  }
+
+  /** Gives entries to an action until it returns false, and returns the last version passed. */
+  private long read(Statement statement, long after, long upTo, Predicate<Entry> action) {
+    EntryFilter filter =
+        EntryFilter.ALL.inStreams(
+            List.of(new StreamPattern(StatementStreams.of(statement.heading().view()))));
+    long at = after;
+    while (at < upTo) {
+      List<Entry> page =
+          log.index()
+              .search(filter, statement.stamp().origin(), at, upTo, PAGE, EventLog.PAGE_BYTES);
+      if (page.isEmpty()) {
+        break;
+      }
+      for (Entry entry : page) {
+        at = entry.version();
+        if (filter.matches(entry) && !action.test(whole(log.resolve(entry)))) {
+          return at;
+        }
+      }
+    }
+    return upTo;
+  }
+
+  private static Entry whole(Entry entry) {
+    Absence absence = entry.absence();
+    if (absence != null && absence.cause() == Absence.Cause.LOST) {
+      throw new ReplicationException(
+          "Entry %s/%s of a statement has lost its body, and no peer has it"
+              .formatted(entry.origin(), entry.sequence()));
+    }
+    return entry;
+  }
+}

@@ -1,0 +1,88 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Account;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Period;
+import io.parley.app.view.index.PeriodState;
+import io.parley.app.view.service.Overruns;
+import io.parley.app.view.service.SiteReports;
+import io.parley.app.view.service.SiteReports.Shortfall;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import java.util.List;
+
+/**
+ * Accounts for the entries that a view has never read, because they were gone before it could, or
+ * have never left a site. Their times are unknown, so any entry that was appended since a period
+ * began may be one of it.
+ *
+ * @param expiredBefore the greatest timestamp of an entry that expired before the view was defined
+ */
+record Unseen(
+    Views views, View view, PeriodState state, List<Shortfall> shortfalls, long expiredBefore) {
+
+  /**
+   * What the period's next statement may lack.
+   *
+   * @param closed the period's statements so far
+   * @param late whether the period has unbilled entries, which shows that it is still being loaded
+   */
+  Account of(Period period, List<Statement> closed, boolean late) {
+    Summary last = closed.isEmpty() ? null : closed.get(closed.size() - 1).summary();
+    long opened = last == null ? 0 : last.place().opened();
+    List<String> missing = last == null ? List.of() : last.missing();
+    boolean open = last == null || late || opened < period.end();
+    long start = Math.max(1, period.start());
+    // A node that a forced closing has left out can still bring entries from before it.
+    long since = missing.isEmpty() ? Math.max(start, opened) : start;
+    long heard = heard(closed);
+    Account.Builder account = new Account.Builder();
+    if (open || !missing.isEmpty()) {
+      if (state.unreadErased() >= since) {
+        account.addAnywhere(Fates.unknown(Fate.ERASED));
+      }
+      if (state.unreadExpired() >= since) {
+        account.addAnywhere(
+            Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
+      }
+      long unbilled =
+          Math.max(Overruns.since(views, view.name(), heard), last == null ? expiredBefore : 0);
+      if (Math.min(unbilled, state.unreadExpired()) >= start) {
+        account.addAnywhere(Fates.unknown(Fate.LOST));
+      }
+    }
+    boolean dated = view.definition().time() != null;
+    for (Shortfall one : shortfalls) {
+      if (one.reported() > heard
+          && one.to() >= period.start()
+          && (dated || one.from() < period.end())
+          && (open || heard < opened || missing.contains(Missing.name(one.site())))) {
+        Fate fate = one.cause() == SiteReports.Cause.LOST ? Fate.LOST : Fate.ERASED;
+        boolean exact =
+            !dated
+                && last == null
+                && one.count() >= 0
+                && period.has(one.from())
+                && period.has(one.to());
+        account.add(one.site(), exact ? Fates.of(fate, one.count()) : Fates.unknown(fate));
+      }
+    }
+    return account.build();
+  }
+
+  /**
+   * When the last statement was opened that had heard from all nodes; or 0. A later one may not
+   * have known of a loss that another node had recorded.
+   */
+  private static long heard(List<Statement> closed) {
+    return closed.stream()
+        .map(Statement::summary)
+        .filter(one -> Missing.nodes(one.missing()).isEmpty())
+        .mapToLong(one -> one.place().opened())
+        .max()
+        .orElse(0);
+  }
+}

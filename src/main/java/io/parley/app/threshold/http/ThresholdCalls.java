@@ -1,0 +1,162 @@
+package io.parley.app.threshold.http;
+
+import io.parley.access.Scope;
+import io.parley.api.http.Paging;
+import io.parley.api.http.TextBody;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrite;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.app.statement.service.Statements;
+import io.parley.app.threshold.service.Threshold;
+import io.parley.app.threshold.service.Thresholds;
+import io.parley.app.threshold.service.Usage;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewRights;
+import io.parley.app.view.http.ViewType;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.node.state.DefinitionService;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The routes of one view's thresholds for one caller, on a server or in the in-memory cluster. */
+public final class ThresholdCalls {
+  private final Thresholds thresholds;
+  private final ViewType views;
+  private final EntryFilter rights;
+  private final String viewName;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   */
+  public ThresholdCalls(
+      Thresholds thresholds,
+      Views views,
+      Statements statements,
+      EntryFilter rights,
+      String viewName) {
+    this.thresholds = thresholds;
+    this.views = new ViewType(views, statements, rights);
+    this.rights = rights;
+    this.viewName = viewName;
+  }
+
+  /**
+   * A page of the thresholds, by name.
+   *
+   * @param key only those that apply to it
+   */
+  public JsonObjectBuilder list(
+      @Nullable String key, @Nullable String limit, @Nullable String after) {
+    EntryAttributes.check("key", key);
+    int max = Paging.limit(limit);
+    View view = covered(views.get(viewName));
+    List<Threshold> found =
+        thresholds.of(viewName).stream()
+            .filter(one -> after == null || one.name().compareTo(after) > 0)
+            .filter(one -> key == null || one.key() == null || key.equals(one.key()))
+            .toList();
+    JsonObjectBuilder page =
+        Json.object()
+            .add("items", Json.array(found.stream().limit(max).toList(), one -> json(one, view)))
+            .add("more", found.size() > max);
+    return found.size() > max ? page.add("next", found.get(max - 1).name()) : page;
+  }
+
+  public JsonObjectBuilder one(String name) {
+    View view = covered(views.get(viewName));
+    return thresholds.of(viewName).stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .map(one -> json(one, view))
+        .orElseThrow(() -> DefinitionService.unknown("threshold", name));
+  }
+
+  /** Respond with {@link #one}. The write's own result may be stored, and so must have no key. */
+  public DataWrite<?> put(String name, byte[] body) {
+    return new DataWrite<>(
+        thresholds.putting(views.get(viewName), name, TextBody.text(body)),
+        stored -> Json.object().add("created", stored.created()),
+        List.of("define", "threshold", viewName, name, body));
+  }
+
+  public DataWrite<?> delete(String name) {
+    return new DataWrite<>(
+        thresholds.deleting(viewName, name),
+        deleted -> Json.object(),
+        List.of("undefine", "threshold", viewName, name));
+  }
+
+  /**
+   * A key's totals beside its thresholds. It waits for the view.
+   *
+   * @param scope null unless the caller has come with a link, whose views the guard has checked
+   */
+  public JsonObjectBuilder usage(
+      @Nullable String key, @Nullable String period, @Nullable Scope scope) {
+    EntryAttributes.check("key", key);
+    View view = views.get(viewName);
+    List<String> keys = scope == null ? keysOfUser(view, key) : keysOfLink(view, key, scope);
+    if (!view.hasPeriods()) {
+      return Json.object().add("items", Json.array());
+    }
+    Period asked =
+        period == null ? thresholds.presentPeriod(view) : view.definition().periodNamed(period);
+    List<Usage> usage = views.within(scope).caughtUp(() -> thresholds.usage(view, asked, keys));
+    return Json.object()
+        .add("period", asked.name())
+        .add("items", Json.array(usage, ThresholdCalls::json));
+  }
+
+  private List<String> keysOfUser(View view, @Nullable String key) {
+    covered(view);
+    if (key == null) {
+      throw RequestException.invalid("key: got none, want the key whose usage to show");
+    }
+    return List.of(key);
+  }
+
+  private List<String> keysOfLink(View view, @Nullable String key, Scope scope) {
+    Slice slice = views.within(scope).slice(view, Map.of("key", Stream.ofNullable(key).toList()));
+    // A threshold is about a key's total over all sites.
+    if (!scope.sites().isEmpty()) {
+      return List.of();
+    }
+    return key == null ? List.copyOf(slice.keys()) : List.of(key);
+  }
+
+  private View covered(View view) {
+    if (!ViewRights.covers(rights, view.definition())) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "The thresholds of view \"%s\" need the right to read all its streams."
+              .formatted(viewName));
+    }
+    return view;
+  }
+
+  private static JsonObjectBuilder json(Threshold threshold, View view) {
+    JsonObjectBuilder json = threshold.json().add("defined", Times.rfc3339(threshold.defined()));
+    threshold.problem(view.definition()).ifPresent(problem -> json.add("problem", problem));
+    return json;
+  }
+
+  private static JsonObjectBuilder json(Usage usage) {
+    JsonObjectBuilder json =
+        usage
+            .threshold()
+            .json()
+            .add("key", usage.key())
+            .add("total", usage.total())
+            .add("crossed", usage.isCrossed());
+    return usage.partial() ? json.add("partial", true) : json;
+  }
+}

@@ -1,0 +1,101 @@
+package io.parley.app.threshold.service;
+
+import io.parley.app.statement.service.NoticeSources;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.DefinitionService;
+import io.parley.replica.Deduplicator;
+import io.parley.replica.WriteBatch;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Commits each notice together with its mark, unless it has one. For one thread at a time. */
+final class NoticeWriter {
+  /** Each costs the writer a few lookups, while appends wait. */
+  private static final int IN_A_COMMIT = 64;
+
+  private static final int MAX_REMEMBERED = 50_000;
+
+  /**
+   * @param erased the time of the key's last erasure before its total was read, or 0
+   */
+  record Due(Notice notice, long erased) {}
+
+  private final Thresholds.Parts parts;
+  private final PeerGate gate;
+  private final AtomicLong written = new AtomicLong();
+
+  /** Saves a query for each further event of a key that is over its threshold. */
+  private final Set<Notice.Id> marked = new HashSet<>();
+
+  private long generation;
+
+  NoticeWriter(Thresholds.Parts parts, PeerGate gate) {
+    this.parts = parts;
+    this.gate = gate;
+  }
+
+  /** Any thread may ask. */
+  long written() {
+    return written.get();
+  }
+
+  boolean isNew(Notice notice) {
+    long now = parts.log().local().generation();
+    if (now != generation || marked.size() == MAX_REMEMBERED) {
+      marked.clear();
+      generation = now;
+    }
+    Notice.Id id = notice.id();
+    if (!marked.contains(id) && Marks.has(parts.store(), id)) {
+      marked.add(id);
+    }
+    return !marked.contains(id);
+  }
+
+  void write(View view, List<Due> due) {
+    for (int from = 0; from < due.size(); from += IN_A_COMMIT) {
+      if (!gate.isStillOpen()) {
+        throw new ReplicationException("this node is catching up with a peer");
+      }
+      List<Due> some = due.subList(from, Math.min(due.size(), from + IN_A_COMMIT));
+      written.addAndGet(parts.commit(batch -> stage(batch, view, some), some.size()));
+    }
+  }
+
+  /** Whatever has changed since the totals were read also causes another check. */
+  private int stage(WriteBatch batch, View view, List<Due> some) {
+    Thresholds.requireNewPeers(batch);
+    if (DefinitionService.present(batch, Views.KIND, view.name())
+        .filter(view.stored()::equals)
+        .isEmpty()) {
+      return 0;
+    }
+    int[] appended = {0};
+    batch.together(
+        () -> {
+          NoticeSources.record(batch, view);
+          some.forEach(due -> appended[0] += append(batch, due) ? 1 : 0);
+        });
+    return appended[0];
+  }
+
+  private boolean append(WriteBatch batch, Due due) {
+    Notice notice = due.notice();
+    if (!Thresholds.isPresent(batch, notice.threshold())
+        || ErasedKeys.in(batch, notice.entryKey()).time(notice.threshold().view(), notice.key())
+            > due.erased()
+        || !Marks.add(batch, notice.id(), due.erased())) {
+      return false;
+    }
+    Deduplicator.Status status = parts.appends().stageOwn(batch, notice.entry());
+    if (status == Deduplicator.Status.CONFLICT) {
+      // An earlier release let a user take the id.
+      batch.append(notice.entry());
+    }
+    return status != Deduplicator.Status.DUPLICATE;
+  }
+}

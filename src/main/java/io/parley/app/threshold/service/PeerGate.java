@@ -1,0 +1,58 @@
+package io.parley.app.threshold.service;
+
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.GossipStatus;
+import io.parley.gossip.Peer;
+import io.parley.node.writer.Reports;
+import io.parley.replica.ReplicaState;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds notices back until this node has what its live peers had. A node that is catching up gets
+ * old events before the marks of their notices. For one thread at a time.
+ */
+final class PeerGate {
+  private final Supplier<ReplicaState> state;
+  private final Supplier<GossipStatus> status;
+  private Set<String> peers = Set.of();
+
+  /** It stays until it is reached, because busy peers are always a little ahead. */
+  private @Nullable VersionVector goal;
+
+  PeerGate(Supplier<ReplicaState> state, Supplier<GossipStatus> status) {
+    this.state = state;
+    this.status = status;
+  }
+
+  boolean opens() {
+    List<Peer> live = live();
+    VersionVector reported =
+        live.stream().map(Peer::known).reduce(VersionVector.EMPTY, VersionVector::merge);
+    // A peer that has lost its database no longer has all that it had reported.
+    VersionVector wanted =
+        goal != null && names(live).equals(peers) ? goal.minimum(reported) : reported;
+    boolean reached = state.get().version().covers(wanted);
+    peers = names(live);
+    goal = reached ? null : wanted;
+    return reached && new Reports(status.get(), () -> 1).isWritable();
+  }
+
+  /** Whether no peer has appeared since it opened. */
+  boolean isStillOpen() {
+    return peers.containsAll(names(live()));
+  }
+
+  private List<Peer> live() {
+    return status.get().peers().stream()
+        .filter(peer -> peer.state() == Peer.State.LIVE && peer.known().size() > 0)
+        .toList();
+  }
+
+  private static Set<String> names(List<Peer> some) {
+    return some.stream().map(Peer::node).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,232 @@
+package io.parley.app.threshold.service;
+
+import io.parley.app.statement.service.Statements;
+import io.parley.app.view.Period;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.GroupCell;
+import io.parley.replica.Store;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The thresholds of all views. Its methods may read the store. Thread-safe. */
+public final class Thresholds {
+  /** Every node keeps them in memory, and reads them again when any definition changes. */
+  private static final int MAX = 10_000;
+
+  /** Older nodes would show notices to restricted users, and send them to sites. */
+  static final int SINCE = 17;
+
+  /**
+   * What it needs of the node.
+   *
+   * @param time in microseconds since the epoch
+   */
+  public record Parts(
+      Views views,
+      Statements statements,
+      Writes writer,
+      Store store,
+      EventLog appends,
+      WholeLog log,
+      LongSupplier time) {
+    /** Waits for the commit. */
+    <T> T commit(Operation<T> operation, int cells) {
+      try {
+        return writer.submit(operation, 1000 * cells).join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      }
+    }
+  }
+
+  final Parts parts;
+
+  // Guarded by this.
+  private List<Definition> known = List.of();
+  private Map<Definition, Optional<Threshold>> parsed = Map.of();
+  private RemovalSet.@Nullable Erasures applied;
+  private Map<String, List<Threshold>> byView = Map.of();
+
+  public Thresholds(Parts parts) {
+    this.parts = parts;
+    parts.views().onDeleting((batch, view) -> of(view).forEach(one -> delete(batch, one)));
+  }
+
+  /** A view's thresholds, by name. */
+  public List<Threshold> of(String view) {
+    return byView().getOrDefault(view, List.of());
+  }
+
+  /** It hides those of erased keys at once, and is the same object until anything changes. */
+  synchronized Map<String, List<Threshold>> byView() {
+    refresh();
+    if (parsed.isEmpty()) {
+      return Map.of();
+    }
+    RemovalSet.Erasures erasures = parts.views().removals().erasures();
+    if (!erasures.equals(applied)) {
+      ErasedKeys erased = new ErasedKeys(erasures.all());
+      byView =
+          stored().stream()
+              .filter(one -> !erased.covers(one))
+              .sorted(Comparator.comparing(Threshold::name))
+              .collect(
+                  Collectors.groupingBy(
+                      Threshold::view, TreeMap::new, Collectors.toUnmodifiableList()));
+      applied = erasures;
+    }
+    return byView;
+  }
+
+  /** Includes those that an erasure has yet to delete. */
+  synchronized List<Threshold> stored() {
+    refresh();
+    return parsed.values().stream().flatMap(Optional::stream).toList();
+  }
+
+  /** Whether a later release has stored one that this one cannot read. */
+  synchronized boolean hasUnreadable() {
+    return parsed.containsValue(Optional.<Threshold>empty());
+  }
+
+  private void refresh() {
+    List<Definition> now = parts.views().definitions().all();
+    if (!now.equals(known)) {
+      Map<Definition, Optional<Threshold>> next = new LinkedHashMap<>();
+      for (Definition one : now) {
+        if (one.kind().equals(Threshold.KIND)) {
+          next.put(one, Objects.requireNonNullElseGet(parsed.get(one), () -> read(one)));
+        }
+      }
+      parsed = next;
+      applied = null;
+    }
+    known = now;
+  }
+
+  private static Optional<Threshold> read(Definition stored) {
+    try {
+      return Optional.of(Threshold.read(stored));
+    } catch (InvalidInputException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Creates or replaces a threshold. An equal one is left as it is. */
+  public Write<DefinitionService.Stored> putting(View view, String name, String json) {
+    Threshold next = Threshold.parse(view.name(), name, json);
+    Optional<String> problem = next.problem(view.definition());
+    if (problem.isPresent()) {
+      throw new InvalidInputException(problem.get());
+    }
+    Write<DefinitionService.Stored> write =
+        parts.views().definitions().putting(Threshold.KIND, next.storedName(), next.stored(), MAX);
+    return new Write<>(
+        batch -> {
+          requireNewPeers(batch);
+          // An equal threshold would keep its time, and so stay erased.
+          present(batch, next.storedName())
+              .filter(old -> ErasedKeys.in(batch, old.key()).covers(old))
+              .ifPresent(old -> delete(batch, old));
+          // Replacing it would silently take another customer's threshold away.
+          if (present(batch, next.storedName())
+              .filter(old -> !Objects.equals(old.key(), next.key()))
+              .isPresent()) {
+            throw new MergeConflictException(
+                "The threshold \"%s\" applies to other keys. Choose another name, or delete it first."
+                    .formatted(name));
+          }
+          return write.operation().stage(batch);
+        },
+        write.bytes());
+  }
+
+  static void requireNewPeers(WriteBatch batch) {
+    try {
+      batch.require(SINCE);
+    } catch (UnknownKindException e) {
+      throw new ReplicationException(e.getMessage(), e);
+    }
+  }
+
+  /** It needs no view, because a threshold can outlast a concurrent deletion of its view. */
+  public Write<Definition> deleting(String view, String name) {
+    String stored = Threshold.storedName(view, GroupCell.requireName(Threshold.KIND, name));
+    Write<Definition> write = parts.views().definitions().deleting(Threshold.KIND, stored);
+    return new Write<>(
+        batch -> {
+          if (DefinitionService.present(batch, Threshold.KIND, stored).isEmpty()) {
+            throw DefinitionService.unknown(Threshold.KIND, name);
+          }
+          return write.operation().stage(batch);
+        },
+        write.bytes());
+  }
+
+  private static Optional<Threshold> present(WriteBatch batch, String storedName) {
+    return DefinitionService.present(batch, Threshold.KIND, storedName).flatMap(Thresholds::read);
+  }
+
+  static boolean isPresent(WriteBatch batch, Threshold threshold) {
+    return present(batch, threshold.storedName()).filter(threshold::equals).isPresent();
+  }
+
+  /** It leaves a replacement alone. */
+  static void delete(WriteBatch batch, Threshold threshold) {
+    if (isPresent(batch, threshold)) {
+      DefinitionService.record(batch, Threshold.KIND, threshold.storedName(), null);
+    }
+  }
+
+  /** The view must have periods. */
+  public Period presentPeriod(View view) {
+    return view.definition().periodAt(parts.time().getAsLong());
+  }
+
+  /** By key, value and level. It may block and fail as {@link Statements#totals} does. */
+  public List<Usage> usage(View view, Period period, List<String> keys) {
+    Meter meter = new Meter(parts.statements(), view, period, of(view.name()));
+    return keys.stream()
+        .flatMap(key -> meter.of(key).stream())
+        .sorted(
+            Comparator.comparing(Usage::key)
+                .thenComparing(one -> one.threshold().value())
+                .thenComparing(one -> one.threshold().at()))
+        .toList();
+  }
+
+  /**
+   * Deletes an erased key's thresholds, and erases the notices that other nodes wrote before they
+   * knew of the erasure. It waits for its commits.
+   *
+   * @return whether that is done, and no more can arrive
+   */
+  public boolean erase(ErasureCell erasure, VersionVector stable) {
+    return !ErasedKeys.isOfKey(erasure) || new KeyRemoval(this, erasure).run(stable);
+  }
+}

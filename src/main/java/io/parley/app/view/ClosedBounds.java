@@ -1,0 +1,96 @@
+package io.parley.app.view;
+
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The closed periods whose bounds differ from what the zone's rules give today. A closed period
+ * keeps its bounds, and its neighbours join them.
+ *
+ * @param byName such as {@code 2027-01}
+ * @param versions the periods that were closed while the definition was changed for them, each with
+ *     the {@link Versions#indexOf position} of the definition that it keeps
+ */
+public record ClosedBounds(SortedMap<String, Bounds> byName, SortedMap<String, Integer> versions) {
+  public static final ClosedBounds NONE =
+      new ClosedBounds(Collections.emptySortedMap(), Collections.emptySortedMap());
+
+  /** As a statement has them, with the offsets that the zone had then. */
+  public record Bounds(String start, String end) {
+    public Period period(String name) {
+      return new Period(name, micros(start), micros(end));
+    }
+
+    private static long micros(String time) {
+      return EventTime.micros(OffsetDateTime.parse(time).toInstant());
+    }
+  }
+
+  /** Whether all periods have the bounds of today's rules. */
+  public boolean isEmpty() {
+    return byName.isEmpty();
+  }
+
+  ClosedBounds with(String name, Bounds bounds) {
+    SortedMap<String, Bounds> more = new TreeMap<>(byName);
+    more.putIfAbsent(name, bounds);
+    return new ClosedBounds(Collections.unmodifiableSortedMap(more), versions);
+  }
+
+  ClosedBounds keeping(String name, int version) {
+    SortedMap<String, Integer> more = new TreeMap<>(versions);
+    more.put(name, version);
+    return new ClosedBounds(byName, Collections.unmodifiableSortedMap(more));
+  }
+
+  ClosedBounds withoutVersions() {
+    return new ClosedBounds(byName, NONE.versions);
+  }
+
+  /** The period that has this time. */
+  Period at(long time, Window unit, ViewCalendar calendar) {
+    Period byRules = Period.at(time, unit, calendar);
+    Period period = adjusted(byRules, unit, calendar);
+    return period.has(time)
+        ? period
+        : adjusted(
+            Period.at(time < period.start() ? byRules.start() - 1 : byRules.end(), unit, calendar),
+            unit,
+            calendar);
+  }
+
+  /** Takes a period as today's rules have it. */
+  Period adjusted(Period period, Window unit, ViewCalendar calendar) {
+    if (isEmpty()) {
+      return period;
+    }
+    return closed(period)
+        .orElseGet(
+            () ->
+                new Period(
+                    period.name(),
+                    closed(Period.at(period.start() - 1, unit, calendar))
+                        .map(Period::end)
+                        .orElse(period.start()),
+                    closed(Period.at(period.end(), unit, calendar))
+                        .map(Period::start)
+                        .orElse(period.end())));
+  }
+
+  private Optional<Period> closed(Period period) {
+    return Optional.ofNullable(byName.get(period.name())).map(one -> one.period(period.name()));
+  }
+
+  /** Moves a time without an offset, as read by today's rules, into the period of its date. */
+  long local(long time, Window unit, ViewCalendar calendar) {
+    Period byRules = Period.at(time, unit, calendar);
+    Period period = adjusted(byRules, unit, calendar);
+    long moved = closed(byRules).isPresent() ? time + period.start() - byRules.start() : time;
+    return time == byRules.start()
+        ? period.start()
+        : Math.max(period.start(), Math.min(period.end() - 1, moved));
+  }
+}

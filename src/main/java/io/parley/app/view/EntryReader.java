@@ -1,0 +1,389 @@
+package io.parley.app.view;
+
+import io.parley.app.view.ViewDefinition.Condition;
+import io.parley.app.view.ViewDefinition.Field;
+import io.parley.app.view.aggregate.NumberAggregate;
+import io.parley.app.view.formula.Formula;
+import io.parley.app.view.payload.Decimals;
+import io.parley.app.view.payload.Payload;
+import io.parley.entry.FirstWrite;
+import io.parley.json.JsonTree;
+import io.parley.json.Pointer;
+import io.parley.json.Selection;
+import io.parley.json.UnreadableException;
+import io.parley.replica.Entry;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.text.EncodingException;
+import io.parley.text.Utf8;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Applies a definition to entries. The result depends on nothing else, so all nodes agree. */
+public final class EntryReader {
+  /** What a dry run shows of a computed value: a value of a JSON tree, or why there is none. */
+  public record Preview(@Nullable Object value, @Nullable String error) {}
+
+  private interface Parser<T> {
+    T parse(@Nullable Object value) throws UnreadableException;
+  }
+
+  private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9]");
+
+  private final ViewDefinition view;
+  private final Selection selection;
+
+  /** The readers of the view's {@link Versions}. It is empty if the view has only one. */
+  private final List<EntryReader> versions = new ArrayList<>();
+
+  private final boolean needsJson;
+  private final boolean readsStatements;
+  private final boolean readsNotices;
+
+  public EntryReader(ViewDefinition view) {
+    this.view = view;
+    this.selection =
+        Selection.of(
+            view.paths().values().stream()
+                .flatMap(List::stream)
+                .filter(path -> path.root() == Pointer.PAYLOAD)
+                .toList());
+    this.needsJson = view.needsJson();
+    for (int i = 0; !view.earlier().isEmpty() && i <= view.earlier().size(); i++) {
+      versions.add(new EntryReader(Versions.get(view, i).with(view.closed().withoutVersions())));
+    }
+    this.readsStatements =
+        view.streams().stream()
+            .anyMatch(pattern -> StatementStreams.holdsStatements(pattern.text()));
+    // A statement of an earlier release may bill what users had appended to these streams.
+    this.readsNotices =
+        view.period() == null
+            && view.streams().stream()
+                .anyMatch(pattern -> StatementStreams.holdsNotices(pattern.text()));
+  }
+
+  /**
+   * Reads an entry of the view's streams that has a body. Of a correction, it reads the
+   * replacement.
+   *
+   * @return empty if it is a void, does not meet the view's conditions, or is part of a statement
+   *     that only a wildcard has selected
+   */
+  public Optional<Reading> read(Entry entry) {
+    return event(entry).flatMap(versions.isEmpty() ? this::readEvent : this::readByVersion);
+  }
+
+  private Optional<Reading> readByVersion(Entry entry) {
+    int latest = versions.size() - 1;
+    Optional<Reading> reading = versions.get(latest).readEvent(entry);
+    long time = reading.map(Reading::time).orElseGet(() -> timeOf(entry));
+    int version = Versions.indexAt(view, view.periodAt(time).name());
+    return version == latest
+        ? reading
+        : versions
+            .get(version)
+            .readEvent(entry)
+            .map(
+                one ->
+                    one.rejection() == null
+                        ? one.padded(view.fields().size(), view.values().size())
+                        : one);
+  }
+
+  private long timeOf(Entry entry) {
+    Pointer path = view.time();
+    try {
+      return path == null ? FirstWrite.time(entry) : view.readTime(valuesOf(entry).at(path));
+    } catch (UnreadableException e) {
+      return FirstWrite.time(entry);
+    }
+  }
+
+  /** The entry itself, or what it replaces its event by. */
+  public static Optional<Entry> event(Entry entry) {
+    Optional<Correction> correction = Correction.in(entry);
+    return correction.isEmpty() ? Optional.of(entry) : correction.get().replacement(entry);
+  }
+
+  private Optional<Reading> readEvent(Entry entry) {
+    boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
+    boolean named = StatementStreams.holdsNotices(entry.stream()) ? readsNotices : readsStatements;
+    if (named
+        ? StatementStreams.isForged(entry.stream(), entry.attributes().writer())
+        : ofStatement) {
+      return Optional.empty();
+    }
+    long time = FirstWrite.time(entry);
+    EntryValues values = null;
+    try {
+      values = valuesOf(entry);
+      for (Condition condition : view.where()) {
+        if (!isMet(condition, values)) {
+          return Optional.empty();
+        }
+      }
+      UnreadableException undecided = null;
+      try {
+        Formula filter = view.formulas().filter();
+        if (filter != null && !filter.holds(values)) {
+          return Optional.empty();
+        }
+      } catch (UnreadableException e) {
+        undecided = e;
+      }
+      Pointer timePath = view.time();
+      if (timePath != null) {
+        time = at("time", "", timePath, values, view::readTime);
+      }
+      // With its time, the rejection is in the account of the right period.
+      if (undecided != null) {
+        throw new UnreadableException("filter: " + undecided.getMessage());
+      }
+      return Optional.of(read(entry, values, time));
+    } catch (UnreadableException e) {
+      return Optional.of(
+          new Reading(
+              time,
+              null,
+              List.of(),
+              List.of(),
+              e.getMessage(),
+              List.of(),
+              values != null && values.payload.differs()));
+    }
+  }
+
+  /**
+   * The computed values of an entry with a body, by name. There are none unless its payload is
+   * JSON.
+   */
+  public Map<String, Preview> preview(Entry entry) {
+    Map<String, Preview> all = new LinkedHashMap<>();
+    try {
+      EntryValues values = valuesOf(entry);
+      for (Formulas.Computed one : view.formulas().computed()) {
+        try {
+          all.put(
+              one.name(), new Preview(values.payload.withNulls(values.result(all.size())), null));
+        } catch (UnreadableException e) {
+          all.put(one.name(), new Preview(null, e.getMessage()));
+        }
+      }
+    } catch (UnreadableException e) {
+      // The entry's rejection says so.
+    }
+    return all;
+  }
+
+  /** Whether an entry was rejected before its own time was read. */
+  public static boolean isUndated(ViewDefinition view, Reading reading) {
+    String rejection = reading.rejection();
+    return view.time() != null
+        && rejection != null
+        && (rejection.startsWith("time at ")
+            || rejection.startsWith("where at ")
+            || rejection.startsWith("payload:"));
+  }
+
+  private EntryValues valuesOf(Entry entry) throws UnreadableException {
+    Object tree = needsJson ? tree(entry.payload(), selection) : null;
+    return new EntryValues(
+        new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES), view.formulas());
+  }
+
+  static @Nullable Object tree(byte[] payload, Selection selection) throws UnreadableException {
+    try {
+      return JsonTree.parse(Utf8.decode(payload), selection);
+    } catch (EncodingException e) {
+      throw new UnreadableException("payload: got bytes that are not UTF-8, want JSON");
+    } catch (UnreadableException e) {
+      throw new UnreadableException("payload: " + e.getMessage());
+    }
+  }
+
+  static boolean isMet(Condition condition, EntryValues values) throws UnreadableException {
+    List<?> elements =
+        at(
+            "where",
+            "",
+            condition.path(),
+            values,
+            value -> value instanceof List<?> items ? items : Collections.singletonList(value));
+    for (Object one : elements) {
+      if (JsonTree.isScalar(one) && condition.anyOf().contains(String.valueOf(one))) {
+        return true;
+      }
+    }
+    for (Object one : elements) {
+      BigDecimal number = values.payload.isLenient() ? quantity(one) : null;
+      if (number != null
+          && condition.anyOf().stream()
+              .map(EntryReader::quantity)
+              .anyMatch(other -> other != null && other.compareTo(number) == 0)) {
+        return values.payload.useLeniency();
+      }
+    }
+    return false;
+  }
+
+  /** Null for a value that is no number, or a code such as 007. */
+  private static @Nullable BigDecimal quantity(@Nullable Object value) {
+    BigDecimal number = Decimals.orNull(value);
+    return number == null || LEADING_ZERO.matcher(String.valueOf(value).strip()).lookingAt()
+        ? null
+        : number;
+  }
+
+  private Reading read(Entry entry, EntryValues found, long time) throws UnreadableException {
+    Payload payload = found.payload;
+    Pointer keyPath = view.key();
+    String key =
+        keyPath == null
+            ? entry.attributes().key()
+            : at("key", "", keyPath, found, value -> Texts.single(payload, value)).stream()
+                .findFirst()
+                .orElse(null);
+    List<List<String>> fields = new ArrayList<>();
+    for (Field field : view.fields()) {
+      fields.add(
+          at("fields.", field.name(), field.path(), found, value -> Texts.several(payload, value)));
+    }
+    List<List<String>> values = new ArrayList<>();
+    for (Measure measure : view.values()) {
+      Pointer path = measure.path();
+      values.add(
+          path == null
+              ? List.of()
+              : at(
+                  "values.",
+                  measure.name(),
+                  path,
+                  found,
+                  value -> measured(measure, path, found, value)));
+    }
+    requireSmall(payload, fields, values);
+    return new Reading(
+        time, key, fields, values, null, searchable(entry, found), payload.differs());
+  }
+
+  private static <T> T at(
+      String section, String name, Pointer path, EntryValues values, Parser<T> parser)
+      throws UnreadableException {
+    try {
+      return parser.parse(values.at(path));
+    } catch (UnreadableException e) {
+      throw new UnreadableException(section + name + " at " + path + ": " + e.getMessage());
+    }
+  }
+
+  private static List<String> measured(
+      Measure measure, Pointer path, EntryValues found, @Nullable Object written)
+      throws UnreadableException {
+    Payload payload = found.payload;
+    Measure.Kind kind = measure.kind();
+    Object value =
+        written instanceof List<?> items
+                && kind.readsNumbers()
+                && kind != Measure.Kind.AVG
+                && payload.useLeniency()
+            ? combined(kind, payload, items)
+            : written;
+    if (payload.isAbsent(value)) {
+      if (measure.optional()) {
+        return List.of();
+      }
+      Pointer lacking = found.lacking(path);
+      throw UnreadableException.of(
+          value,
+          (lacking == null ? "a value" : "a value in " + lacking)
+              + ", or \"optional\":true in the definition");
+    }
+    if (kind.readsNumbers()) {
+      return List.of(Decimals.parse(value).toPlainString());
+    }
+    return kind == Measure.Kind.UNIQUE
+        ? Texts.several(payload, value)
+        : Texts.single(payload, value);
+  }
+
+  private static @Nullable String combined(Measure.Kind kind, Payload payload, List<?> items)
+      throws UnreadableException {
+    NumberAggregate all = (NumberAggregate) kind.aggregate();
+    for (Object item : items) {
+      if (!payload.isAbsent(item)) {
+        all.add(Decimals.parse(item), 1);
+      }
+    }
+    return all.result(1);
+  }
+
+  /** No entry is rejected for its texts, because that would take it out of the totals. */
+  private List<String> searchable(Entry entry, EntryValues found) {
+    if (view.texts().isEmpty()) {
+      return !needsJson && entry.mediaType().startsWith("text/") ? plainText(entry) : List.of();
+    }
+    EntryValues values = found;
+    try {
+      if (!needsJson) {
+        values =
+            new EntryValues(new Payload(tree(entry.payload(), selection), true), view.formulas());
+      }
+    } catch (UnreadableException e) {
+      return plainText(entry);
+    }
+    List<String> texts = new ArrayList<>();
+    for (Pointer path : view.texts()) {
+      try {
+        Texts.collect(values.at(path), texts);
+      } catch (UnreadableException e) {
+        // A formula that fails gives no text.
+      }
+    }
+    return texts;
+  }
+
+  private static List<String> plainText(Entry entry) {
+    return List.of(new String(entry.payload(), StandardCharsets.UTF_8));
+  }
+
+  private static void requireSmall(
+      Payload payload, List<List<String>> fields, List<List<String>> values)
+      throws UnreadableException {
+    double combinations = 1;
+    for (List<String> field : fields) {
+      combinations *= Math.max(1, field.size());
+    }
+    if (combinations > ViewLimits.COMBINATIONS) {
+      throw new UnreadableException(
+          "fields: got arrays with more than %s combinations, want fewer"
+              .formatted(ViewLimits.COMBINATIONS));
+    }
+    int chars = chars(fields, 1) + chars(values, 1);
+    if (chars > ViewLimits.ROW_CHARS && payload.useLeniency()) {
+      chars = chars(fields, 2) + chars(values, 2);
+    }
+    if (chars > ViewLimits.ROW_CHARS) {
+      throw new UnreadableException(
+          "fields and values: got %s characters, want at most %s"
+              .formatted(chars, ViewLimits.ROW_CHARS));
+    }
+  }
+
+  /** Counts the lists that have at least so many texts. */
+  private static int chars(List<List<String>> all, int size) {
+    int chars = 0;
+    for (List<String> texts : all) {
+      for (String text : texts) {
+        chars += texts.size() < size ? 0 : text.length();
+      }
+    }
+    return chars;
+  }
+}

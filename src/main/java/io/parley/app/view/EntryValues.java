@@ -1,0 +1,62 @@
+package io.parley.app.view;
+
+import io.parley.app.view.formula.Scope;
+import io.parley.app.view.payload.Payload;
+import io.parley.json.Pointer;
+import io.parley.json.UnreadableException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that paths lead to in one entry. It evaluates each formula when it is first needed.
+ */
+final class EntryValues implements Scope {
+  private static final Object NULL = new Object();
+
+  final Payload payload;
+  private final List<Formulas.Computed> computed;
+  private final @Nullable Object[] results;
+
+  EntryValues(Payload payload, Formulas formulas) {
+    this.payload = payload;
+    this.computed = formulas.computed();
+    this.results = new Object[computed.size()];
+  }
+
+  /** Null if nothing is there. */
+  @Nullable Object at(Pointer path) throws UnreadableException {
+    return path.root() == Pointer.PAYLOAD
+        ? payload.at(path.tokens())
+        : payload.in(result(path.root()), path.tokens());
+  }
+
+  @Nullable Object result(int index) throws UnreadableException {
+    if (results[index] == null) {
+      results[index] =
+          Objects.requireNonNullElse(computed.get(index).formula().evaluate(this), NULL);
+    }
+    return NULL.equals(results[index]) ? null : results[index];
+  }
+
+  @Override
+  public @Nullable Object get(Pointer name) throws UnreadableException {
+    return payload.withNulls(at(name));
+  }
+
+  /** The first name without a value in the formula that a path leads to; null if there is none. */
+  @Nullable Pointer lacking(Pointer path) {
+    if (path.root() != Pointer.PAYLOAD) {
+      for (Pointer name : computed.get(path.root()).formula().paths()) {
+        try {
+          if (get(name) == null) {
+            return name;
+          }
+        } catch (UnreadableException e) {
+          // The formula has not needed this name.
+        }
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,134 @@
+package io.parley.app.view;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.json.DefinitionJson;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definitions that a view has had. A change applies from a named period on, unless a statement
+ * of that period was made without knowing of it. All versions agree on each entry's period, and a
+ * later one only adds fields and values at the end, so one index serves them all.
+ */
+public final class Versions {
+  /** The member of a stored definition that holds them. */
+  static final String MEMBER = "versions";
+
+  /**
+   * A definition that was changed.
+   *
+   * @param until the first period of the next one
+   */
+  public record Earlier(String until, ViewDefinition definition) {}
+
+  private Versions() {}
+
+  /** By position from the oldest. The last one is the view's present definition. */
+  static ViewDefinition get(ViewDefinition view, int index) {
+    return index < view.earlier().size()
+        ? view.earlier().get(index).definition()
+        : view.withEarlier(List.of());
+  }
+
+  /** The position of the one that applies to a period. */
+  static int indexAt(ViewDefinition view, String period) {
+    int index = view.earlier().size();
+    while (index > 0 && period.compareTo(view.earlier().get(index - 1).until()) < 0) {
+      index--;
+    }
+    return view.closed().versions().getOrDefault(period, index);
+  }
+
+  /** The position of the latest one with the meaning of a definition, or -1. */
+  public static int indexOf(ViewDefinition view, ViewDefinition definition) {
+    int index = view.earlier().size();
+    while (index >= 0 && !get(view, index).hasMeaningOf(definition)) {
+      index--;
+    }
+    return index;
+  }
+
+  /**
+   * The same view, in which a closed period has the definition of its statement, if the view has
+   * ever had that.
+   */
+  public static ViewDefinition keeping(ViewDefinition view, Period period, ViewDefinition signed) {
+    if (view.earlier().isEmpty() || isEqual(view.at(period), signed)) {
+      return view;
+    }
+    int index = indexOf(view, signed);
+    return index < 0 ? view : view.with(view.closed().keeping(period.name(), index));
+  }
+
+  private static boolean isEqual(ViewDefinition one, ViewDefinition other) {
+    return one.withoutGrace().with(other.closed()).equals(other) || one.hasMeaningOf(other);
+  }
+
+  /**
+   * Changes a view from a period on.
+   *
+   * @throws InvalidInputException if the next definition cannot follow the present one
+   */
+  public static ViewDefinition changed(ViewDefinition present, ViewDefinition next, String from) {
+    Window unit = present.period();
+    if (unit == null) {
+      throw DefinitionJson.wrong("from", from, "it only for a view that has a period");
+    }
+    Period.parse("from", from, unit, present.calendar());
+    requireSame("streams", Set.copyOf(present.streams()), Set.copyOf(next.streams()));
+    requireSame(
+        "time", present.formulas().sourceOf(present.time()), next.formulas().sourceOf(next.time()));
+    requireSame("zone", present.zone(), next.zone());
+    requireSame("period", unit, next.period());
+    requireSame("periodStart", present.calendar(), next.calendar());
+    requireSame("since", present.since(), next.since());
+    List<Earlier> earlier = new ArrayList<>(present.earlier());
+    if (present.hasMeaningOf(next)
+        && (earlier.isEmpty() || earlier.get(earlier.size() - 1).until().compareTo(from) <= 0)) {
+      return present.withGrace(next.grace());
+    }
+    earlier.add(
+        new Earlier(from, present.withEarlier(List.of()).withoutGrace().with(ClosedBounds.NONE)));
+    return next.ordered(
+            extended("fields", present.fields(), next.fields(), ViewDefinition.Field::name),
+            extended(
+                "values",
+                present.values(),
+                next.values(),
+                value -> value.name() + " as " + value.kind().label()))
+        .withEarlier(List.copyOf(earlier));
+  }
+
+  private static void requireSame(String member, @Nullable Object present, @Nullable Object next) {
+    if (!Objects.equals(present, next)) {
+      throw new InvalidInputException(
+          "%s: it cannot change from a period on, because it decides which period an entry belongs to. Keep it, or define a view under another name with \"since\""
+              .formatted(member));
+    }
+  }
+
+  /** The next ones, with those that the view has at their present positions. */
+  private static <T> List<T> extended(
+      String member, List<T> present, List<T> next, Function<T, String> name) {
+    Map<String, T> rest = new LinkedHashMap<>();
+    next.forEach(one -> rest.put(name.apply(one), one));
+    List<T> all = new ArrayList<>();
+    for (T one : present) {
+      T same = rest.remove(name.apply(one));
+      if (same == null) {
+        throw new InvalidInputException(
+            "%s: it lacks %s, which earlier periods have. Keep it; its path may change"
+                .formatted(member, name.apply(one)));
+      }
+      all.add(same);
+    }
+    all.addAll(rest.values());
+    return List.copyOf(all);
+  }
+}

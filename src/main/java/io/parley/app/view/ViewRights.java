@@ -1,0 +1,22 @@
+package io.parley.app.view;
+
+import io.parley.replica.EntryFilter;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
+import java.util.List;
+
+/** Decides whether a caller may see figures that cannot be filtered by stream. */
+public final class ViewRights {
+  private ViewRights() {}
+
+  /** Whether the rights cover every stream that a definition can match. */
+  public static boolean covers(EntryFilter rights, ViewDefinition definition) {
+    return covers(rights, definition.streams());
+  }
+
+  public static boolean covers(EntryFilter rights, List<StreamPattern> streams) {
+    return rights.streams().stream()
+        .map(any -> any.stream().map(StreamPattern::text).toList())
+        .allMatch(any -> streams.stream().allMatch(one -> Patterns.anyCovers(any, one.text())));
+  }
+}

@@ -1,0 +1,173 @@
+package io.parley.app.view.columns;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.query.Extent;
+import io.parley.app.view.query.Filter;
+import io.parley.app.view.query.Label;
+import io.parley.app.view.query.Shape;
+import io.parley.app.view.rows.Bytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.util.BytesRef;
+import org.jspecify.annotations.Nullable;
+
+/** Passes over the counted rows of one segment, and tells the cell of each by a number. */
+final class CellScan {
+  /** It holds no more cells at once. */
+  static final int MAX_CELLS = 65_536;
+
+  /** The places in a cell's tuple, after the two halves of its window's start. */
+  private static final int SOURCE = 2;
+
+  /** Is added to the source's ordinal in a cell of rows for which the filter has failed. */
+  private static final int FAILED = Integer.MIN_VALUE;
+
+  private static final int KEY = 3;
+  private static final int FIELDS = 4;
+
+  /** Gets the rows in ascending order. */
+  interface Visitor {
+    /** A new cell has the next number. */
+    void visit(int cell, int doc) throws IOException;
+
+    /** The scan is full, and is about to number its cells from 0 again. */
+    void full() throws IOException;
+  }
+
+  private record Source(String stream, @Nullable String site) {}
+
+  private final Segment segment;
+  private final Shape shape;
+  private final Windows windows;
+  private final TimeRange range;
+  private final Dictionary<Source> sources;
+  private final Dictionary<String> keys;
+  private final List<Dictionary<List<String>>> fields = new ArrayList<>();
+  private final List<List<String>> noFields;
+  private final CellTable cells;
+  private final @Nullable FilterScan filter;
+  private final Map<Integer, String> failures = new HashMap<>();
+  private Extent extent = Extent.ALL;
+  private int firstKey = -1;
+  private int lastKey = Integer.MAX_VALUE;
+  private long rows;
+
+  CellScan(Segment segment, ViewDefinition view, Shape shape, Windows windows, long from, long to)
+      throws IOException {
+    this.segment = segment;
+    this.shape = shape;
+    this.windows = windows;
+    this.range = new TimeRange(from, to);
+    this.sources = new Dictionary<>(segment.sorted(Columns.SOURCE), CellScan::source);
+    this.keys = new Dictionary<>(segment.sorted(Columns.KEY), BytesRef::utf8ToString);
+    for (int index : shape.fields()) {
+      fields.add(
+          new Dictionary<>(
+              segment.sorted(Columns.FIELDS.get(index)), texts -> Columns.reader(texts).texts()));
+    }
+    this.noFields = Collections.nCopies(view.fields().size(), List.of());
+    this.cells = new CellTable(FIELDS + fields.size());
+    Filter wanted = shape.match().filter();
+    this.filter = wanted == null ? null : new FilterScan(segment, wanted);
+  }
+
+  private static Source source(BytesRef bytes) {
+    Bytes.Reader in = Columns.reader(bytes);
+    return new Source(in.name(), in.text());
+  }
+
+  /** From now on it leaves out rows that are outside. */
+  void narrow(Extent wanted) throws IOException {
+    extent = wanted;
+    range.from = Math.max(range.from, wanted.first());
+    range.to = Math.min(range.to, windows.end(wanted.last()));
+    String first = wanted.firstKey();
+    String last = wanted.lastKey();
+    firstKey = first != null && sortsAsBytes(first) ? keys.ceiling(first) : -1;
+    lastKey = last != null && sortsAsBytes(last) ? keys.ceiling(last) : Integer.MAX_VALUE;
+  }
+
+  /** Groups are in the order of Java's strings, which differs from UTF-8's only in high chars. */
+  private static boolean sortsAsBytes(String text) {
+    return text.chars().allMatch(one -> one < Character.MIN_SURROGATE);
+  }
+
+  /** Returns how many rows it has read. */
+  long run(Visitor visitor) throws IOException {
+    NumericDocValues kinds = segment.numbers(Columns.KIND);
+    int[] tuple = new int[FIELDS + fields.size()];
+    segment.forEach(
+        segment.matching(shape.match()),
+        0,
+        segment.reader.maxDoc(),
+        range,
+        windows,
+        (doc, time) -> {
+          rows++;
+          if (kinds.advanceExact(doc) && kinds.longValue() == Kind.COUNTED.code) {
+            visit(doc, time, tuple, visitor);
+          }
+        });
+    return rows;
+  }
+
+  private void visit(int doc, long time, int[] tuple, Visitor visitor) throws IOException {
+    FilterScan.Outcome outcome = filter == null ? FilterScan.Outcome.PASSED : filter.test(doc);
+    if (outcome == FilterScan.Outcome.SKIPPED || !read(doc, time, tuple)) {
+      return;
+    }
+    if (filter != null && outcome == FilterScan.Outcome.FAILED) {
+      // Only a caller who may read the cell gets the error, and the scan serves all callers.
+      tuple[SOURCE] |= FAILED;
+      failures.putIfAbsent(cells.add(tuple), filter.failure());
+    }
+    visitor.visit(cells.add(tuple), doc);
+    if (cells.size() == MAX_CELLS) {
+      visitor.full();
+      cells.clear();
+      failures.clear();
+    }
+  }
+
+  /** Returns whether the row is within the extent. */
+  private boolean read(int doc, long time, int[] tuple) throws IOException {
+    long start = windows.start(time);
+    int key = shape.hasKey() ? keys.ordinal(doc) : -1;
+    if ((key < firstKey && start == extent.first()) || (key > lastKey && start == extent.last())) {
+      return false;
+    }
+    tuple[0] = (int) (start >>> Integer.SIZE);
+    tuple[1] = (int) start;
+    tuple[SOURCE] = sources.ordinal(doc);
+    tuple[KEY] = key;
+    for (int i = FIELDS; i < tuple.length; i++) {
+      tuple[i] = fields.get(i - FIELDS).ordinal(doc);
+    }
+    return true;
+  }
+
+  int cells() {
+    return cells.size();
+  }
+
+  Label label(int cell) throws IOException {
+    Source source = sources.get(cells.get(cell, SOURCE) & ~FAILED);
+    int key = cells.get(cell, KEY);
+    List<List<String>> texts = fields.isEmpty() ? noFields : new ArrayList<>(noFields);
+    for (int i = 0; i < fields.size(); i++) {
+      texts.set(shape.fields().get(i), fields.get(i).get(cells.get(cell, FIELDS + i)));
+    }
+    return new Label(
+        ((long) cells.get(cell, 0) << Integer.SIZE) | Integer.toUnsignedLong(cells.get(cell, 1)),
+        source.stream(),
+        source.site(),
+        key < 0 ? null : keys.get(key),
+        texts,
+        failures.get(cell));
+  }
+}

@@ -1,0 +1,148 @@
+package io.parley.app.view.columns;
+
+import io.parley.app.view.query.Filter;
+import io.parley.app.view.query.Match;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Position;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.lucene.index.NumericDocValues;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the first rows in the order of their {@link Position}s. For one search. */
+public final class Newest {
+  /** A segment is read backwards in parts of this size, because its later rows tend to be newer. */
+  private static final int STRIDE = 16_384;
+
+  /**
+   * Which rows are wanted.
+   *
+   * @param match a row for which its filter fails is found too
+   * @param counted whether only counted rows are wanted
+   * @param from the least time
+   */
+  public record Query(Match match, boolean counted, Predicate<String> streams, long from) {}
+
+  private record Hit(Key position, long time, long timestamp, Segment segment, int doc) {}
+
+  private final Query query;
+  private final Key start;
+  private final long startTime;
+  private final long startTimestamp;
+  private final int max;
+  private final TimeRange range;
+
+  /** The last one is at its head. */
+  private final PriorityQueue<Hit> hits =
+      new PriorityQueue<>(Comparator.comparing(Hit::position).reversed());
+
+  private Newest(Query query, Key start, int max) {
+    this.query = query;
+    this.start = start;
+    this.startTime = Position.time(start);
+    this.startTimestamp = Position.timestamp(start);
+    this.max = max;
+    this.range = new TimeRange(query.from(), Math.min(startTime, Long.MAX_VALUE - 1) + 1);
+  }
+
+  /** The contents of at most {@code max} rows from a position on, in order. */
+  public static List<byte[]> find(Snapshot snapshot, Query query, Key start, int max)
+      throws IOException {
+    return new Newest(query, start, max).find(snapshot);
+  }
+
+  private List<byte[]> find(Snapshot snapshot) throws IOException {
+    // A term is often missing, and then the segment's times are not needed.
+    List<Segment> segments = new ArrayList<>();
+    for (Segment segment : snapshot.segments) {
+      if (segment.matching(query.match()) != null) {
+        segments.add(segment);
+      }
+    }
+    segments = Snapshot.overlapping(segments, range, Comparator.comparingLong(one -> ~one.last));
+    Filter filter = query.match().filter();
+    for (Segment segment : segments) {
+      FilterScan test =
+          filter == null || !segment.times().overlaps(range)
+              ? null
+              : new FilterScan(segment, filter);
+      for (int end = segment.reader.maxDoc();
+          end > 0 && segment.times().overlaps(range);
+          end -= STRIDE) {
+        scan(segment, test, Math.max(0, end - STRIDE), end);
+      }
+    }
+    Map<Key, byte[]> found = new TreeMap<>();
+    for (Segment segment : segments) {
+      List<Hit> its =
+          hits.stream()
+              .filter(hit -> hit.segment().equals(segment))
+              .sorted(Comparator.comparingInt(Hit::doc))
+              .toList();
+      List<byte[]> contents = segment.contents(its.stream().mapToInt(Hit::doc));
+      for (int i = 0; i < its.size(); i++) {
+        found.put(its.get(i).position(), contents.get(i));
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private void scan(Segment segment, @Nullable FilterScan filter, int first, int end)
+      throws IOException {
+    if (filter != null) {
+      filter.rewind();
+    }
+    NumericDocValues kinds = segment.numbers(Columns.KIND);
+    NumericDocValues timestamps = segment.numbers(Columns.TIMESTAMP);
+    var origins = new Dictionary<>(segment.sorted(Columns.ORIGIN), Columns::copy);
+    var allowed =
+        new Dictionary<>(
+            segment.sorted(Columns.SOURCE),
+            source -> query.streams().test(Columns.reader(source).name()));
+    segment.forEach(
+        segment.matching(query.match()),
+        first,
+        end,
+        range,
+        (doc, time) -> {
+          // A trace has no timestamp.
+          if (timestamps.advanceExact(doc)
+              && mayBeWanted(time, timestamps.longValue())
+              && kinds.advanceExact(doc)
+              && (!query.counted() || kinds.longValue() == Kind.COUNTED.code)
+              && allowed.get(allowed.ordinal(doc))
+              && (filter == null || filter.test(doc) != FilterScan.Outcome.SKIPPED)) {
+            long timestamp = timestamps.longValue();
+            Key position = Position.of(time, timestamp, origins.get(origins.ordinal(doc)));
+            offer(new Hit(position, time, timestamp, segment, doc));
+          }
+        });
+  }
+
+  private boolean mayBeWanted(long time, long timestamp) {
+    if (time == startTime && timestamp > startTimestamp) {
+      return false;
+    }
+    return hits.size() < max
+        || time > hits.element().time()
+        || timestamp >= hits.element().timestamp();
+  }
+
+  private void offer(Hit hit) {
+    if (hit.position().compareTo(start) >= 0) {
+      hits.add(hit);
+      if (hits.size() > max) {
+        hits.remove();
+      }
+      if (hits.size() == max) {
+        range.from = hits.element().time();
+      }
+    }
+  }
+}

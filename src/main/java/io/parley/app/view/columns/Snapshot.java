@@ -1,0 +1,207 @@
+package io.parley.app.view.columns;
+
+import io.parley.app.view.query.Match;
+import io.parley.app.view.rows.Key;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.BitSetIterator;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.FixedBitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A view's documents at one moment. Its methods give their contents, in any order unless they name
+ * one. For one thread, and only during {@link ViewIndex#read}.
+ */
+public final class Snapshot {
+  private static final int CHUNK = 2048;
+
+  final List<Segment> segments;
+
+  Snapshot(DirectoryReader reader, Budget budget) {
+    segments = reader.leaves().stream().map(leaf -> new Segment(leaf.reader(), budget)).toList();
+  }
+
+  /** Also those whose identities only begin alike. */
+  public List<byte[]> withIdentities(long[] hashes) throws IOException {
+    long[] ascending = hashes.clone();
+    Arrays.sort(ascending);
+    List<byte[]> found = new ArrayList<>();
+    for (Segment segment : segments) {
+      found.addAll(Identities.find(segment, ascending));
+    }
+    return found;
+  }
+
+  public List<byte[]> named(Collection<Key> names) throws IOException {
+    Set<Key> ascending = new TreeSet<>(names);
+    List<byte[]> found = new ArrayList<>();
+    for (Segment segment : segments) {
+      TermsEnum all = segment.names();
+      IntStream.Builder docs = IntStream.builder();
+      PostingsEnum postings = null;
+      for (Key name : ascending) {
+        if (all.seekExact(new BytesRef(name.bytes()))) {
+          postings = all.postings(postings, PostingsEnum.NONE);
+          drain(postings, docs);
+        }
+      }
+      found.addAll(segment.contents(docs.build()));
+    }
+    return found;
+  }
+
+  /** The stored words of the row with this name; null if it has none. */
+  @Nullable String words(Key name) throws IOException {
+    for (Segment segment : segments) {
+      DocIdSetIterator docs =
+          segment.reader.postings(new Term(Columns.NAME, new BytesRef(name.bytes())));
+      while (docs != null && docs.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+        if (segment.isLive(docs.docID())) {
+          return segment.words(docs.docID());
+        }
+      }
+    }
+    return null;
+  }
+
+  /** A replaced document has the name of its successor. */
+  private static void drain(DocIdSetIterator docs, IntConsumer action) throws IOException {
+    for (int doc = docs.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = docs.nextDoc()) {
+      action.accept(doc);
+    }
+  }
+
+  /** Reads the rows of some times, in chunks. */
+  public void forEachRow(Match match, long from, long to, Consumer<List<byte[]>> action)
+      throws IOException {
+    for (Segment segment : segments) {
+      read(segment, segment.matching(match), new TimeRange(from, to), false, action);
+    }
+  }
+
+  /** Reads the traces with a term, in chunks. */
+  public void forEachTrace(Key term, Consumer<List<byte[]>> action) throws IOException {
+    TimeRange always = new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
+    for (Segment segment : segments) {
+      read(segment, segment.matching(List.of(term)), always, true, action);
+    }
+  }
+
+  /** Reads the rows of some times whose names are from one up to before another, in chunks. */
+  public void forEachNamed(Key first, Key end, long from, long to, Consumer<List<byte[]>> action)
+      throws IOException {
+    TimeRange range = new TimeRange(from, to);
+    BytesRef stop = new BytesRef(end.bytes());
+    for (Segment segment : segments) {
+      TermsEnum names = segment.names();
+      if (!segment.times().overlaps(range)
+          || names.seekCeil(new BytesRef(first.bytes())) == TermsEnum.SeekStatus.END) {
+        continue;
+      }
+      FixedBitSet docs = new FixedBitSet(segment.reader.maxDoc());
+      PostingsEnum postings = null;
+      for (BytesRef name = names.term();
+          name != null && name.compareTo(stop) < 0;
+          name = names.next()) {
+        postings = names.postings(postings, PostingsEnum.NONE);
+        drain(postings, docs::set);
+      }
+      read(segment, new BitSetIterator(docs, 0), range, false, action);
+    }
+  }
+
+  private static void read(
+      Segment segment,
+      @Nullable DocIdSetIterator docs,
+      TimeRange range,
+      boolean traces,
+      Consumer<List<byte[]>> action)
+      throws IOException {
+    NumericDocValues kinds = segment.numbers(Columns.KIND);
+    int[] chunk = new int[Math.min(CHUNK, segment.reader.maxDoc())];
+    int[] count = {0};
+    segment.forEach(
+        docs,
+        0,
+        segment.reader.maxDoc(),
+        range,
+        (doc, time) -> {
+          if (kinds.advanceExact(doc) && (kinds.longValue() == Kind.TRACE.code) == traces) {
+            chunk[count[0]++] = doc;
+          }
+          if (count[0] == chunk.length) {
+            action.accept(segment.contents(chunk, count[0]));
+            count[0] = 0;
+          }
+        });
+    if (count[0] > 0) {
+      action.accept(segment.contents(chunk, count[0]));
+    }
+  }
+
+  /**
+   * At most {@code max} rows with a term, up to a version and a timestamp. They must be of one
+   * origin.
+   *
+   * @param first the least name of that origin's rows, so that later segments can be skipped
+   * @param last the name of that version
+   */
+  public List<byte[]> upTo(Key term, Key first, Key last, long version, long timestamp, int max)
+      throws IOException {
+    List<byte[]> found = new ArrayList<>();
+    for (Segment segment : segments) {
+      TermsEnum names = segment.names();
+      if (names.seekCeil(new BytesRef(first.bytes())) == TermsEnum.SeekStatus.END
+          || names.term().compareTo(new BytesRef(last.bytes())) > 0) {
+        continue;
+      }
+      DocIdSetIterator docs = segment.matching(List.of(term));
+      NumericDocValues versions = segment.numbers(Columns.VERSION);
+      NumericDocValues timestamps = segment.numbers(Columns.TIMESTAMP);
+      IntStream.Builder some = IntStream.builder();
+      int left = max - found.size();
+      while (docs != null && left > 0 && docs.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+        int doc = docs.docID();
+        if (segment.isLive(doc)
+            && versions.advanceExact(doc)
+            && versions.longValue() <= version
+            && timestamps.advanceExact(doc)
+            && timestamps.longValue() <= timestamp) {
+          some.add(doc);
+          left--;
+        }
+      }
+      found.addAll(segment.contents(some.build()));
+    }
+    return found;
+  }
+
+  /** The segments that have some of these times, in an order of their times. */
+  static List<Segment> overlapping(
+      List<Segment> segments, TimeRange range, Comparator<TimeBlocks> order) throws IOException {
+    List<Map.Entry<TimeBlocks, Segment>> found = new ArrayList<>();
+    for (Segment segment : segments) {
+      if (segment.times().overlaps(range)) {
+        found.add(Map.entry(segment.times(), segment));
+      }
+    }
+    return found.stream().sorted(Map.Entry.comparingByKey(order)).map(Map.Entry::getValue).toList();
+  }
+}

@@ -1,0 +1,145 @@
+package io.parley.app.view.columns;
+
+import io.parley.app.view.Measure;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.query.Extent;
+import io.parley.app.view.query.Shape;
+import io.parley.app.view.query.Subtotal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.lucene.util.ArrayUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds up the counted rows by cell. A segment's result is kept until the segment loses a row, so a
+ * repeated query reads only new segments. For one thread.
+ */
+public final class Subtotals {
+  /** Takes the subtotals of a page. */
+  public interface Target {
+    void add(Subtotal subtotal);
+
+    Extent extent();
+
+    /** Is told how many more rows were read. */
+    void count(long rows);
+  }
+
+  private record Name(Shape shape, List<Integer> values, long from, long to, int deleted) {}
+
+  /**
+   * @param all null if the segment has too many cells
+   */
+  private record Known(@Nullable List<Subtotal> all) {}
+
+  private final ViewDefinition view;
+  private final Shape shape;
+  private final List<Integer> values;
+  private final Windows windows;
+  private final Target target;
+
+  /**
+   * @param values the positions of those to compute
+   */
+  public Subtotals(ViewDefinition view, Shape shape, List<Integer> values, Target target) {
+    this.view = view;
+    this.shape = shape;
+    this.values = values.stream().filter(this::hasFigure).distinct().sorted().toList();
+    this.windows = new Windows(view, shape.window());
+    this.target = target;
+  }
+
+  private boolean hasFigure(int index) {
+    Measure.Kind kind = view.values().get(index).kind();
+    return kind != Measure.Kind.COUNT && kind != Measure.Kind.UNIQUE;
+  }
+
+  /** Adds the rows from one time up to before another. */
+  public void add(Snapshot snapshot, long from, long to) throws IOException {
+    TimeRange range = new TimeRange(Math.max(from, target.extent().first()), to);
+    for (Segment segment :
+        Snapshot.overlapping(
+            snapshot.segments, range, Comparator.comparingLong(one -> one.first))) {
+      TimeBlocks times = segment.times();
+      if (times.first < windows.end(target.extent().last())) {
+        // All ranges that include the whole segment share one result.
+        add(segment, Math.max(from, times.first), Math.min(to, times.last + 1));
+      }
+    }
+  }
+
+  private void add(Segment segment, long from, long to) throws IOException {
+    Name name = new Name(shape, values, from, to, segment.reader.numDeletedDocs());
+    Known known = segment.budget.sums.get(segment.reader, name, Known.class);
+    List<Subtotal> all = known == null ? null : known.all();
+    if (all == null) {
+      Pass pass = new Pass(segment, new CellScan(segment, view, shape, windows, from, to));
+      if (known != null) {
+        pass.narrow();
+      }
+      target.count(pass.scan.run(pass));
+      all = pass.take();
+      long bytes = pass.whole ? all.stream().mapToLong(Subtotal::bytes).sum() : 0;
+      boolean kept = pass.whole && segment.budget.sums.isWorthKeeping(bytes);
+      segment.budget.sums.put(segment.reader, name, new Known(kept ? all : null), kept ? bytes : 0);
+    }
+    all.forEach(target::add);
+  }
+
+  private final class Pass implements CellScan.Visitor {
+    final CellScan scan;
+    private final Accumulator[] accumulators;
+    private int[] counts = new int[0];
+
+    /** Whether the scan holds all cells of the segment. */
+    boolean whole = true;
+
+    Pass(Segment segment, CellScan scan) throws IOException {
+      this.scan = scan;
+      List<Accumulator> all = new ArrayList<>();
+      for (int index : values) {
+        Accumulator.of(segment, index, view.values().get(index).kind()).ifPresent(all::add);
+      }
+      this.accumulators = all.toArray(Accumulator[]::new);
+    }
+
+    @Override
+    public void visit(int cell, int doc) throws IOException {
+      counts = ArrayUtil.grow(counts, cell + 1);
+      counts[cell]++;
+      for (Accumulator accumulator : accumulators) {
+        accumulator.add(cell, doc);
+      }
+    }
+
+    @Override
+    public void full() throws IOException {
+      take().forEach(target::add);
+      narrow();
+    }
+
+    void narrow() throws IOException {
+      whole = false;
+      scan.narrow(target.extent());
+    }
+
+    List<Subtotal> take() throws IOException {
+      List<Subtotal> all = new ArrayList<>(scan.cells());
+      List<Subtotal.Figure> figures = new ArrayList<>();
+      for (int cell = 0; cell < scan.cells(); cell++) {
+        for (Accumulator accumulator : accumulators) {
+          Subtotal.Figure figure = accumulator.take(cell);
+          if (figure != null) {
+            figures.add(figure);
+          }
+        }
+        all.add(new Subtotal(scan.label(cell), counts[cell], List.copyOf(figures)));
+        figures.clear();
+        counts[cell] = 0;
+      }
+      return all;
+    }
+  }
+}

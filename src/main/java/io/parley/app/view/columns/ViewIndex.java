@@ -1,0 +1,350 @@
+package io.parley.app.view.columns;
+
+import io.parley.app.view.rows.Key;
+import io.parley.segment.SegmentIndex;
+import io.parley.segment.Segments;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.lucene.index.FilterMergePolicy;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.MergePolicy;
+import org.apache.lucene.index.SegmentInfos;
+import org.apache.lucene.index.SegmentReader;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.store.AlreadyClosedException;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.IOSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open index of a view. A read sees all writes before it, but they last only from the next
+ * commit on. A write that fails closes it. Thread-safe.
+ */
+public final class ViewIndex {
+  /** It writes a segment after so many documents. */
+  private static final int MAX_BUFFERED = 65_536;
+
+  private static final int BYTES_OF_AN_IDENTITY = 24;
+
+  /** What an open buffer takes beyond the bytes that Lucene counts. */
+  private static final int BYTES_OF_A_BUFFER = 256 * 1024;
+
+  /** Work on a snapshot, which must not keep it. */
+  @FunctionalInterface
+  public interface Reading<T> {
+    T apply(Snapshot snapshot) throws IOException;
+  }
+
+  @FunctionalInterface
+  private interface Change {
+    void run() throws IOException;
+  }
+
+  /** Can limit the rewriting of segments with deleted documents to one merge at a time. */
+  private static final class Merges extends FilterMergePolicy {
+    boolean onlyOne;
+
+    Merges(MergePolicy policy) {
+      super(policy);
+    }
+
+    @Override
+    public @Nullable MergeSpecification findForcedDeletesMerges(
+        SegmentInfos segments, MergeContext context) throws IOException {
+      MergeSpecification all = super.findForcedDeletesMerges(segments, context);
+      if (all == null || !onlyOne) {
+        return all;
+      }
+      MergeSpecification first = new MergeSpecification();
+      // The oldest goes first, so that a segment which keeps losing rows cannot hold up the others.
+      first.add(Collections.min(all.merges, Comparator.comparingLong(Merges::oldest)));
+      return first;
+    }
+
+    /** A segment's name is an underscore and its number. */
+    private static long oldest(OneMerge merge) {
+      return merge.segments.stream()
+          .mapToLong(one -> Long.parseLong(one.info.name.substring(1), Character.MAX_RADIX))
+          .min()
+          .orElseThrow();
+    }
+  }
+
+  private final SegmentIndex index;
+  private final Budget budget;
+  private final long maxSegmentBytes;
+
+  /** The identities of the documents that readers do not see yet. */
+  private CellTable unseen = new CellTable(2);
+
+  private boolean unseenDeletions;
+  private long bufferBytes;
+  private volatile boolean stale;
+  private volatile boolean closed;
+
+  private ViewIndex(SegmentIndex index, Budget budget, long maxSegmentBytes) {
+    this.maxSegmentBytes = maxSegmentBytes;
+    this.index = index;
+    this.budget = budget;
+  }
+
+  /**
+   * Opens an index at its last commit. One that is damaged or not usable is replaced by an empty
+   * one.
+   *
+   * @param usable is asked with the data of the commit
+   */
+  public static ViewIndex open(
+      Segments segments, String name, Budget budget, Predicate<Map<String, String>> usable) {
+    Consumer<IndexWriterConfig> options =
+        config -> config.setMergePolicy(new Merges(config.getMergePolicy())).setRAMBufferSizeMB(24);
+    try {
+      try {
+        SegmentIndex stored = segments.open(name, options);
+        if (usable.test(stored.committed())) {
+          return new ViewIndex(stored, budget, segments.maxSegmentBytes());
+        }
+      } catch (IOException damage) {
+        System.getLogger(ViewIndex.class.getName())
+            .log(System.Logger.Level.WARNING, "The index " + name + " is built again: " + damage);
+      }
+      return new ViewIndex(segments.create(name, options), budget, segments.maxSegmentBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The data of the last commit; empty for a new index. */
+  public Map<String, String> committed() {
+    return index.committed();
+  }
+
+  public boolean isOpen() {
+    return !closed;
+  }
+
+  public boolean isDamaged() {
+    return index.isDamaged();
+  }
+
+  /** The size of its files. */
+  public long bytes() {
+    return index.bytes();
+  }
+
+  /** Throws an {@link IndexClosedException} if the index is closed or turns out damaged. */
+  public <T> T read(Reading<T> reading) {
+    if (stale) {
+      change(this::refresh);
+    }
+    return readAsItIs(reading);
+  }
+
+  /**
+   * As {@link #read(Reading)}, for a read within another one.
+   *
+   * @param outer the snapshot of that one; null if there is none
+   */
+  public <T> T read(@Nullable Snapshot outer, Reading<T> reading) {
+    return outer == null ? read(reading) : guarded(() -> reading.apply(outer));
+  }
+
+  private <T> T readAsItIs(Reading<T> reading) {
+    return guarded(() -> index.read(reader -> reading.apply(new Snapshot(reader, budget))));
+  }
+
+  private <T> T guarded(IOSupplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (IOException | AlreadyClosedException e) {
+      throw failed(e);
+    } catch (RuntimeException e) {
+      throw index.isDamaged() && !closed ? failed(e) : e;
+    }
+  }
+
+  /** As {@link Snapshot#withIdentities}, but it seldom has to write a segment for that. */
+  public synchronized List<byte[]> withIdentities(long[] hashes) {
+    if (hashes.length == 0) {
+      return List.of();
+    }
+    if (unseenDeletions || Arrays.stream(hashes).anyMatch(one -> unseen.contains(halves(one)))) {
+      change(this::refresh);
+    }
+    return readAsItIs(snapshot -> snapshot.withIdentities(hashes));
+  }
+
+  /** The stored words of a row that {@link #withIdentities} has found; null if it has none. */
+  public @Nullable String words(Key name) {
+    return readAsItIs(snapshot -> Optional.ofNullable(snapshot.words(name))).orElse(null);
+  }
+
+  /** Deletes documents by their names, and then adds others. Readers see all of it or nothing. */
+  public void write(List<Key> deleted, List<Document> added) {
+    if (deleted.isEmpty() && added.isEmpty()) {
+      return;
+    }
+    change(
+        () -> {
+          IndexWriter writer = index.writer();
+          stale = true;
+          if (!deleted.isEmpty()) {
+            unseenDeletions = true;
+            writer.deleteDocuments(
+                deleted.stream()
+                    .map(name -> new Term(Columns.NAME, new BytesRef(name.bytes())))
+                    .toArray(Term[]::new));
+          }
+          for (Document document : added) {
+            writer.addDocument(document.fields);
+            if (document.identity != null) {
+              unseen.add(halves(document.identity));
+            }
+          }
+          long bytes =
+              BYTES_OF_A_BUFFER
+                  + writer.ramBytesUsed()
+                  + (long) BYTES_OF_AN_IDENTITY * unseen.size();
+          if (!buffer(bytes) || Math.max(writer.numRamDocs(), unseen.size()) >= MAX_BUFFERED) {
+            refresh();
+          }
+        });
+  }
+
+  private static int[] halves(long hash) {
+    return new int[] {(int) (hash >>> Integer.SIZE), (int) hash};
+  }
+
+  private boolean buffer(long bytes) {
+    long change = bytes - bufferBytes;
+    bufferBytes = bytes;
+    return budget.buffer(change);
+  }
+
+  private void refresh() throws IOException {
+    if (stale) {
+      index.refresh();
+      refreshed();
+    }
+  }
+
+  private void refreshed() {
+    unseen = new CellTable(2);
+    unseenDeletions = false;
+    stale = false;
+    buffer(0);
+  }
+
+  /** Makes all writes durable, together with this data. */
+  public void commit(Map<String, String> data) {
+    change(
+        () -> {
+          index.commit(data);
+          refreshed();
+          if (index.writer().hasUncommittedChanges()) {
+            // The commit has caused a merge, whose old files would stay until the next one.
+            index.commit(data);
+          }
+        });
+  }
+
+  /** How many segments have deleted documents; 0 if they are few enough to rewrite them at once. */
+  public int mergesDue() {
+    return read(
+        snapshot -> {
+          int count = 0;
+          long bytes = 0;
+          for (Segment segment : snapshot.segments) {
+            if (segment.reader.hasDeletions()) {
+              count++;
+              bytes += ((SegmentReader) segment.reader).getSegmentInfo().sizeInBytes();
+            }
+          }
+          return bytes < maxSegmentBytes ? 0 : count;
+        });
+  }
+
+  /** Rewrites some of the segments that have deleted documents, in one merge. */
+  public void rewriteSome() {
+    change(
+        () -> {
+          Merges merges = (Merges) index.writer().getConfig().getMergePolicy();
+          refresh();
+          merges.onlyOne = true;
+          index.writer().forceMergeDeletes(true);
+          merges.onlyOne = false;
+          index.refresh();
+        });
+  }
+
+  /**
+   * As {@link #commit}, but first rewrites all segments that have deleted documents.
+   *
+   * @param erasing whether the database's files must be wiped of them too
+   */
+  public synchronized void purge(Map<String, String> data, boolean erasing) {
+    change(
+        () -> {
+          refresh();
+          if (erasing) {
+            index.purge(data);
+          } else {
+            index.writer().forceMergeDeletes(true);
+          }
+        });
+    commit(data);
+  }
+
+  /** As {@link SegmentIndex#sweep}. */
+  public boolean sweep() {
+    boolean[] clean = {false};
+    change(() -> clean[0] = index.sweep());
+    return clean[0];
+  }
+
+  private synchronized void change(Change change) {
+    boolean done = false;
+    try {
+      if (closed) {
+        throw new AlreadyClosedException("the index is closed");
+      }
+      change.run();
+      done = true;
+    } catch (IOException | IllegalStateException | UncheckedIOException e) {
+      throw failed(e);
+    } finally {
+      if (!done) {
+        close();
+      }
+    }
+  }
+
+  private RuntimeException failed(Exception cause) {
+    boolean wasClosed = closed;
+    close();
+    Segments.throwIfOfTheStore(cause);
+    return new IndexClosedException(
+        wasClosed && !index.isDamaged()
+            ? "its index is being read again; try again in a moment"
+            : "its index has failed, and is read again: " + cause.getMessage(),
+        cause);
+  }
+
+  /** Drops all writes since the last commit. */
+  public synchronized void close() {
+    if (!closed) {
+      closed = true;
+      buffer(0);
+      index.close();
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.parley.app.view.formula;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The expressions that choose one of their operands. */
+final class Choice {
+  private Choice() {}
+
+  /**
+   * @param subject what each condition is compared with; null if the conditions are true or false
+   * @param results one for each condition, and then the one for none
+   */
+  static Node ofCase(int at, @Nullable Node subject, List<Node> conditions, List<Node> results) {
+    Type type = Convert.common(results);
+    List<Node> converted = Convert.all(results, type);
+    List<Node> tests = subject == null ? Convert.all(conditions, Type.BOOLEAN) : conditions;
+    List<Comparison> equal =
+        subject == null
+            ? List.of()
+            : conditions.stream().map(one -> new Comparison("=", subject, one)).toList();
+    List<Node> operands = new ArrayList<>(Stream.ofNullable(subject).toList());
+    operands.addAll(tests);
+    operands.addAll(converted);
+    return Node.of(
+        type,
+        at,
+        operands,
+        scope -> {
+          Object value = subject == null ? null : subject.in(scope);
+          int chosen = 0;
+          for (; chosen < tests.size(); chosen++) {
+            Object test = tests.get(chosen).in(scope);
+            if (Logic.isTrue(subject == null ? test : equal.get(chosen).test(value, test))) {
+              break;
+            }
+          }
+          return converted.get(chosen).in(scope);
+        });
+  }
+
+  static Node coalesce(int at, List<Node> arguments) {
+    Type type = Convert.common(arguments);
+    List<Node> converted = Convert.all(arguments, type);
+    return Node.of(
+        type,
+        at,
+        converted,
+        scope -> {
+          Object value = null;
+          for (int i = 0; value == null && i < converted.size(); i++) {
+            value = converted.get(i).in(scope);
+          }
+          return value;
+        });
+  }
+
+  static Node nullIf(int at, List<Node> arguments) {
+    Node first = arguments.get(0);
+    Comparison equal = new Comparison("=", first, arguments.get(1));
+    return Node.of(
+        first.type(),
+        at,
+        arguments,
+        scope -> {
+          Object value = first.in(scope);
+          return Logic.isTrue(equal.test(value, arguments.get(1).in(scope))) ? null : value;
+        });
+  }
+
+  /**
+   * @param sign -1 for the least, and 1 for the greatest
+   */
+  static Node extreme(int at, List<Node> arguments, int sign) {
+    Type common = Convert.common(arguments);
+    Type type = common == Type.ANY ? Type.NUMBER : common;
+    List<Node> converted = Convert.all(arguments, type);
+    return Node.of(
+        type,
+        at,
+        converted,
+        scope -> {
+          Object best = null;
+          for (Node node : converted) {
+            Object value = node.in(scope);
+            if (value != null
+                && (best == null || Integer.signum(Comparison.order(type, value, best)) == sign)) {
+              best = value;
+            }
+          }
+          return best;
+        });
+  }
+}

@@ -1,0 +1,365 @@
+package io.parley.app.view.formula;
+
+import io.parley.app.view.formula.Lexer.Kind;
+import io.parley.app.view.formula.Lexer.Token;
+import io.parley.app.view.payload.Decimals;
+import io.parley.crdt.InvalidInputException;
+import io.parley.json.Pointer;
+import io.parley.json.UnreadableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Parses a formula with the precedence that PostgreSQL has. Each method reads one level, the
+ * loosest first.
+ */
+final class Parser {
+  private static final int MAX_NODES = 256;
+  private static final int MAX_DEPTH = 32;
+  private static final Set<String> KEYWORDS =
+      Set.of(
+          "and",
+          "or",
+          "not",
+          "in",
+          "between",
+          "like",
+          "ilike",
+          "is",
+          "null",
+          "true",
+          "false",
+          "case",
+          "when",
+          "then",
+          "else",
+          "end",
+          "distinct",
+          "from");
+
+  private final String text;
+  private final List<Token> tokens;
+  private Names names;
+  private int next;
+  private int nodes;
+  private int depth;
+
+  private Parser(String text, Names names) {
+    this.text = text;
+    this.tokens = Lexer.tokens(text);
+    this.names = names;
+  }
+
+  static Node parse(String text, Names names) {
+    Parser parser = new Parser(text, names);
+    Node node = parser.or();
+    if (parser.peek().kind() != Kind.END) {
+      throw parser.unexpected("an operator or the end");
+    }
+    return node;
+  }
+
+  private Node or() {
+    Node node = and();
+    while (takeOperator("or")) {
+      node = Logic.either(node, and());
+    }
+    return node;
+  }
+
+  private Node and() {
+    Node node = not();
+    while (takeOperator("and")) {
+      node = Logic.both(node, not());
+    }
+    return node;
+  }
+
+  private Node not() {
+    return takeOperator("not") ? Logic.not(nested(this::not)) : is();
+  }
+
+  private Node is() {
+    Node node = comparison();
+    while (takeOperator("is")) {
+      boolean negated = take("not");
+      if (take("distinct")) {
+        expect("from");
+        node = Comparison.isDistinct(node, comparison());
+      } else {
+        expect("null");
+        node = Comparison.isNull(node);
+      }
+      node = negated ? Logic.not(node) : node;
+    }
+    return node;
+  }
+
+  private Node comparison() {
+    Node node = predicate();
+    if (takeOperator("<>") || takeOperator("!=")) {
+      return Logic.not(Comparison.of("=", node, predicate()));
+    }
+    for (String operator : List.of("=", "<", "<=", ">", ">=")) {
+      if (takeOperator(operator)) {
+        return Comparison.of(operator, node, predicate());
+      }
+    }
+    return node;
+  }
+
+  private Node predicate() {
+    Node operand = concatenation();
+    boolean negated = take("not");
+    Node node;
+    if (takeOperator("between")) {
+      Node low = concatenation();
+      expect("and");
+      node = Comparison.between(operand, low, concatenation());
+    } else if (takeOperator("in")) {
+      node = Comparison.in(operand, arguments());
+    } else if (takeOperator("like")) {
+      node = Like.of(operand, concatenation(), false);
+    } else if (takeOperator("ilike")) {
+      node = Like.of(operand, concatenation(), true);
+    } else if (negated) {
+      throw unexpected("in, between, like or ilike");
+    } else {
+      return operand;
+    }
+    return negated ? Logic.not(node) : node;
+  }
+
+  private Node concatenation() {
+    Node node = sum();
+    while (takeOperator("||")) {
+      node =
+          Node.strict(
+              Type.TEXT,
+              node.at(),
+              Convert.all(List.of(node, sum()), Type.TEXT),
+              values -> TextFunctions.join((String) values[0], (String) values[1]));
+    }
+    return node;
+  }
+
+  private Node sum() {
+    Node node = product();
+    for (Token token = peek(); takeOperator("+") || takeOperator("-"); token = peek()) {
+      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, product());
+    }
+    return node;
+  }
+
+  private Node product() {
+    Node node = signed();
+    for (Token token = peek();
+        takeOperator("*") || takeOperator("/") || takeOperator("%");
+        token = peek()) {
+      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, signed());
+    }
+    return node;
+  }
+
+  private Node signed() {
+    int at = peek().at();
+    if (takeOperator("-")) {
+      return Arithmetic.negated(at, nested(this::signed));
+    }
+    return takeOperator("+") ? Convert.toNumber(nested(this::signed)) : operand();
+  }
+
+  private Node operand() {
+    Token token = peek();
+    if (take("(")) {
+      Node node = nested(this::or);
+      expect(")");
+      return node;
+    }
+    count();
+    if (take("case")) {
+      return nested(() -> cases(token.at()));
+    }
+    if (take("null")) {
+      return Node.constant(Type.ANY, token.at(), null);
+    }
+    if (take("true") || take("false")) {
+      return Node.constant(Type.BOOLEAN, token.at(), token.is("true"));
+    }
+    if (token.kind() == Kind.SYMBOL || token.kind() == Kind.END || isKeyword(token)) {
+      throw unexpected(
+          token.is("/")
+              ? "a name without a slash, such as data.amount"
+              : "a name, a number or a text");
+    }
+    next++;
+    return switch (token.kind()) {
+      case NUMBER -> number(token);
+      case TEXT -> Node.constant(Type.TEXT, token.at(), token.text());
+      default -> token.kind() == Kind.WORD && peek().is("(") ? call(token) : name(token);
+    };
+  }
+
+  private static Node number(Token token) {
+    try {
+      return Node.constant(Type.NUMBER, token.at(), Decimals.parse(token.text()));
+    } catch (UnreadableException e) {
+      throw new FormulaException(token.at(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Node cases(int at) {
+    Node subject = peek().is("when") ? null : or();
+    List<Node> conditions = new ArrayList<>();
+    List<Node> results = new ArrayList<>();
+    expect("when");
+    do {
+      conditions.add(or());
+      expect("then");
+      results.add(or());
+    } while (take("when"));
+    results.add(take("else") ? or() : Node.constant(Type.ANY, at, null));
+    expect("end");
+    return Choice.ofCase(at, subject, conditions, results);
+  }
+
+  private Node call(Token function) {
+    if (!function.is("sum") && !function.is("extract")) {
+      return Functions.named(function).apply(arguments());
+    }
+    expect("(");
+    Node node = nested(() -> function.is("sum") ? arraySum(function.at()) : extract());
+    expect(")");
+    return node;
+  }
+
+  private Node extract() {
+    Token part = peek();
+    if (part.kind() != Kind.WORD) {
+      throw unexpected("a part of a time, as in extract(hour from time)");
+    }
+    next++;
+    expect("from");
+    return Extract.of(part, or());
+  }
+
+  private Node arraySum(int at) {
+    Node array = or();
+    if (!take(",")) {
+      return Arithmetic.sum(
+          at,
+          array,
+          Node.named(
+              at, new Pointer(String.valueOf(array.name()), Pointer.PAYLOAD, List.of()), Type.ANY));
+    }
+    Names outer = names;
+    names = written -> new Names.Meaning(written, Type.ANY);
+    Node term = or();
+    names = outer;
+    return Arithmetic.sum(at, array, term);
+  }
+
+  private List<Node> arguments() {
+    List<Node> all = new ArrayList<>();
+    expect("(");
+    do {
+      all.add(nested(this::or));
+    } while (take(","));
+    expect(")");
+    return all;
+  }
+
+  private Node name(Token first) {
+    List<String> path = new ArrayList<>(List.of(first.text()));
+    while (peek().is(".") || peek().is("[")) {
+      boolean member = take(".") || !take("[");
+      Token token = peek();
+      if (member
+          ? token.kind() != Kind.WORD && token.kind() != Kind.NAME
+          : !token.is(Pointer.EACH) && !isIndex(token)) {
+        throw unexpected(
+            member
+                ? "a name. For the elements of an array, write [0] or [*]"
+                : "an index from 0, or *");
+      }
+      path.add(token.text());
+      next++;
+      if (!member) {
+        expect("]");
+      }
+    }
+    String written = text.substring(first.at(), tokens.get(next - 1).end());
+    if (isName(peek())) {
+      throw unexpected("an operator. A name with a space needs double quotes");
+    }
+    try {
+      Names.Meaning meaning =
+          names.resolve(new Pointer(written, Pointer.PAYLOAD, List.copyOf(path)));
+      return Node.named(first.at(), meaning.pointer(), meaning.type());
+    } catch (InvalidInputException e) {
+      throw new FormulaException(first.at(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  static boolean needsQuotes(String name) {
+    return !Lexer.WORD.matcher(name).matches() || KEYWORDS.contains(Lexer.lowerAscii(name));
+  }
+
+  private static boolean isIndex(Token token) {
+    return token.kind() == Kind.NUMBER && token.text().matches("0|[1-9][0-9]*");
+  }
+
+  private static boolean isName(Token token) {
+    return token.kind() == Kind.WORD && !isKeyword(token);
+  }
+
+  private static boolean isKeyword(Token token) {
+    return token.kind() == Kind.WORD && KEYWORDS.contains(Lexer.lowerAscii(token.text()));
+  }
+
+  private Node nested(Supplier<Node> part) {
+    if (++depth > MAX_DEPTH) {
+      throw new FormulaException(
+          peek().at(), "got more than %s levels, want fewer".formatted(MAX_DEPTH));
+    }
+    Node node = part.get();
+    depth--;
+    return node;
+  }
+
+  private void count() {
+    if (++nodes > MAX_NODES) {
+      throw new FormulaException(
+          peek().at(), "got more than %s operators and operands, want fewer".formatted(MAX_NODES));
+    }
+  }
+
+  private Token peek() {
+    return tokens.get(next);
+  }
+
+  private boolean take(String wanted) {
+    boolean found = peek().is(wanted);
+    next += found ? 1 : 0;
+    return found;
+  }
+
+  private boolean takeOperator(String wanted) {
+    if (peek().is(wanted)) {
+      count();
+    }
+    return take(wanted);
+  }
+
+  private void expect(String wanted) {
+    if (!take(wanted)) {
+      throw unexpected('"' + wanted + '"');
+    }
+  }
+
+  private FormulaException unexpected(String want) {
+    return new FormulaException(peek().at(), "got %s, want %s".formatted(peek().shown(), want));
+  }
+}

@@ -1,0 +1,114 @@
+package io.parley.app.view.http;
+
+import io.parley.api.http.Paging;
+import io.parley.api.http.TextBody;
+import io.parley.api.log.EntryJson;
+import io.parley.api.text.Json;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Texts;
+import io.parley.app.view.Trial;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.service.Views;
+import io.parley.json.JsonTree;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.GroupCell;
+import io.parley.replica.internal.Corrections;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Shows what a definition makes of the latest entries, on a server or in the in-memory cluster. */
+public final class DryRun {
+  private static final int DEFAULT_LIMIT = 20;
+
+  /** The warnings are about at least so many entries, because some members are rare. */
+  private static final int SAMPLE = 500;
+
+  /** Reads the end of the log. */
+  @FunctionalInterface
+  public interface Latest {
+    /** At most {@code max} selected entries, newest first, with the bodies that still exist. */
+    List<Entry> read(EntryFilter filter, int max);
+  }
+
+  private DryRun() {}
+
+  /** The JSON of the response. Only administrators ask, and they may read every stream. */
+  public static byte[] of(
+      ViewType views, String name, byte[] body, @Nullable String limit, Latest latest) {
+    GroupCell.requireName(Views.KIND, name);
+    int max = Paging.limit(limit, DEFAULT_LIMIT, Paging.MAX);
+    ViewDefinition view = views.read(name, TextBody.text(body));
+    EntryReader reader = new EntryReader(view);
+    List<Entry> sample =
+        latest.read(view.filter(), Math.max(max, SAMPLE)).stream()
+            .filter(
+                entry -> !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()))
+            .toList();
+    List<String> warnings = new ArrayList<>(Trial.warnings(view, sample));
+    if (view.rules() == ViewDefinition.STRICT_RULES && !warnings.isEmpty()) {
+      warnings.add(
+          "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":2 to change that");
+    }
+    return EntryJson.page(
+        sample.subList(0, Math.min(max, sample.size())),
+        entry -> item(view, reader, entry),
+        ViewJson.warnings(warnings));
+  }
+
+  private static byte[] item(ViewDefinition view, EntryReader reader, Entry entry) {
+    Reading reading = entry.hasBody() ? reader.read(entry).orElse(null) : null;
+    JsonObjectBuilder json = Json.object();
+    if (reading == null) {
+      json.add("outcome", "skipped");
+    } else if (reading.rejection() != null) {
+      json.add("outcome", "rejected").add("reason", reading.rejection());
+    } else {
+      json.add("outcome", "counted").addAll(ViewJson.reading(view, reading));
+    }
+    if (entry.hasBody() && !view.formulas().computed().isEmpty()) {
+      addComputed(json, reader.preview(entry));
+    }
+    return ViewJson.item(entry, json);
+  }
+
+  private static void addComputed(JsonObjectBuilder json, Map<String, EntryReader.Preview> all) {
+    JsonObjectBuilder computed = Json.object();
+    JsonObjectBuilder errors = Json.object();
+    all.forEach(
+        (name, one) -> {
+          computed.add(
+              name,
+              one.value() instanceof List<?> items
+                  ? Json.strings(
+                          items.stream()
+                              .filter(Objects::nonNull)
+                              .limit(ViewLimits.ELEMENTS)
+                              .map(DryRun::shown)
+                              .toList())
+                      .build()
+                  : ViewJson.text(one.value() == null ? null : shown(one.value())));
+          if (one.error() != null) {
+            errors.add(name, one.error());
+          }
+        });
+    JsonObject failed = errors.build();
+    if (!all.isEmpty()) {
+      json.add("computed", computed);
+    }
+    if (!failed.isEmpty()) {
+      json.add("errors", failed);
+    }
+  }
+
+  private static String shown(Object value) {
+    return JsonTree.isScalar(value) ? Texts.shortened(value.toString()) : JsonTree.shown(value);
+  }
+}

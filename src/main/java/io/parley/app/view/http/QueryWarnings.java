@@ -1,0 +1,62 @@
+package io.parley.app.view.http;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.formula.Formula;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.query.Filter;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Says why the result of a query may not be what its caller meant. */
+final class QueryWarnings {
+  private QueryWarnings() {}
+
+  static List<String> of(
+      ViewDefinition view, Selection selection, ViewReader rows, ResultPage<?> page) {
+    List<String> warnings = new ArrayList<>();
+    if (page.items().isEmpty() && page.next() == null) {
+      new TreeMap<>(selection.fields())
+          .forEach(
+              (index, value) ->
+                  pattern(view.fields().get(index).name(), value).ifPresent(warnings::add));
+      Optional.ofNullable(selection.key())
+          .flatMap(key -> pattern("key", key))
+          .ifPresent(warnings::add);
+    }
+    Filter filter = selection.filter();
+    if (filter != null) {
+      if (page.items().isEmpty()
+          && filter.formula().text().matches("(?is).*like\\s*+'[^'%]*\\*.*")) {
+        warnings.add(
+            "filter: nothing was found. In a pattern of like, % stands for any text, and * only for itself");
+      }
+      if (filter.formula().text().matches("(?is).*(=|<>)\\s*+null\\b.*")) {
+        warnings.add("filter: a comparison with null is never true. Write is null, or is not null");
+      }
+      for (int index : filter.fields()) {
+        if (rows.hasShortened(selection, index)) {
+          warnings.add(
+              "filter: some texts of %s have more than %s characters, and it sees only their beginning"
+                  .formatted(view.fields().get(index).name(), ViewLimits.TEXT_CHARS));
+        }
+      }
+    }
+    return warnings;
+  }
+
+  private static Optional<String> pattern(String name, String value) {
+    return value.contains("*") || value.contains("%")
+        ? Optional.of(
+            "%s: nothing has exactly this value. To match a pattern, use the filter %s like '%s'"
+                .formatted(
+                    name,
+                    Formula.nameOf(List.of(name)),
+                    value.replace('*', '%').replace("'", "''")))
+        : Optional.empty();
+  }
+}

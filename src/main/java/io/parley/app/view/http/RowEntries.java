@@ -1,0 +1,86 @@
+package io.parley.app.view.http;
+
+import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.Origin;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Reads the entries of a page of rows. Those that are close in a log share one read. For one
+ * thread.
+ */
+final class RowEntries {
+  /** The most versions that one read spans. */
+  private static final int SPAN = 256;
+
+  /** Entries are stored in blocks of about this many, so those in a shorter gap are read anyway. */
+  private static final int GAP = 32;
+
+  private final WholeLog log;
+  private final EntryFilter rights;
+  private final Map<Origin, NavigableSet<Long>> wanted = new HashMap<>();
+  private final Map<EntryRef, Entry> near = new HashMap<>();
+
+  /**
+   * Whether entries are too large for such a read, or archived. The next would fail in the same
+   * way.
+   */
+  private boolean singly;
+
+  RowEntries(WholeLog log, EntryFilter rights, List<ViewRow> rows) {
+    this.log = log;
+    this.rights = rights;
+    rows.forEach(
+        row ->
+            wanted
+                .computeIfAbsent(row.stamp().origin(), first -> new TreeSet<>())
+                .add(row.stamp().version()));
+  }
+
+  /** Empty if the body has gone, or a fork's resolution has removed it, since the row was read. */
+  Optional<Entry> of(ViewRow row) {
+    EntryRef ref = row.ref();
+    NavigableSet<Long> versions = Objects.requireNonNull(wanted.get(ref.origin()));
+    if (!near.containsKey(ref) && !singly) {
+      readAround(ref, versions);
+    }
+    versions.remove(ref.version());
+    return Optional.ofNullable(near.remove(ref))
+        .or(() -> log.entry(ref, rights))
+        .map(log::resolve)
+        .filter(entry -> entry.hasBody() && entry.digest().equals(row.digest()));
+  }
+
+  private void readAround(EntryRef ref, NavigableSet<Long> versions) {
+    long first = ref.version();
+    for (long earlier : versions.headSet(first, false).descendingSet()) {
+      if (first - earlier > GAP || ref.version() - earlier >= SPAN) {
+        break;
+      }
+      first = earlier;
+    }
+    // The archive is asked only for the entries that are wanted.
+    if (first < ref.version()) {
+      long bytes = 0;
+      for (Entry entry :
+          log.local()
+              .entries(rights, ref.origin(), first - 1, ref.version(), SPAN, EventLog.PAGE_BYTES)) {
+        bytes += entry.weight();
+        if (entry.hasBody() && versions.contains(entry.version())) {
+          near.put(EntryRef.of(entry), entry);
+        }
+      }
+      singly = bytes >= EventLog.PAGE_BYTES || near.isEmpty();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.parley.app.view.http;
+
+import io.parley.api.text.Json;
+import io.parley.app.view.Measure;
+import io.parley.app.view.ViewDefinition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * What a link sees of a definition or an entry. The members are listed, so a new one stays hidden.
+ */
+public final class ScopedJson {
+  private ScopedJson() {}
+
+  /**
+   * Streams, paths, formulas and conditions may name other customers, so each name stands for its
+   * path.
+   */
+  public static JsonObjectBuilder definition(ViewDefinition view) {
+    JsonObject whole = view.json();
+    JsonObjectBuilder fields = Json.object();
+    view.fields().forEach(field -> fields.add(field.name(), field.name()));
+    JsonObjectBuilder values = Json.object();
+    for (Measure value : view.values()) {
+      JsonObjectBuilder kind =
+          Json.object()
+              .add(
+                  value.kind().label(),
+                  value.path() == null ? JsonValue.TRUE : Json.PROVIDER.createValue(value.name()));
+      values.add(
+          value.name(),
+          kind.addAll(
+              only(
+                  whole.getJsonObject("values").getJsonObject(value.name()),
+                  "optional",
+                  "unit",
+                  "decimals")));
+    }
+    JsonObjectBuilder json =
+        Json.object()
+            .add("streams", Json.array())
+            .addAll(only(whole, "zone", "period", "periodStart", "since"))
+            .add("fields", fields)
+            .add("values", values);
+    return view.isSearchable() ? json.add("text", Json.array().add("")) : json;
+  }
+
+  /**
+   * Leaves out the names of users. A correction's reason and the entry's own key may name the
+   * customer to whom the event belonged before.
+   */
+  static JsonObjectBuilder entry(JsonObjectBuilder members) {
+    JsonObject whole = members.build();
+    JsonObjectBuilder json =
+        only(
+            whole,
+            "eventTime",
+            "viewKey",
+            "fields",
+            "values",
+            "site",
+            "origin",
+            "sequence",
+            "timestamp",
+            "stream",
+            "id",
+            "source",
+            "sourceSequence",
+            "mediaType",
+            "size");
+    if (Objects.equals(whole.get("key"), whole.get("viewKey"))) {
+      json.addAll(only(whole, "key"));
+    }
+    if (whole.get("correction") instanceof JsonObject correction) {
+      json.add("correction", only(correction, "time", "void"));
+    }
+    if (whole.get("from") instanceof JsonObject from) {
+      json.add(
+          "from",
+          only(from, "site", "origin", "sequence", "timestamp", "id", "source", "sourceSequence"));
+    }
+    return json;
+  }
+
+  private static JsonObjectBuilder only(JsonObject whole, String... names) {
+    JsonObjectBuilder json = Json.object();
+    Stream.of(names).filter(whole::containsKey).forEach(name -> json.add(name, whole.get(name)));
+    return json;
+  }
+}

@@ -1,0 +1,210 @@
+package io.parley.app.view.http;
+
+import io.parley.api.csv.CsvRequest;
+import io.parley.api.csv.CsvWriter;
+import io.parley.api.http.Paging;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.service.View;
+import io.parley.replica.Entry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** All pages of a view's result as one table. */
+public final class ViewCsv {
+  private interface Cells<T> {
+    void write(CsvWriter csv, T item) throws IOException;
+  }
+
+  private static final List<String> REFERENCE = List.of("origin", "sequence");
+
+  private final ViewQuery query;
+  private final ViewDefinition view;
+
+  ViewCsv(ViewQuery query) {
+    if (query.allowsPartial()) {
+      throw RequestException.invalid(
+          "partial: got true, want it only for JSON, because CSV cannot say that it is partial");
+    }
+    this.query = query;
+    this.view = query.definition();
+  }
+
+  CsvRequest.Table totals() {
+    TotalsQuery totals = query.totalsQuery();
+    int asked = query.totalsLimit(ViewLimits.GROUPS);
+    // Each page of sorted totals adds up all groups again.
+    int limit = totals.sort().isEmpty() ? asked : ViewLimits.GROUPS;
+    List<String> columns =
+        new ArrayList<>(totals.window() == null ? List.of() : List.of("start", "end"));
+    totals.by().forEach(dimension -> columns.add(ViewJson.name(view, dimension)));
+    totals.values().forEach(index -> columns.add(view.values().get(index).name()));
+    return new CsvRequest.Table() {
+      private Map<String, String> headers = Map.of();
+
+      @Override
+      public void writeTo(CsvWriter out) throws IOException {
+        table(columns, this::page, (csv, total) -> total(csv, totals, total)).writeTo(out);
+      }
+
+      private ResultPage<Total> page(@Nullable String after) {
+        ViewQuery.Totals page = query.totals(totals, after, limit);
+        headers = headersOf(page.omissions());
+        return whole(page.page());
+      }
+
+      @Override
+      public Map<String, String> headers() {
+        return headers;
+      }
+    };
+  }
+
+  /** A table has no place for what its totals lack, so a header says it. */
+  private static Map<String, String> headersOf(Omissions omissions) {
+    String counts = "rejected=" + omissions.rejected() + ", conflicts=" + omissions.conflicts();
+    String flags =
+        (omissions.expired() ? ", expired" : "")
+            + (omissions.includesErased() ? ", includes-erased" : "");
+    return omissions.rejected() + omissions.conflicts() == 0 && flags.isEmpty()
+        ? Map.of()
+        : Map.of("Parley-Omitted", counts + flags);
+  }
+
+  private static ResultPage<Total> whole(View.Result<ResultPage<Total>> page) {
+    if (page.partial()) {
+      throw RequestException.invalid(
+          "These totals would lack expired entries, which CSV cannot say. Ask for JSON, or for whole periods"
+              + " without unique values. A statement that is itself partial has a CSV of its own");
+    }
+    return page.value();
+  }
+
+  private void total(CsvWriter csv, TotalsQuery totals, Total total) throws IOException {
+    if (totals.window() != null) {
+      csv.literal(EventTime.format(total.start(), view.zone()));
+      csv.literal(EventTime.format(total.end(), view.zone()));
+    }
+    for (String text : total.group()) {
+      csv.text(text);
+    }
+    for (int i = 0; i < total.values().size(); i++) {
+      value(csv, view.values().get(totals.values().get(i)), total.values().get(i));
+    }
+  }
+
+  /** Writes one value of a total. */
+  public static void value(CsvWriter csv, Measure measure, @Nullable String text)
+      throws IOException {
+    if (measure.kind() == Measure.Kind.LATEST) {
+      csv.numberOrText(text);
+    } else {
+      csv.number(text);
+    }
+  }
+
+  CsvRequest.Table entries() {
+    int limit = entriesLimit();
+    List<String> columns = new ArrayList<>(List.of("time", "key", "stream", "site"));
+    view.fields().forEach(field -> columns.add(field.name()));
+    view.values().stream()
+        .filter(value -> value.kind() != Measure.Kind.COUNT)
+        .forEach(value -> columns.add(value.name()));
+    columns.addAll(REFERENCE);
+    columns.addAll(CsvWriter.PAYLOAD);
+    return table(
+        columns, after -> query.withEntries(query.search(after, limit)).value(), this::entry);
+  }
+
+  private void entry(CsvWriter csv, ViewQuery.Found found) throws IOException {
+    Reading reading = found.row().reading();
+    csv.literal(EventTime.format(reading.time(), view.zone()));
+    csv.text(reading.key());
+    csv.text(found.entry().stream());
+    csv.text(found.row().site());
+    for (List<String> field : reading.fields()) {
+      csv.text(cell(field));
+    }
+    for (int i = 0; i < view.values().size(); i++) {
+      Measure.Kind kind = view.values().get(i).kind();
+      List<String> value = reading.values().get(i);
+      if (kind.readsNumbers() && value.size() == 1) {
+        csv.number(value.get(0));
+      } else if (kind == Measure.Kind.LATEST) {
+        csv.numberOrText(cell(value));
+      } else if (kind != Measure.Kind.COUNT) {
+        csv.text(cell(value));
+      }
+    }
+    referenceAndPayload(csv, found.entry());
+  }
+
+  CsvRequest.Table rejected() {
+    int limit = entriesLimit();
+    List<String> columns =
+        new ArrayList<>(List.of("timestamp", "key", "stream", "site", "outcome", "reason"));
+    columns.addAll(REFERENCE);
+    columns.addAll(CsvWriter.PAYLOAD);
+    return table(
+        columns,
+        after -> query.withEntries(query.listed(after, limit)).value(),
+        (csv, found) -> {
+          csv.literal(Times.rfc3339(found.entry().timestamp()));
+          csv.text(found.entry().attributes().key());
+          csv.text(found.entry().stream());
+          csv.text(found.row().site());
+          csv.literal(Json.label(found.row().status()));
+          csv.text(ViewJson.reason(found.row()));
+          referenceAndPayload(csv, found.entry());
+        });
+  }
+
+  private int entriesLimit() {
+    return Paging.limit(query.parameter("limit"), Paging.MAX, Paging.MAX);
+  }
+
+  private static void referenceAndPayload(CsvWriter csv, Entry entry) throws IOException {
+    csv.text(entry.origin().toString());
+    csv.number(Long.toString(entry.sequence()));
+    csv.payload(EntryReader.event(entry).orElse(entry));
+  }
+
+  /** Several texts are a JSON array, because any separator could be part of one. */
+  private static @Nullable String cell(List<String> texts) {
+    if (texts.size() > 1) {
+      return Json.strings(texts).build().toString();
+    }
+    return texts.isEmpty() ? null : texts.get(0);
+  }
+
+  private <T> CsvRequest.Table table(
+      List<String> columns, Function<@Nullable String, ResultPage<T>> pages, Cells<T> cells) {
+    return csv -> {
+      csv.header(columns);
+      String after = query.parameter("after");
+      do {
+        ResultPage<T> page = pages.apply(after);
+        for (T item : page.items()) {
+          cells.write(csv, item);
+          csv.endRow();
+        }
+        csv.flush();
+        after = page.next();
+      } while (after != null);
+    };
+  }
+}

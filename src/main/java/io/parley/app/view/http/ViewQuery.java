@@ -1,0 +1,290 @@
+package io.parley.app.view.http;
+
+import io.parley.access.Scope;
+import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.QueryParser;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request for a view's totals or entries, on a server or in the in-memory cluster. A read may
+ * block for seconds, and then fail with {@link ProblemKind#BEHIND}.
+ */
+public final class ViewQuery {
+  private static final int DEFAULT_TOTALS = 1000;
+
+  /** A row with its entry. */
+  record Found(ViewRow row, Entry entry) {}
+
+  /** A page of totals, and what it lacks. */
+  record Totals(View.Result<ResultPage<Total>> page, Omissions omissions, List<String> warnings) {}
+
+  private final Views views;
+  private final ViewType type;
+  private final BilledPeriods statements;
+  private final View view;
+  private final Slice slice;
+  private final boolean hasPeriods;
+  private final WholeLog log;
+  private final EntryFilter rights;
+  private final Map<String, List<String>> parameters;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   * @param parameters decoded, and without empty values. Unknown ones are ignored
+   */
+  public ViewQuery(
+      Views views,
+      BilledPeriods statements,
+      WholeLog log,
+      EntryFilter rights,
+      String name,
+      Map<String, List<String>> parameters) {
+    this(views, statements, log, rights, null, name, parameters);
+  }
+
+  /** The scope is that of the caller's link, or null. */
+  public ViewQuery(
+      Views views,
+      BilledPeriods statements,
+      WholeLog log,
+      EntryFilter rights,
+      @Nullable Scope scope,
+      String name,
+      Map<String, List<String>> parameters) {
+    this.type = new ViewType(views, statements, rights).within(scope);
+    this.views = views;
+    this.statements = statements;
+    this.view = type.get(name);
+    this.slice = type.slice(view, parameters);
+    this.hasPeriods = view.definition().period() != null;
+    this.log = log;
+    this.rights = rights;
+    this.parameters = parameters;
+  }
+
+  /** The JSON of a page of totals. */
+  public byte[] totals() {
+    return readTotals().get();
+  }
+
+  /** The JSON of a page of a search. */
+  public byte[] entries() {
+    return readEntries().get();
+  }
+
+  /** The JSON of a page of rejected entries and conflicts. */
+  public byte[] rejected() {
+    return readRejected().get();
+  }
+
+  /** Waits for the view and queries it. The result makes the JSON, which takes the most memory. */
+  Supplier<byte[]> readTotals() {
+    TotalsQuery query = totalsQuery();
+    Totals totals = totals(query, parameter("after"), totalsLimit(DEFAULT_TOTALS));
+    ViewDefinition definition = definition();
+    return () ->
+        ViewJson.page(
+            totals.page(),
+            total -> ViewJson.total(definition, query, total),
+            totals.omissions().json().addAll(ViewJson.warnings(totals.warnings())));
+  }
+
+  /** As {@link #readTotals}. The result also reads the entries. */
+  Supplier<byte[]> readEntries() {
+    Selection selection = searchSelection();
+    int limit = Paging.limit(parameter("limit"));
+    List<String> warnings = new ArrayList<>();
+    View.Result<ResultPage<ViewRow>> rows =
+        read(
+            reader -> {
+              ResultPage<ViewRow> page = reader.search(selection, parameter("after"), limit);
+              warnings.addAll(QueryWarnings.of(definition(), selection, reader, page));
+              return page;
+            });
+    return () ->
+        ViewJson.page(
+            withEntries(rows),
+            found -> ViewJson.entry(definition(), found, slice),
+            ViewJson.warnings(warnings));
+  }
+
+  /** As {@link #readEntries}. */
+  Supplier<byte[]> readRejected() {
+    View.Result<ResultPage<ViewRow>> rows =
+        listed(parameter("after"), Paging.limit(parameter("limit")));
+    return () -> ViewJson.page(withEntries(rows), ViewJson::rejected);
+  }
+
+  ViewDefinition definition() {
+    return view.definition();
+  }
+
+  TotalsQuery totalsQuery() {
+    return parser().totals(rights);
+  }
+
+  private QueryParser parser() {
+    // A date means the start of its period, which a statement may have fixed.
+    return new QueryParser(
+        hasPeriods ? type.caughtUp(() -> statements.boundedDefinition(view)) : definition(),
+        parameters,
+        slice);
+  }
+
+  int totalsLimit(int byDefault) {
+    return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
+  }
+
+  boolean allowsPartial() {
+    return QueryFlag.of("partial", parameter("partial"));
+  }
+
+  @Nullable String parameter(String name) {
+    return parameters.getOrDefault(name, List.of()).stream().findFirst().orElse(null);
+  }
+
+  Totals totals(TotalsQuery query, @Nullable String after, int limit) {
+    record Read(ResultPage<Total> page, Counts omitted, boolean expired, List<String> warnings) {}
+    Selection selection = query.selection();
+    BilledPeriods.Totals closed =
+        hasPeriods ? type.caughtUp(() -> statements.totals(view, query)) : null;
+    Function<ViewReader, Read> action =
+        rows -> {
+          ResultPage<Total> page =
+              fittingPage(
+                  max ->
+                      closed == null
+                          ? rows.totals(query, after, max)
+                          : closed.page(rows, after, max),
+                  limit);
+          return new Read(
+              page,
+              rows.omitted(selection),
+              closed == null
+                  ? mayHaveExpired(selection)
+                  : closed.isPartial() || closed.lacksUnbilled(rows),
+              QueryWarnings.of(definition(), selection, rows, page));
+        };
+    View.Result<Read> read =
+        closed == null ? read(action) : type.caughtUp(() -> closed.read(allowsPartial(), action));
+    Read value = read.value();
+    return new Totals(
+        new View.Result<>(value.page(), read.partial() || (closed != null && closed.isPartial())),
+        new Omissions(
+            value.omitted().rejected(),
+            value.omitted().conflicts(),
+            value.expired(),
+            closed != null && closed.includesErased()),
+        value.warnings());
+  }
+
+  /** An event is not appended before its own time, so older expiries have taken none of these. */
+  private boolean mayHaveExpired(Selection selection) {
+    return views.removals().expiries().latestOf(definition(), selection.streams())
+        >= Math.max(1, selection.from());
+  }
+
+  private static ResultPage<Total> fittingPage(IntFunction<ResultPage<Total>> pages, int limit) {
+    ResultPage<Total> page = pages.apply(limit);
+    int fitting = fitting(page.items());
+    // Only the reader can make the token that follows a total.
+    return fitting < page.items().size() ? pages.apply(fitting) : page;
+  }
+
+  /** A page ends with the total that brings its texts to the size of a page's payloads. */
+  private static int fitting(List<Total> totals) {
+    int count = 0;
+    for (long left = EventLog.PAGE_BYTES; left > 0 && count < totals.size(); count++) {
+      left -= chars(totals.get(count).group()) + chars(totals.get(count).values());
+    }
+    return count;
+  }
+
+  View.Result<ResultPage<ViewRow>> search(@Nullable String after, int limit) {
+    Selection selection = searchSelection();
+    return read(reader -> reader.search(selection, after, limit));
+  }
+
+  private Selection searchSelection() {
+    String order = parameter("order");
+    if (order != null && !order.equals("desc")) {
+      throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));
+    }
+    return parser().selection(rights);
+  }
+
+  View.Result<ResultPage<ViewRow>> listed(@Nullable String after, int limit) {
+    Selection selection = parser().selection(rights);
+    return read(reader -> reader.rejected(selection, after, limit));
+  }
+
+  private <T> View.Result<T> read(Function<ViewReader, T> query) {
+    return type.caughtUp(() -> statements.read(view, allowsPartial(), query));
+  }
+
+  /** The page ends with the entry that brings it to the size of a page's payloads. */
+  View.Result<ResultPage<Found>> withEntries(View.Result<ResultPage<ViewRow>> rows) {
+    return new View.Result<>(withEntries(rows.value()), rows.partial());
+  }
+
+  private ResultPage<Found> withEntries(ResultPage<ViewRow> rows) {
+    List<Found> found = new ArrayList<>();
+    RowEntries entries = new RowEntries(log, rights, rows.items());
+    long left = EventLog.PAGE_BYTES;
+    for (ViewRow row : rows.items()) {
+      if (left <= 0) {
+        return new ResultPage<>(found, ViewReader.after(found.get(found.size() - 1).row()));
+      }
+      Entry entry = entries.of(row).orElse(null);
+      if (entry != null) {
+        found.add(new Found(row, entry));
+        left -= entry.header().size() + chars(row.reading());
+      }
+    }
+    return new ResultPage<>(found, rows.next());
+  }
+
+  private static long chars(Reading reading) {
+    return Stream.concat(reading.fields().stream(), reading.values().stream())
+        .mapToLong(ViewQuery::chars)
+        .sum();
+  }
+
+  /** The length of some texts together. */
+  public static long chars(List<? extends @Nullable String> texts) {
+    long chars = 0;
+    for (String text : texts) {
+      chars += text == null ? 0 : text.length();
+    }
+    return chars;
+  }
+}

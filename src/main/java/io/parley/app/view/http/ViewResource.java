@@ -1,0 +1,214 @@
+package io.parley.app.view.http;
+
+import io.parley.api.csv.CsvRequest;
+import io.parley.api.definition.Definitions;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.http.RequestBody;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrites;
+import io.parley.api.response.PageBudget;
+import io.parley.api.response.Responses;
+import io.parley.api.route.QueryNames;
+import io.parley.api.text.Json;
+import io.parley.app.view.query.QueryParser;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.Views;
+import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
+import io.parley.persistence.query.LogPage;
+import io.parley.persistence.query.LogReader;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Defining views, and reading their totals and entries. A method returns null to respond later. */
+@Path("views")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class ViewResource {
+  @Inject private NodeStatus node;
+  @Inject private Service<Views> views;
+  @Inject private Service<BilledPeriods> statements;
+  @Inject private Service<DataServices> data;
+  @Inject private Service<LogReader> logReader;
+  @Inject private DataWrites writes;
+  @Inject private PageBudget budget;
+  @Inject private ViewReads reads;
+
+  @GET
+  public Response list(@Context HttpServletRequest request) {
+    return budget.page(request, () -> Json.bytes(definitions(request).list()));
+  }
+
+  @GET
+  @Path("{view}")
+  public Response one(@PathParam("view") String view, @Context HttpServletRequest request) {
+    return Responses.json(definitions(request).one(view));
+  }
+
+  /** Creates or replaces a view, or only tries its definition. */
+  @PUT
+  @Path("{view}")
+  public @Nullable Response put(
+      @PathParam("view") String view,
+      @QueryParam("dryRun") @Nullable String dryRun,
+      @QueryParam("limit") @Nullable String limit,
+      @QueryParam("from") @Nullable String from,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
+    byte[] json = RequestBody.json(body, headers);
+    if (QueryFlag.of("dryRun", dryRun)) {
+      return budget.page(
+          request, () -> DryRun.of(type(request, from), view, json, limit, this::latest));
+    }
+    if (limit != null) {
+      throw RequestException.invalid("limit: got one, want it only with dryRun=true");
+    }
+    Definitions definitions = new Definitions(type(request, from));
+    writes.respond(
+        definitions.put(view, json),
+        uri,
+        result ->
+            Responses.jsonBuilder(Response.Status.OK, definitions.one(view))
+                .status(Definitions.putStatus(result))
+                .build());
+    return null;
+  }
+
+  private List<Entry> latest(EntryFilter filter, int max) {
+    LogPage page =
+        logReader.get().latest(node.state(), filter, Optional.empty(), max, PageBudget.PAGE_BYTES);
+    return data.get().wholeLog().resolve(page, PageBudget.PAGE_BYTES).entries();
+  }
+
+  @DELETE
+  @Path("{view}")
+  public void delete(
+      @PathParam("view") String view,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
+    RequestBody.none(body, headers);
+    writes.respond(definitions(request).delete(view), uri, none -> Response.noContent().build());
+  }
+
+  @GET
+  @Path("{view}/totals")
+  @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
+  @QueryNames(
+      value = {
+        "from",
+        "to",
+        "key",
+        "site",
+        "filter",
+        "q",
+        "window",
+        "limit",
+        "after",
+        "partial",
+        "separator",
+        "raw"
+      },
+      lists = {"stream", "missing", "by", "values", "sort"},
+      prefixes = QueryParser.FIELD)
+  public @Nullable Response totals(
+      @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {
+    return read(view, "totals", ViewQuery::readTotals, ViewCsv::totals, uri, request);
+  }
+
+  @GET
+  @Path("{view}/entries")
+  @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
+  @QueryNames(
+      value = {
+        "from",
+        "to",
+        "key",
+        "site",
+        "filter",
+        "q",
+        "order",
+        "limit",
+        "after",
+        "partial",
+        "separator",
+        "raw"
+      },
+      lists = {"stream", "missing"},
+      prefixes = QueryParser.FIELD)
+  public @Nullable Response entries(
+      @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {
+    return read(view, "entries", ViewQuery::readEntries, ViewCsv::entries, uri, request);
+  }
+
+  @GET
+  @Path("{view}/rejected")
+  @Produces({MediaType.APPLICATION_JSON, CsvRequest.MEDIA_TYPE})
+  @QueryNames(
+      value = {"limit", "after", "partial", "separator", "raw"},
+      lists = "stream")
+  public @Nullable Response rejected(
+      @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {
+    return read(view, "rejected", ViewQuery::readRejected, ViewCsv::rejected, uri, request);
+  }
+
+  private @Nullable Response read(
+      String view,
+      String result,
+      Function<ViewQuery, Supplier<byte[]>> json,
+      Function<ViewCsv, CsvRequest.Table> table,
+      UriInfo uri,
+      HttpServletRequest request) {
+    ViewQuery query =
+        new ViewQuery(
+            views.get(),
+            statements.get(),
+            data.get().wholeLog(),
+            ViewReads.rights(request),
+            ViewReads.scope(request),
+            view,
+            Map.copyOf(uri.getQueryParameters()));
+    return reads.jsonOrCsv(
+        request,
+        query.parameter("separator"),
+        query.parameter("raw"),
+        view + "-" + result,
+        () -> json.apply(query),
+        () -> table.apply(new ViewCsv(query)));
+  }
+
+  private Definitions definitions(HttpServletRequest request) {
+    return new Definitions(type(request, null));
+  }
+
+  private ViewType type(HttpServletRequest request, @Nullable String from) {
+    return new ViewType(views.get(), statements.get(), ViewReads.rights(request), from)
+        .within(ViewReads.scope(request));
+  }
+}

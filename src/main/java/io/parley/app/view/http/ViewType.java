@@ -1,0 +1,363 @@
+package io.parley.app.view.http;
+
+import io.parley.access.Scope;
+import io.parley.api.definition.DefinitionType;
+import io.parley.api.definition.Definitions;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.Texts;
+import io.parley.app.view.Versions;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewRights;
+import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.ViewBehindException;
+import io.parley.app.view.service.ViewStatus;
+import io.parley.app.view.service.Views;
+import io.parley.archive.format.Layout;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Definition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
+public final class ViewType implements DefinitionType {
+  private final Views views;
+  private final BilledPeriods statements;
+  private final EntryFilter rights;
+  private final @Nullable String from;
+  private final @Nullable Scope scope;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   */
+  public ViewType(Views views, BilledPeriods statements, EntryFilter rights) {
+    this(views, statements, rights, null);
+  }
+
+  /**
+   * @param from the period from which a definition that is put applies; null for all periods
+   */
+  public ViewType(
+      Views views, BilledPeriods statements, EntryFilter rights, @Nullable String from) {
+    this(views, statements, rights, from, null);
+  }
+
+  private ViewType(
+      Views views,
+      BilledPeriods statements,
+      EntryFilter rights,
+      @Nullable String from,
+      @Nullable Scope scope) {
+    this.scope = scope;
+    this.from = from;
+    this.views = views;
+    this.statements = statements;
+    this.rights = rights;
+  }
+
+  /** The views as a link sees them. The scope is null for any other caller. */
+  public ViewType within(@Nullable Scope link) {
+    return new ViewType(views, statements, rights, from, link);
+  }
+
+  /** A customer would take the totals of some streams for those of all. */
+  public void requireLinkable(View view) {
+    if (!rights.equals(EntryFilter.ALL) && !ViewRights.covers(rights, view.definition())) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "A link to view \"%s\" needs an issuer who may read all its streams."
+              .formatted(view.name()));
+    }
+  }
+
+  /**
+   * What the caller may see of a view. It refuses a {@code key} or {@code site} outside that,
+   * whether it exists or not.
+   */
+  public Slice slice(View view, Map<String, List<String>> parameters) {
+    if (scope == null) {
+      return Slice.ALL;
+    }
+    // The view may have got further streams since the link was issued.
+    requireLinkable(view);
+    UnaryOperator<String> read = view.definition().key() == null ? key -> key : Texts::shortened;
+    Slice slice =
+        new Slice(Set.copyOf(scope.keys().stream().map(read).toList()), Set.copyOf(scope.sites()));
+    requireOpen("key", parameters, key -> slice.hasKey(read.apply(key)));
+    requireOpen("site", parameters, slice::hasSite);
+    return slice;
+  }
+
+  private static void requireOpen(
+      String name, Map<String, List<String>> parameters, Predicate<String> open) {
+    if (!parameters.getOrDefault(name, List.of()).stream().allMatch(open)) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN, "This link does not open that %s.".formatted(name));
+    }
+  }
+
+  @Override
+  public String kind() {
+    return Views.KIND;
+  }
+
+  @Override
+  public List<? extends Visible> visible() {
+    return shown();
+  }
+
+  /** Fails with an {@link io.parley.node.error.UnknownNameException} if it is absent or hidden. */
+  public View get(String name) {
+    return Definitions.find(kind(), shown(), name).view;
+  }
+
+  /**
+   * The size of a view's index. It is empty if it would tell of streams that the caller may not
+   * read.
+   */
+  OptionalLong size(View view) {
+    return rights.equals(EntryFilter.ALL) ? OptionalLong.of(view.bytes()) : OptionalLong.empty();
+  }
+
+  /** Runs a read that needs a view to reach the end of the log. */
+  public <T> T caughtUp(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (ViewBehindException e) {
+      throw refusal(e);
+    }
+  }
+
+  public RequestException refusal(ViewBehindException behind) {
+    if (scope != null) {
+      return new RequestException(
+          ProblemKind.BEHIND, "The view is not up to date at this node; try again in a moment.");
+    }
+    // The cause may be an object of the archive, whose name has its stream.
+    return new RequestException(
+        ProblemKind.BEHIND,
+        Layout.hidingStreams(String.valueOf(behind.getMessage()), rights::matchesStream));
+  }
+
+  @Override
+  public Write<DefinitionService.Stored> putting(String name, String json) {
+    return putting(name, json, from);
+  }
+
+  /** As {@link #putting(String, String)}, from this period on. */
+  public Write<DefinitionService.Stored> putting(
+      String name, String json, @Nullable String period) {
+    return caughtUp(
+        () -> {
+          Optional<ViewDefinition> billed = statements.billedDefinition(name);
+          ViewDefinition definition = read(name, json, period);
+          statements.requireDefinable(name, definition);
+          boolean mayBeStrict =
+              billed.isEmpty()
+                  && period == null
+                  && present(name).filter(ViewDefinition::needsLaterNodes).isEmpty();
+          return views.defining(
+              name, definition, mayBeStrict ? ViewDefinition.parse(json) : definition);
+        });
+  }
+
+  /** What a request would store. */
+  ViewDefinition read(String name, String json) {
+    return caughtUp(() -> read(name, json, from));
+  }
+
+  /**
+   * A definition gets the latest rules, unless it only repeats the view's. So a script that puts
+   * its definitions again changes no figure, and stops no sink.
+   */
+  private ViewDefinition read(String name, String json, @Nullable String period) {
+    ViewDefinition earliest = ViewDefinition.parse(json);
+    if (!earliest.earlier().isEmpty()) {
+      throw RequestException.invalid("versions: got it in a definition, want the parameter from");
+    }
+    ViewDefinition latest = ViewDefinition.parse(json, ViewDefinition.LENIENT_RULES);
+    Optional<ViewDefinition> billed = statements.billedDefinition(name);
+    // A concurrent change may have replaced the definition that the statements have.
+    Optional<ViewDefinition> before =
+        present(name)
+            .filter(one -> billed.stream().allMatch(one::continues))
+            .map(one -> one.with(ClosedBounds.NONE))
+            .or(() -> billed);
+    boolean repeats =
+        before.filter(one -> one.hasMeaningOf(earliest) || one.hasMeaningOf(latest)).isPresent();
+    if (period == null) {
+      if (!repeats) {
+        return latest;
+      }
+      ViewDefinition present = before.orElseThrow();
+      // Statements and earlier definitions depend on the order of the fields and values.
+      if (billed.isPresent() || !present.earlier().isEmpty()) {
+        return present.withGrace(latest.grace());
+      }
+      return present.hasMeaningOf(earliest) ? earliest : latest;
+    }
+    ViewDefinition present = before.orElseThrow(() -> DefinitionService.unknown(Views.KIND, name));
+    ViewDefinition changed =
+        Versions.changed(present, repeats ? present.withGrace(latest.grace()) : latest, period);
+    if (changed.earlier().size() > present.earlier().size()) {
+      statements.requireOpenFrom(name, period);
+    }
+    return changed;
+  }
+
+  private Optional<ViewDefinition> present(String name) {
+    return views.all().stream()
+        .filter(one -> one.name().equals(name) && one.isServed())
+        .findFirst()
+        .map(View::definition);
+  }
+
+  @Override
+  public Write<Definition> deleting(String name) {
+    return views.deleting(name);
+  }
+
+  private List<Shown> shown() {
+    return views.all().stream().filter(this::isVisible).map(Shown::new).toList();
+  }
+
+  boolean isVisible(View view) {
+    if (scope != null && !(scope.views().contains(view.name()) && view.isServed())) {
+      return false;
+    }
+    return rights.streams().isEmpty() || !readablePatterns(view).isEmpty();
+  }
+
+  /** The streams of a definition that this release cannot read are unknown. */
+  private List<String> readablePatterns(View view) {
+    return !view.isServed()
+        ? List.of()
+        : view.definition().streams().stream()
+            .filter(
+                pattern ->
+                    rights.streams().stream()
+                        .allMatch(any -> any.stream().anyMatch(one -> overlap(one, pattern))))
+            .map(StreamPattern::text)
+            .toList();
+  }
+
+  /** Whether some name matches both patterns. */
+  static boolean overlap(StreamPattern one, StreamPattern other) {
+    String[] left = one.text().split("\\.", -1);
+    String[] right = other.text().split("\\.", -1);
+    for (int i = 0; i < Math.min(left.length, right.length); i++) {
+      if (left[i].equals("**") || right[i].equals("**")) {
+        return true;
+      }
+      if (!left[i].equals("*") && !right[i].equals("*") && !left[i].equals(right[i])) {
+        return false;
+      }
+    }
+    return left.length == right.length;
+  }
+
+  private final class Shown implements Visible {
+    final View view;
+
+    Shown(View view) {
+      this.view = view;
+    }
+
+    @Override
+    public Definition stored() {
+      return view.stored();
+    }
+
+    @Override
+    public JsonObject definition() {
+      if (scope != null) {
+        return ScopedJson.definition(view.definition()).build();
+      }
+      if (view.isServed()) {
+        return Json.PROVIDER
+            .createObjectBuilder(view.definition().json())
+            .add("streams", Json.strings(readablePatterns(view)))
+            .build();
+      }
+      try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored().json()))) {
+        return reader.readObject();
+      }
+    }
+
+    private Counts countsOfSlice() {
+      Selection own = Selection.of(rights::matchesStream, slice(view, Map.of()));
+      return caughtUp(() -> view.read(true, rows -> counts(rows, own))).value();
+    }
+
+    private static Counts counts(ViewReader rows, Selection own) {
+      long entries = rows.countByPeriod(own).values().stream().mapToLong(Long::longValue).sum();
+      return rows.omitted(own).plus(new Counts(entries, 0, 0, 0));
+    }
+
+    private void addEarlier(JsonObjectBuilder json) {
+      if (!view.definition().earlier().isEmpty()) {
+        json.add(
+            "earlier",
+            Json.array(
+                view.definition().earlier(),
+                one ->
+                    Json.object()
+                        .add("until", one.until())
+                        .add(
+                            "definition",
+                            Json.PROVIDER
+                                .createObjectBuilder(one.definition().json())
+                                .add("streams", Json.strings(readablePatterns(view))))));
+      }
+    }
+
+    @Override
+    public JsonObjectBuilder status() {
+      ViewStatus status = view.status(rights::matchesStream);
+      Counts counts = scope == null ? status.counts() : countsOfSlice();
+      JsonObjectBuilder json =
+          Json.object()
+              .add("state", Json.label(status.state()))
+              .add("lag", status.lag())
+              .add("progress", Math.floor(status.progress() * 1000) / 1000)
+              .add("entries", counts.entries())
+              .add("duplicates", counts.duplicates())
+              .add("conflicts", counts.conflicts())
+              .add("rejected", counts.rejected());
+      if (scope != null) {
+        return json;
+      }
+      json.add("voided", counts.voided());
+      size(view).ifPresent(bytes -> json.add("bytes", bytes));
+      if (view.isServed()) {
+        json.add("rules", view.definition().rules());
+        addEarlier(json);
+      }
+      String problem = status.problem();
+      return problem == null
+          ? json
+          : json.add("problem", Layout.hidingStreams(problem, rights::matchesStream));
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The sums of the entries that agree in their stream, site, key and fields. */
+public record Cell(
+    String stream,
+    @Nullable String site,
+    @Nullable String key,
+    List<List<String>> fields,
+    Sums sums) {
+
+  /** A hash of all but its sums. */
+  Key id() {
+    // A row has empty fields where a statement of an earlier definition has none.
+    int count = fields.size();
+    while (count > 0 && fields.get(count - 1).isEmpty()) {
+      count--;
+    }
+    return Keys.hash(key)
+        .plus(
+            new Bytes.Writer()
+                .text(stream)
+                .text(site)
+                .text(key)
+                .lists(fields.subList(0, count))
+                .toHash(Keys.LONG_HASH));
+  }
+}

@@ -1,0 +1,101 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Sighting;
+import io.parley.app.view.index.ViewRow.Identified;
+import io.parley.app.view.index.ViewRow.Status;
+import io.parley.replica.Stamp;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A view's entries with one identity. The log's order decides, unless a statement has decided. */
+final class Copies {
+  private static final Comparator<Copy> LOG_ORDER =
+      Comparator.<Copy>comparingLong(copy -> copy.row.stamp().timestamp())
+          .thenComparing(copy -> copy.row.stamp().origin());
+
+  /** A row while a step changes it. */
+  static final class Copy {
+    /** What the index has; null for a new row. */
+    final @Nullable ViewRow stored;
+
+    private final @Nullable Status storedPin;
+    ViewRow row;
+
+    /** The status that a statement has given it. */
+    @Nullable Status pinned;
+
+    boolean removed;
+
+    private Copy(@Nullable ViewRow stored, ViewRow row, @Nullable Status pinned) {
+      this.stored = stored;
+      this.storedPin = pinned;
+      this.row = row;
+      this.pinned = pinned;
+    }
+
+    static Copy added(ViewRow row) {
+      return new Copy(null, row, null);
+    }
+
+    static Copy stored(ViewRow row, @Nullable Status pinned) {
+      return new Copy(row, row, pinned);
+    }
+
+    boolean isChanged() {
+      return stored == null
+          || removed
+          || pinned != storedPin
+          || row.status() != stored.status()
+          || row.copied() != stored.copied()
+          || !Objects.equals(row.revision(), stored.revision());
+    }
+  }
+
+  private final List<Copy> copies = new ArrayList<>(1);
+
+  /** Call {@link #decide} after the last one. */
+  void add(Copy copy) {
+    copies.add(copy);
+  }
+
+  Optional<Copy> find(Stamp stamp) {
+    return copies.stream().filter(copy -> copy.row.stamp().equals(stamp)).findFirst();
+  }
+
+  void remove(Copy copy) {
+    copies.remove(copy);
+    decide();
+  }
+
+  boolean hasContentOf(Sighting other) {
+    return copies.stream().anyMatch(one -> one.row.sighting().content() == other.content());
+  }
+
+  boolean hasVoidedRivalOf(ViewRow row) {
+    return row.status() == Status.VOIDED
+        && copies.stream()
+            .anyMatch(
+                one ->
+                    one.row.status() == Status.VOIDED && one.row.voidedBy().equals(row.voidedBy()));
+  }
+
+  /** Gives each copy its status. */
+  void decide() {
+    copies.sort(LOG_ORDER);
+    List<Sighting> earlier = new ArrayList<>(copies.size());
+    for (Copy copy : copies) {
+      Identified identified = Objects.requireNonNull(copy.row.identified());
+      Status pinned = copy.pinned;
+      Status status = identified.status(earlier);
+      if (status == Status.COUNTED && Revision.isRival(copy.row)) {
+        status = Status.CONFLICT;
+      }
+      copy.row = copy.row.with(pinned == null ? status : pinned, copies.size() > 1);
+      earlier.add(identified.sighting());
+    }
+  }
+}

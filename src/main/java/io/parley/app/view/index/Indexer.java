@@ -1,0 +1,395 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.columns.ViewIndex;
+import io.parley.app.view.index.RemovalSet.Erasures;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Deduplicator;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex;
+import io.parley.replica.ReplicaState;
+import java.time.Instant;
+import java.time.zone.ZoneRules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one view's rows equal to a function of the entries that have a body, here or in the
+ * archive, and of its final statements. The order in which they arrive therefore changes no total
+ * (I24).
+ *
+ * <p>Only one thread at a time may call {@link #step}, {@link #apply}, {@link #maintain}, {@link
+ * #secure} and {@link #flush}. The other methods are thread-safe.
+ */
+public final class Indexer {
+  /** A query waits for the step that is under way; see {@link RowWriter#weightOf}. */
+  private static final int STEP_WEIGHT = 16_384;
+
+  private static final int PAGE_ENTRIES = 1024;
+
+  private static final long STEP_BYTES = 1 << 20;
+
+  /** Port: the entries of the latest commits, from memory. */
+  @FunctionalInterface
+  public interface Fresh {
+    /** The first of {@link LogIndex#entries}; none if only the log can tell. */
+    List<Entry> entries(EntryFilter filter, Origin origin, long after, long upTo, int max);
+  }
+
+  /**
+   * What it needs of the node.
+   *
+   * @param log reads through to the archive
+   * @param rewrites how often the store has removed or moved the end of a log
+   * @param stillIn whether the store has a generation, once the writer has finished what it is
+   *     doing
+   * @param unguarded for a view's name, the timestamp up to which entries may have expired without
+   *     waiting for its statements
+   */
+  public record Source(
+      Directory directory,
+      LogIndex log,
+      Fresh fresh,
+      LongSupplier rewrites,
+      LongPredicate stillIn,
+      Supplier<ReplicaState> state,
+      Supplier<RemovalSet> removals,
+      ToLongFunction<String> unguarded) {}
+
+  /** The outcome of a step. */
+  public enum Step {
+    /** The rows reflect the log up to the target, and all its erasures and expiries. */
+    DONE,
+    MORE,
+    /** The next entry has arrived without its body, which may yet come. Or it is retired. */
+    WAITING
+  }
+
+  private final String name;
+  private final long defined;
+  private final ViewDefinition view;
+  private final EntryFilter filter;
+
+  private final Source source;
+  private volatile @Nullable Build build;
+  private volatile boolean filled;
+
+  /** Null until the statements have been read. A build keeps the bounds that it has until then. */
+  private volatile @Nullable ClosedBounds bounds;
+
+  private volatile boolean retired;
+  private boolean doubtful;
+  private boolean outdated;
+  private @Nullable ZoneRules rules;
+  private int rulesHash;
+
+  /**
+   * @param defined the time of the definition
+   */
+  public Indexer(String name, long defined, ViewDefinition view, Source source) {
+    this.name = name;
+    this.defined = defined;
+    this.view = view;
+    this.filter = view.filter();
+
+    this.source = source;
+  }
+
+  /** Adds or removes some rows. Removals go first, so they never wait for the archive. */
+  public Step step(VersionVector target) {
+    long generation = source.log().generation();
+    RemovalSet removals = source.removals().get();
+    Build.Basis basis = new Build.Basis(generation, removals.erasures().narrowed, zoneRules());
+    Build now = build;
+    boolean known = now != null && !doubtful && now.basis.equals(basis) && isServing(now);
+    doubtful = true;
+    if (now == null || !known) {
+      // A database that was opened again may lack the pages that were not committed.
+      outdated |= now != null && now.index.isDamaged() && now.basis.generation() == generation;
+      now = load(basis, removals.erasures(), outdated);
+      if (now != null && !hasBounds(now)) {
+        now = load(basis, removals.erasures(), true);
+      }
+      if (now == null) {
+        return retired ? Step.WAITING : Step.MORE;
+      }
+      build = now;
+      outdated = false;
+    }
+    now.removals.take(removals, now.counts.keySet());
+    if (!now.removals.isEmpty()) {
+      long unguarded = view.period() == null ? 0 : source.unguarded().applyAsLong(name);
+      now.remove(4 * STEP_WEIGHT, unguarded, dataOf(now));
+      doubtful = false;
+      return Step.MORE;
+    }
+    now.hidden = removals.erasures();
+    // A read of the log that fails changes nothing.
+    doubtful = false;
+    return add(now, removals, target);
+  }
+
+  /** The rules' own hash code is the same for all zones without daylight saving time. */
+  private int zoneRules() {
+    ZoneRules now = view.zone().getRules();
+    if (!now.equals(rules)) {
+      rules = now;
+      rulesHash =
+          List.of(now.getOffset(Instant.EPOCH), now.getTransitions(), now.getTransitionRules())
+              .toString()
+              .hashCode();
+    }
+    return rulesHash;
+  }
+
+  private boolean isServing(Build now) {
+    return !retired && hasBounds(now) && now.index.isOpen();
+  }
+
+  private boolean hasBounds(Build now) {
+    ClosedBounds wanted = bounds;
+    return wanted == null || wanted.equals(now.view.closed());
+  }
+
+  private @Nullable Build load(Build.Basis basis, Erasures erasures, boolean fresh) {
+    Key fingerprint =
+        new Bytes.Writer()
+            .natural(Keys.FORMAT)
+            .text(view.stored())
+            .fixed(defined)
+            .fixed(basis.zoneRules())
+            .natural(source.rewrites().getAsLong())
+            .fixed(erasures.narrowed)
+            .toHash(Keys.LONG_HASH);
+    ReplicaState logs = source.state().get();
+    ViewIndex index =
+        source
+            .directory()
+            .open(name, data -> !fresh && Build.fits(data, fingerprint, logs), () -> retired);
+    if (index == null) {
+      return null;
+    }
+    if (index.committed().isEmpty()) {
+      filled = false;
+      outdated = false;
+      // The number of rewrites must not be newer than the state from which the log is read.
+      if (!source.stillIn().test(basis.generation())) {
+        return null;
+      }
+    }
+    return new Build(index, fingerprint, basis, definition(), erasures);
+  }
+
+  private Step add(Build now, RemovalSet removals, VersionVector target) {
+    ReplicaState state = source.state().get();
+    VersionVector start =
+        now.cursor.merge(source.log().cuts(state, filter).minimum(state.version()));
+    // A resolved fork can leave the log shorter than the target.
+    VersionVector end = target.minimum(state.version());
+    Map<Origin, Long> passed = new HashMap<>();
+    Intake intake = new Intake(now, removals, new Deduplicator(source.log()).windows());
+    if (!now.cursor.covers(start)) {
+      intake.passCut();
+    }
+    boolean waiting = false;
+    int weightLeft = STEP_WEIGHT;
+    long bytesLeft = STEP_BYTES;
+    for (Origin origin : end.above(start).keySet()) {
+      if (weightLeft <= 0 || bytesLeft <= 0) {
+        break;
+      }
+      int max = Math.min(PAGE_ENTRIES, weightLeft--);
+      List<Entry> page =
+          source.fresh().entries(filter, origin, start.get(origin), end.get(origin), max);
+      if (page.isEmpty()) {
+        page =
+            source.log().search(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
+      }
+      if (page.isEmpty()) {
+        passed.put(origin, end.get(origin));
+      }
+      for (Entry entry : page) {
+        if (!entry.hasBody()
+            && filter.matches(entry)
+            && state.of(origin).pruning().isUnverified(entry)) {
+          waiting = true;
+          break;
+        }
+        passed.put(origin, entry.version());
+        bytesLeft -= entry.weight();
+        weightLeft -= filter.matches(entry) ? intake.take(entry) : 0;
+        if (weightLeft <= 0 || bytesLeft <= 0) {
+          break;
+        }
+      }
+    }
+    VersionVector cursor = start.merge(VersionVector.of(passed));
+    doubtful = true;
+    RowWriter writer = new RowWriter(now);
+    intake.writeTo(writer);
+    writer.finish();
+    if (intake.hasUncounted() && view.period() != null) {
+      now.upkeep.mayExpire();
+    }
+    now.state = intake.state();
+    now.cursor = cursor;
+    doubtful = false;
+    if (now.cursor.covers(end)) {
+      filled = true;
+      return Step.DONE;
+    }
+    return waiting && passed.isEmpty() ? Step.WAITING : Step.MORE;
+  }
+
+  /** Returns false if the ruling has not taken effect. It lasts from the next commit on. */
+  public boolean apply(ViewReader readFrom, Ruling ruling) {
+    Build now = readFrom.build;
+    if (!isWritable(now)) {
+      return false;
+    }
+    if (ruling instanceof Ruling.Compared compared) {
+      // Until a commit stores it, a restart only repeats the comparison.
+      now.state = now.state.following(now.state.statement(), now.state.serial(), compared.upTo());
+      return true;
+    }
+    doubtful = true;
+    RowWriter writer = new RowWriter(now);
+    if (ruling instanceof Ruling.Pin pin) {
+      writer.pin(pin.rows());
+    } else if (ruling instanceof Ruling.Uncredited owed) {
+      writer.periods.uncredited(owed.period().start(), owed.replacements());
+    } else if (ruling instanceof Ruling.Forget forget) {
+      writer.periods.forget(forget.period(), forget.traces());
+    } else if (ruling instanceof Ruling.Settle settle) {
+      now.settle(settle.period().start(), settle.cursor());
+      now.state = now.state.following(settle.statement(), settle.serial(), settle.compared());
+    } else {
+      outdated = true;
+      return false;
+    }
+    writer.finish();
+    now.upkeep.mayExpire();
+    doubtful = false;
+    return true;
+  }
+
+  private boolean isWritable(Build now) {
+    return !doubtful
+        && now.equals(build)
+        && now.index.isOpen()
+        && now.basis.generation() == source.log().generation();
+  }
+
+  private Upkeep.Data dataOf(Build now) {
+    return purged -> now.data(source.state().get(), purged);
+  }
+
+  /**
+   * Commits and purges as far as that is due, and returns whether more is.
+   *
+   * @param endsRound see {@link Upkeep#step}
+   */
+  public boolean maintain(boolean endsRound) {
+    Build now = build;
+    Erasures hidden = now == null ? null : now.hidden;
+    return now != null
+        && hidden != null
+        && isWritable(now)
+        && now.upkeep.step(now.cursor, hidden, endsRound, dataOf(now));
+  }
+
+  /**
+   * Commits what the rows know of entries that retention need not wait for, and the rulings (I21).
+   * Returns false if the rows are no longer the current ones.
+   */
+  public boolean secure(ViewReader readFrom) {
+    Build now = readFrom.build;
+    boolean writable = isWritable(now);
+    if (writable) {
+      now.upkeep.secure(now.cursor, dataOf(now));
+    }
+    return writable;
+  }
+
+  /** Commits all changes, so that the next start need not read them from the log. */
+  public void flush() {
+    Build now = build;
+    if (now != null && isWritable(now)) {
+      now.upkeep.flush(now.cursor, dataOf(now));
+    }
+  }
+
+  /** Makes periods keep these bounds. The view is built again if it has used others. */
+  public void keep(ClosedBounds closed) {
+    bounds = closed;
+  }
+
+  /** With the bounds of its closed periods, as far as they are known. */
+  public ViewDefinition definition() {
+    ClosedBounds wanted = bounds;
+    Build now = build;
+    return wanted != null ? view.with(wanted) : now == null ? view : now.view;
+  }
+
+  /** Ends its work, because its definition was replaced or deleted. */
+  public void retire() {
+    retired = true;
+  }
+
+  /** How far the log is read. */
+  public VersionVector cursor() {
+    Build now = build;
+    return now == null ? VersionVector.EMPTY : now.cursor;
+  }
+
+  /** Whether these erasures cover no row of the current build. */
+  public boolean hasApplied(Erasures erasures) {
+    Build now = build;
+    Erasures hidden = now == null ? null : now.hidden;
+    return !retired && hidden != null && hidden.includes(erasures);
+  }
+
+  /** Whether the database's rows hold nothing of the view that these erasures cover. */
+  public boolean hasPurged(Erasures erasures) {
+    Build now = build;
+    return !retired && (now == null ? Erasures.NONE : now.upkeep.swept).includes(erasures);
+  }
+
+  /** The size of its index. It costs no query. */
+  public long bytes() {
+    Build now = build;
+    return now == null ? 0 : now.index.bytes();
+  }
+
+  /** The counts of the selected streams. It costs no query. */
+  public Counts counts(Predicate<String> streams) {
+    Build now = build;
+    return now == null ? Counts.NONE : now.counts(streams);
+  }
+
+  /** Whether the current build has ever reached the end of the log since the node's start. */
+  public boolean isFilled() {
+    return filled;
+  }
+
+  /** Reads the current build; empty unless that has read the log this far. */
+  public Optional<ViewReader> reader(VersionVector reached) {
+    return Optional.ofNullable(build)
+        .filter(now -> now.cursor.covers(reached.minimum(source.state().get().version())))
+        .filter(now -> now.hidden != null && hasBounds(now))
+        .map(ViewReader::new);
+  }
+}

@@ -1,0 +1,100 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Part;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.Stamp;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** The names and terms of a view's documents. */
+final class Keys {
+  /**
+   * Views that were built with another format are built again. Raise it when the encoding changes,
+   * or what is read from an entry.
+   */
+  static final int FORMAT = 9;
+
+  static final int LONG_HASH = 16;
+  private static final int SHORT_HASH = 8;
+
+  /** The term of rejected entries and conflicts. */
+  static final Key LISTED = start('X').toKey();
+
+  /** The term of rows whose reading was {@link io.parley.app.view.Reading#lenient}. */
+  static final Key LENIENT = start('N').toKey();
+
+  /** The term of the rows of corrections, and of those that they have voided. */
+  static final Key REVISED = start('V').toKey();
+
+  private Keys() {}
+
+  private static Bytes.Writer start(char letter) {
+    return new Bytes.Writer().natural(letter);
+  }
+
+  /** The name of a row. Those of one origin sort by version. */
+  static Key row(Origin origin, long version) {
+    return start('R').origin(origin).fixed(version).toKey();
+  }
+
+  static Key row(Stamp stamp) {
+    return row(stamp.origin(), stamp.version());
+  }
+
+  /** The term of the {@link Trace}s of a period's entries that no statement had read. */
+  static Key traces(long period) {
+    return start('O').fixed(period).toKey();
+  }
+
+  /** As {@link #traces}, for erased entries that a statement may have billed. */
+  static Key erasedTraces(long period) {
+    return start('W').fixed(period).toKey();
+  }
+
+  /** As {@link #traces}, for billed events that have gone before their credit. */
+  static Key lostCredits(long period) {
+    return start('C').fixed(period).toKey();
+  }
+
+  /** The name of a trace with this term. */
+  static Key trace(Key term, Stamp stamp) {
+    return term.plus(row(stamp));
+  }
+
+  static Key part(Part part) {
+    return part.write(start('P')).toKey();
+  }
+
+  /**
+   * The term of a view's key, and of an entry's own key, which erasures name by this hash. The term
+   * is short, so a reader checks the row too.
+   */
+  static Key keyed(Hash ofKey) {
+    return start('K').raw(ofKey.bytes(), SHORT_HASH).toKey();
+  }
+
+  static Key field(int index, String value) {
+    return start('F').natural(index).text(value).toKey();
+  }
+
+  /** The term of rows that have a shortened text in this field. */
+  static Key shortened(int index) {
+    return start('S').natural(index).toKey();
+  }
+
+  static Key site(String name) {
+    return start('L').text(name).toKey();
+  }
+
+  static Key hash(@Nullable String text) {
+    return new Bytes.Writer().text(text).toHash(SHORT_HASH);
+  }
+
+  /** What the index has of an identity. */
+  static long bits(Key identity) {
+    return ByteBuffer.wrap(identity.bytes()).getLong();
+  }
+}

@@ -1,0 +1,141 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.columns.Newest;
+import io.parley.app.view.columns.Snapshot;
+import io.parley.app.view.columns.ViewIndex;
+import io.parley.app.view.index.RemovalSet.Erasures;
+import io.parley.app.view.index.RemovalSet.Expiries;
+import io.parley.app.view.query.Match;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Part;
+import io.parley.app.view.rows.Position;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Stamp;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows that new erasures and expiries cover. It assumes that each result is written, so
+ * replace it after a failure.
+ */
+final class PendingRemovals {
+  /** What a search counts as, even if it finds nothing to remove. */
+  private static final int SEARCH_WEIGHT = 16;
+
+  /** A search takes no more rows than would fit the step if they had this weight. */
+  private static final int ROW_WEIGHT = 16;
+
+  /**
+   * @param erasure null if the row has expired
+   */
+  record Removal(ViewRow row, @Nullable ErasureCell erasure) {}
+
+  private final ViewIndex index;
+  private final Deque<ErasureCell> erasures = new ArrayDeque<>();
+  private final Deque<Map.Entry<Part, ExpiryCell>> expiries = new ArrayDeque<>();
+  private RemovalSet taken;
+
+  /** The position at which the first erasure goes on. */
+  private @Nullable Key erasing;
+
+  /**
+   * @param applied the erasures that cover no row
+   */
+  PendingRemovals(ViewIndex index, Erasures applied) {
+    this.index = index;
+    this.taken = new RemovalSet(applied, Expiries.NONE);
+  }
+
+  boolean isEmpty() {
+    return erasures.isEmpty() && expiries.isEmpty();
+  }
+
+  /** Queues the records that are new. */
+  @SuppressWarnings("ReferenceEquality") // The same object has the same records.
+  void take(RemovalSet now, Set<Part> parts) {
+    RemovalSet before = taken;
+    taken = now;
+    if (now.erasures() != before.erasures() && !parts.isEmpty()) {
+      now.erasures().all.stream().filter(one -> !before.erasures().has(one)).forEach(erasures::add);
+    }
+    if (now.expiries() != before.expiries()) {
+      for (Part part : parts) {
+        ExpiryCell expiry = now.expiries().byPart.get(part);
+        if (expiry != null && !expiry.equals(before.expiries().byPart.get(part))) {
+          expiries.add(Map.entry(part, expiry));
+        }
+      }
+    }
+  }
+
+  /** The next rows for {@link RowWriter#remove}, which have about this weight. */
+  Collection<Removal> next(int weight) {
+    Map<Stamp, Removal> found = new LinkedHashMap<>();
+    return index.read(
+        snapshot -> {
+          boolean more = false;
+          for (int left = weight; left > 0 && !more && !isEmpty(); left -= SEARCH_WEIGHT) {
+            ErasureCell erasure = erasures.peekFirst();
+            int max = left / ROW_WEIGHT + 1;
+            List<ViewRow> rows = erasure == null ? expire(snapshot, max) : erase(snapshot, max);
+            for (ViewRow row : rows) {
+              found.putIfAbsent(row.stamp(), new Removal(row, erasure));
+              left -= RowWriter.weightOf(row.reading());
+            }
+            // A search would find the same rows again until they are removed.
+            more = rows.size() == max || erasing != null;
+          }
+          return found.values();
+        });
+  }
+
+  private List<ViewRow> erase(Snapshot snapshot, int max) throws IOException {
+    ErasureCell erasure = erasures.getFirst();
+    EntryRef entry = erasure.entry();
+    List<ViewRow> rows;
+    if (entry != null) {
+      rows = Documents.rows(snapshot.named(List.of(Keys.row(entry.origin(), entry.version()))));
+    } else {
+      var query =
+          new Newest.Query(
+              Match.of(List.of(Keys.keyed(erasure.target()))), false, any -> true, Long.MIN_VALUE);
+      Key start = erasing == null ? Position.before(Long.MAX_VALUE) : erasing;
+      rows = Documents.rows(Newest.find(snapshot, query, start, max));
+      erasing = rows.size() < max ? null : rows.get(max - 1).position().next();
+    }
+    if (erasing == null) {
+      erasures.removeFirst();
+    }
+    return rows.stream().filter(row -> row.isErasedBy(erasure)).toList();
+  }
+
+  private List<ViewRow> expire(Snapshot snapshot, int max) throws IOException {
+    Part part = expiries.getFirst().getKey();
+    ExpiryCell expiry = expiries.getFirst().getValue();
+    long version = expiry.upTo().version();
+    List<ViewRow> rows =
+        Documents.rows(
+            snapshot.upTo(
+                Keys.part(part),
+                Keys.row(part.origin(), 0),
+                Keys.row(part.origin(), version),
+                version,
+                expiry.latest() == 0 ? Long.MAX_VALUE : expiry.latest(),
+                max));
+    if (rows.size() < max) {
+      expiries.removeFirst();
+    }
+    // The fate of a row can depend on which of its copies are still there.
+    return rows.stream().sorted(Comparator.comparingLong(row -> row.stamp().version())).toList();
+  }
+}

@@ -1,0 +1,361 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Period;
+import io.parley.app.view.columns.Newest;
+import io.parley.app.view.columns.Snapshot;
+import io.parley.app.view.query.Match;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Position;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the rows of a view by period, whatever their status. The view may advance between two
+ * calls. For one thread.
+ */
+public final class PeriodRows {
+  private static final int CHUNK = 8192;
+
+  /**
+   * The rows of one origin, stream and site in one period. A removal does not narrow the bounds.
+   *
+   * @param period its start
+   * @param stream empty for the rows of any streams and sites that a final statement covers
+   * @param present the rows by their statuses, whether a statement has read them or not
+   * @param gone the {@link Trace}s
+   * @param first the least version
+   * @param last the greatest version
+   * @param earliest the least timestamp
+   * @param latest the greatest timestamp
+   */
+  public record Span(
+      long period,
+      Origin origin,
+      String stream,
+      @Nullable String site,
+      Fates present,
+      Fates gone,
+      long first,
+      long last,
+      long earliest,
+      long latest) {
+    /** What tells it from the others. */
+    record Name(long period, Origin origin, String stream, @Nullable String site) {}
+
+    Name name() {
+      return new Name(period, origin, stream, site);
+    }
+
+    static Span of(
+        long period, Stamp stamp, String stream, @Nullable String site, Fates present, Fates gone) {
+      return new Span(
+          period,
+          stamp.origin(),
+          stream,
+          site,
+          present,
+          gone,
+          stamp.version(),
+          stamp.version(),
+          stamp.timestamp(),
+          stamp.timestamp());
+    }
+
+    /** Without its stream and site. */
+    Span joined() {
+      return new Span(period, origin, "", null, present, gone, first, last, earliest, latest);
+    }
+
+    public Fates fates() {
+      return present.plus(gone);
+    }
+
+    Span plus(Span other) {
+      return new Span(
+          period,
+          origin,
+          stream,
+          site,
+          present.plus(other.present),
+          gone.plus(other.gone),
+          Math.min(first, other.first),
+          Math.max(last, other.last),
+          Math.min(earliest, other.earliest),
+          Math.max(latest, other.latest));
+    }
+
+    byte[] encode() {
+      Bytes.Writer out = new Bytes.Writer().fixed(period).origin(origin).text(stream).text(site);
+      for (Fates fates : List.of(present, gone)) {
+        Stream.of(Fate.values()).forEach(fate -> out.natural(fates.count(fate)));
+      }
+      return out.natural(first).natural(last).fixed(earliest).fixed(latest).toBytes();
+    }
+
+    static Span decode(byte[] bytes) {
+      Bytes.Reader in = new Bytes.Reader(bytes);
+      return new Span(
+          in.fixed(),
+          in.origin(),
+          in.name(),
+          in.text(),
+          readFates(in),
+          readFates(in),
+          in.natural(),
+          in.natural(),
+          in.fixed(),
+          in.fixed());
+    }
+
+    private static Fates readFates(Bytes.Reader in) {
+      Fates fates = Fates.NONE;
+      for (Fate fate : Fate.values()) {
+        long count = in.natural();
+        fates = count == 0 ? fates : fates.plus(Fates.of(fate, count));
+      }
+      return fates;
+    }
+  }
+
+  private final Build build;
+
+  /** While a scan is under way, all reads see the rows that it sees. */
+  private @Nullable Snapshot scanned;
+
+  public PeriodRows(ViewReader reader) {
+    this.build = reader.build;
+  }
+
+  /** Work on a snapshot. */
+  @FunctionalInterface
+  private interface Scan {
+    void run(Snapshot snapshot) throws IOException;
+  }
+
+  private void read(Scan scan) {
+    Snapshot outer = scanned;
+    try {
+      build.index.read(
+          outer,
+          snapshot -> {
+            scanned = snapshot;
+            scan.run(snapshot);
+            return true;
+          });
+    } finally {
+      scanned = outer;
+    }
+  }
+
+  private static Consumer<List<byte[]>> decoding(Consumer<List<ViewRow>> action) {
+    return chunk -> action.accept(Documents.rows(chunk));
+  }
+
+  public PeriodState state() {
+    return build.state;
+  }
+
+  /** Whether any row of the view may have lost against another with its identity. */
+  public boolean hasRivals() {
+    return build.counts.values().stream()
+        .anyMatch(one -> one.duplicates() + one.conflicts() + one.voided() > 0);
+  }
+
+  public boolean hasConflicts() {
+    return build.counts(stream -> true).conflicts() > 0;
+  }
+
+  public boolean hasCorrections() {
+    return build.hasCorrections;
+  }
+
+  /** The rows with the {@link ViewRow#event} of a correction, which is among them. */
+  public List<ViewRow> versionsOf(ViewRow correction) {
+    long[] hash = {Keys.bits(correction.event())};
+    List<ViewRow> found = new ArrayList<>();
+    read(snapshot -> found.addAll(Documents.rows(snapshot.withIdentities(hash))));
+    found.removeIf(row -> !row.event().equals(correction.event()));
+    return found;
+  }
+
+  /** The period of an entry that was gone before a final statement had read it. */
+  public Optional<Period> periodOfTrace(EntryRef entry) {
+    Key row = Keys.row(entry.origin(), entry.version());
+    return spans().stream()
+        .filter(span -> span.origin().equals(entry.origin()) && !span.gone().equals(Fates.NONE))
+        .map(Span::period)
+        .distinct()
+        .filter(
+            start ->
+                !build
+                    .index
+                    .read(
+                        scanned, snapshot -> snapshot.named(List.of(Keys.traces(start).plus(row))))
+                    .isEmpty())
+        .findFirst()
+        .map(build.view::periodAt);
+  }
+
+  /** Of all periods, the earliest first. */
+  public List<Span> spans() {
+    return build.spans();
+  }
+
+  public List<Span> spans(Period period) {
+    return build.spans(period.start());
+  }
+
+  /**
+   * Reads a period in chunks.
+   *
+   * @param key null for all rows, in any order. Otherwise the newest come first, and those of other
+   *     keys may be among them too
+   */
+  public void forEach(Period period, @Nullable String key, Consumer<List<ViewRow>> action) {
+    if (key == null) {
+      forEachIn(period, Slice.ALL, action);
+      return;
+    }
+    newest(period, List.of(Keys.keyed(ErasureCell.hashOf(key))), action);
+  }
+
+  /**
+   * Reads the rows of a slice in a period, in chunks and in any order. Others may be among them.
+   */
+  public void forEachIn(Period period, Slice slice, Consumer<List<ViewRow>> action) {
+    read(
+        snapshot ->
+            snapshot.forEachRow(
+                ViewReader.match(slice), period.start(), period.end(), decoding(action)));
+  }
+
+  /** The last corrections that have voided rows of a period. */
+  public VersionVector corrections(Period period) {
+    return build.corrected.getOrDefault(period.start(), VersionVector.EMPTY);
+  }
+
+  /** Reads the rows of a period that corrections concern, in chunks. */
+  public void forEachRevised(Period period, Consumer<List<ViewRow>> action) {
+    if (build.hasCorrections) {
+      newest(period, List.of(Keys.REVISED), action);
+    }
+  }
+
+  private void newest(Period period, List<Key> terms, Consumer<List<ViewRow>> action) {
+    var query = new Newest.Query(Match.of(terms), false, any -> true, period.start());
+    read(
+        snapshot -> {
+          for (Key at = Position.before(period.end()); ; ) {
+            List<ViewRow> chunk = Documents.rows(Newest.find(snapshot, query, at, CHUNK));
+            action.accept(chunk);
+            if (chunk.size() < CHUNK) {
+              return;
+            }
+            at = chunk.get(CHUNK - 1).position().next();
+          }
+        });
+  }
+
+  /** Reads the rows of a period that a cursor does not cover, in chunks. */
+  public void forEachAfter(Period period, VersionVector cursor, Consumer<List<ViewRow>> action) {
+    between(cursor, ends(spans(period)), period.start(), period.end(), action);
+  }
+
+  /** The greatest versions in some spans. */
+  public static VersionVector ends(List<Span> spans) {
+    return VersionVector.of(
+        spans.stream().collect(Collectors.toMap(Span::origin, Span::last, Math::max)));
+  }
+
+  /** Reads the rows of all periods between two cursors, in chunks. */
+  public void forEachBetween(
+      VersionVector after, VersionVector upTo, Consumer<List<ViewRow>> action) {
+    between(after, upTo, Long.MIN_VALUE, Long.MAX_VALUE, action);
+  }
+
+  private void between(
+      VersionVector after, VersionVector upTo, long from, long to, Consumer<List<ViewRow>> action) {
+    Map<Origin, Long> ends = upTo.above(after);
+    if (!ends.isEmpty()) {
+      read(
+          snapshot -> {
+            for (Origin origin : ends.keySet()) {
+              snapshot.forEachNamed(
+                  Keys.row(origin, after.get(origin) + 1),
+                  Keys.row(origin, upTo.get(origin) + 1),
+                  from,
+                  to,
+                  decoding(action));
+            }
+          });
+    }
+  }
+
+  /** Reads the traces of the entries that were gone before a statement had read them, in chunks. */
+  public void forEachTrace(Period period, Consumer<List<Trace>> action) {
+    if (spans(period).stream().anyMatch(span -> !span.gone().equals(Fates.NONE))) {
+      traces(Keys.traces(period.start()), action);
+    }
+  }
+
+  /** Reads the traces of counted entries that were erased, unless by their key in the view. */
+  public void forEachErased(Period period, Consumer<List<Trace>> action) {
+    traces(Keys.erasedTraces(period.start()), action);
+  }
+
+  /** Reads the traces of the billed events that have gone before their credit, in chunks. */
+  public void forEachLostCredit(Period period, Consumer<List<Trace>> action) {
+    if (corrections(period).size() > 0) {
+      traces(Keys.lostCredits(period.start()), action);
+    }
+  }
+
+  private void traces(Key term, Consumer<List<Trace>> action) {
+    read(
+        snapshot ->
+            snapshot.forEachTrace(
+                term, chunk -> action.accept(chunk.stream().map(Trace::decode).toList())));
+  }
+
+  /** All copies of those rows that have any, by identity. */
+  public Map<Key, List<ViewRow>> copies(List<ViewRow> some) {
+    return withIdentities(
+        some.stream().filter(ViewRow::copied).flatMap(row -> Stream.ofNullable(row.identity())));
+  }
+
+  Map<Key, List<ViewRow>> withIdentities(Stream<Key> wanted) {
+    Set<Key> identities = wanted.collect(Collectors.toSet());
+    Map<Key, List<ViewRow>> copies = new HashMap<>();
+    if (!identities.isEmpty()) {
+      long[] hashes = identities.stream().mapToLong(Keys::bits).toArray();
+      read(
+          snapshot -> {
+            for (ViewRow copy : Documents.rows(snapshot.withIdentities(hashes))) {
+              Key identity = copy.identity();
+              if (identity != null && identities.contains(identity)) {
+                copies.computeIfAbsent(identity, first -> new ArrayList<>()).add(copy);
+              }
+            }
+          });
+    }
+    return copies;
+  }
+}

@@ -1,0 +1,75 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.rows.Bytes;
+import io.parley.crdt.VersionVector;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a build of a view with periods knows besides its rows.
+ *
+ * @param unreadErased the greatest timestamp of an entry that was erased before it was read, or 0
+ * @param unreadExpired the same for entries that had expired
+ * @param statement the id of the last final statement that the rows follow
+ * @param serial of that statement; 0 if there is none
+ * @param compared how far the rows were compared with the statements
+ */
+public record PeriodState(
+    ClosedBounds bounds,
+    long unreadErased,
+    long unreadExpired,
+    @Nullable String statement,
+    long serial,
+    VersionVector compared) {
+  static PeriodState initial(ClosedBounds bounds) {
+    return new PeriodState(bounds, 0, 0, null, 0, VersionVector.EMPTY);
+  }
+
+  PeriodState unread(long erased, long expired) {
+    return new PeriodState(
+        bounds,
+        Math.max(unreadErased, erased),
+        Math.max(unreadExpired, expired),
+        statement,
+        serial,
+        compared);
+  }
+
+  PeriodState following(@Nullable String id, long number, VersionVector upTo) {
+    return new PeriodState(bounds, unreadErased, unreadExpired, id, number, upTo);
+  }
+
+  byte[] encode() {
+    Bytes.Writer out = new Bytes.Writer().natural(bounds.byName().size());
+    bounds.byName().forEach((name, one) -> out.text(name).text(one.start()).text(one.end()));
+    out.natural(bounds.versions().size());
+    bounds.versions().forEach((name, version) -> out.text(name).natural(version));
+    return out.natural(unreadErased)
+        .natural(unreadExpired)
+        .text(statement)
+        .natural(serial)
+        .vector(compared)
+        .toBytes();
+  }
+
+  static PeriodState decode(byte[] bytes) {
+    Bytes.Reader in = new Bytes.Reader(bytes);
+    SortedMap<String, ClosedBounds.Bounds> bounds = new TreeMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      bounds.put(in.name(), new ClosedBounds.Bounds(in.name(), in.name()));
+    }
+    SortedMap<String, Integer> versions = new TreeMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      versions.put(in.name(), in.count());
+    }
+    return new PeriodState(
+        new ClosedBounds(bounds, versions),
+        in.natural(),
+        in.natural(),
+        in.text(),
+        in.natural(),
+        in.vector());
+  }
+}

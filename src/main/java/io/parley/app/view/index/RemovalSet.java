@@ -1,0 +1,190 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Part;
+import io.parley.crdt.Origin;
+import io.parley.entry.FirstWrite;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Removals;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that remove entries from views. A view follows these and not the dropping of bodies,
+ * which never happens at a node for archived entries.
+ */
+public record RemovalSet(Erasures erasures, Expiries expiries) {
+
+  /** All erasures at one time. */
+  public static final class Erasures {
+    public static final Erasures NONE = new Erasures(List.of());
+
+    final List<ErasureCell> all;
+    private final Set<Stamp> stamps;
+    private final Map<String, List<ErasureCell>> byName;
+    final long hash;
+
+    /** The time of the latest one; 0 if there is none. */
+    public final long latest;
+
+    /** A hash of the narrowed ones, each of which can bring bodies back. */
+    final long narrowed;
+
+    public Erasures(List<ErasureCell> all) {
+      this.all = all;
+      this.latest = all.stream().mapToLong(one -> one.absence().time()).max().orElse(0);
+      this.stamps = all.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
+      this.byName = all.stream().collect(Collectors.groupingBy(ErasureCell::name));
+      this.hash = stamps.stream().mapToLong(Erasures::hash).sum();
+      this.narrowed =
+          all.stream().filter(ErasureCell::narrowed).mapToLong(one -> hash(one.stamp())).sum();
+    }
+
+    /** Does not depend on their order, and is the sum of the hashes of any parts. */
+    public static long hashOf(List<ErasureCell> some) {
+      return some.stream().mapToLong(one -> hash(one.stamp())).sum();
+    }
+
+    private static long hash(Stamp stamp) {
+      Key hash = new Bytes.Writer().origin(stamp.origin()).fixed(stamp.timestamp()).toHash(8);
+      return ByteBuffer.wrap(hash.bytes()).getLong();
+    }
+
+    public List<ErasureCell> all() {
+      return all;
+    }
+
+    /** Whether one of them covers an entry, although its body is still here. */
+    public boolean covers(Entry entry) {
+      return candidates(entry).stream().anyMatch(one -> one.covers(entry));
+    }
+
+    /**
+     * As {@link #covers(Entry)}, and also for a copy whose original was written before the erasure.
+     */
+    public boolean coversFirstWrite(Entry entry) {
+      return !all.isEmpty()
+          && (covers(entry) || FirstWrite.of(entry).filter(this::covers).isPresent());
+    }
+
+    /**
+     * Whether a key was erased in a stream at this time or later.
+     *
+     * @param site where the entries are from; null for this cluster's own
+     */
+    public boolean coversKey(String key, String stream, @Nullable String site, long since) {
+      if (latest < since) {
+        return false;
+      }
+      Hash target = ErasureCell.hashOf(key);
+      int partition = new EntryAttributes(key, null, null).partition();
+      return byName.getOrDefault(ErasureCell.nameOf(partition), List.of()).stream()
+          .anyMatch(
+              one ->
+                  one.target().equals(target)
+                      && reaches(one, site, since)
+                      && (one.stream() == null || stream.equals(one.stream()))
+                      && !Patterns.anyCovers(one.except(), stream));
+    }
+
+    private static boolean reaches(ErasureCell erasure, @Nullable String site, long since) {
+      Provenance.Scope scope = erasure.scope();
+      return scope == null
+          ? erasure.absence().time() >= since
+          : !scope.ofEntry() && scope.site().equals(site) && scope.to() >= since;
+    }
+
+    public boolean has(ErasureCell erasure) {
+      return stamps.contains(erasure.stamp());
+    }
+
+    /** Whether it has all of the others. */
+    public boolean includes(Erasures others) {
+      return hash == others.hash || stamps.containsAll(others.stamps);
+    }
+
+    private List<ErasureCell> candidates(Entry entry) {
+      return all.isEmpty()
+          ? all
+          : Stream.of(EntryRef.of(entry).toString(), ErasureCell.nameOf(entry.header().partition()))
+              .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
+              .toList();
+    }
+  }
+
+  /** All expiries at one time. */
+  public static final class Expiries {
+    static final Expiries NONE = new Expiries(List.of());
+
+    final Map<Part, ExpiryCell> byPart = new HashMap<>();
+
+    public Expiries(List<ExpiryCell> all) {
+      for (ExpiryCell cell : all) {
+        byPart.merge(
+            new Part(cell.upTo().origin(), cell.name()),
+            cell,
+            (one, other) -> one.replaces(other) ? one : other);
+      }
+    }
+
+    /** Whether an entry of a stream has expired. */
+    public boolean covers(EntryRef entry, String stream) {
+      ExpiryCell cell = byPart.get(new Part(entry.origin(), stream));
+      return cell != null && entry.version() <= cell.upTo().version();
+    }
+
+    /** The least version that ends a record of entries after a time; or {@link Long#MAX_VALUE}. */
+    public long firstAfter(Origin origin, long time) {
+      return byPart.values().stream()
+          .filter(cell -> cell.upTo().origin().equals(origin) && cell.latest() > time)
+          .mapToLong(cell -> cell.upTo().version())
+          .min()
+          .orElse(Long.MAX_VALUE);
+    }
+
+    /** As {@link #latest}, for those of a view's streams that are selected. */
+    public long latestOf(ViewDefinition view, Predicate<String> streams) {
+      return latest(cell -> isOf(view, cell) && streams.test(cell.name()));
+    }
+
+    /** Whether a record has expired entries that a view may have counted. */
+    public static boolean isOf(ViewDefinition view, ExpiryCell cell) {
+      return !StatementStreams.includes(cell.name()) && view.reads(cell.name());
+    }
+
+    /** The greatest timestamp of an entry that the selected records may have expired; or 0. */
+    public long latest(Predicate<ExpiryCell> selected) {
+      return byPart.values().stream()
+          .filter(selected)
+          .mapToLong(cell -> cell.latest() == 0 ? cell.timestamp() : cell.latest())
+          .max()
+          .orElse(0);
+    }
+  }
+
+  /** Whether a record covers an entry, although its body is still here. */
+  boolean covers(Entry entry) {
+    ExpiryCell expiry = expiries.byPart.get(new Part(entry.origin(), entry.stream()));
+    List<ErasureCell> candidates = erasures.candidates(entry);
+    return (expiry != null || !candidates.isEmpty())
+        && Removals.absence(entry, expiry, () -> candidates).isPresent();
+  }
+}

@@ -1,0 +1,202 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Correction;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.Stamp;
+import io.parley.retention.internal.Originals;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How corrections concern a row.
+ *
+ * @param event is the same for the rows of an event and of its corrections. It is the {@link
+ *     ViewRow#identity} of an event that has one
+ * @param correction null unless the row is that of a correction
+ * @param voidedBy the first correction of each origin that takes the row's place. It stays when
+ *     that is gone
+ * @param corrected the {@link Sighting#event}s of the rows that a correction has voided, which stay
+ *     when those are gone. A later rival of such a row has them too
+ */
+public record Revision(
+    Key event, @Nullable Correction correction, List<Stamp> voidedBy, Set<Long> corrected) {
+  /** Why the row of a correction is a conflict. */
+  public static final String NO_CREDIT =
+      "it corrects an entry that a statement may have billed, and that was gone before it could be credited";
+
+  private static final Comparator<Stamp> LOG_ORDER =
+      Comparator.comparingLong(Stamp::timestamp).thenComparing(Stamp::origin);
+
+  static Key eventOf(Hash subject, String stream) {
+    // Users who share no stream may use one source's numbers independently.
+    return new Bytes.Writer(64).bytes(subject.bytes()).text(stream).toHash(Keys.LONG_HASH);
+  }
+
+  /** Null for an entry whose event follows from its row alone. */
+  static @Nullable Revision of(Entry entry) {
+    Correction correction = Correction.in(entry).orElse(null);
+    if (correction == null
+        && (entry.attributes().copyOf() == null || entry.header().identity() != null)) {
+      return null;
+    }
+    Hash subject = correction == null ? Originals.subject(entry) : correction.subject();
+    return new Revision(eventOf(subject, entry.stream()), correction, List.of(), Set.of());
+  }
+
+  /**
+   * Applies the corrections among some rows to them. The last in the log's order wins.
+   *
+   * @param rows have one {@link ViewRow#event}
+   * @return the same rows in the same order
+   */
+  public static List<ViewRow> apply(List<ViewRow> rows) {
+    List<ViewRow> result = new ArrayList<>(rows);
+    Map<Integer, BitSet> covered = new LinkedHashMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      Correction correction = rows.get(i).correction();
+      if (correction != null) {
+        covered.put(i, covered(correction, rows.get(i).stamp(), rows));
+      }
+    }
+    covered.forEach(
+        (index, events) -> {
+          ViewRow own = rows.get(index);
+          BitSet voided = (BitSet) events.clone();
+          covered.forEach(
+              (other, its) ->
+                  voided.set(
+                      other,
+                      rows.get(other).status() != ViewRow.Status.CORRECTION
+                          && follows(own, rows.get(other), events.intersects(its))));
+          voided.stream()
+              .forEach(
+                  one ->
+                      result.set(
+                          one, change(result.get(one), revision -> revision.voided(own.stamp()))));
+          markRivals(result, index, events);
+        });
+    return result;
+  }
+
+  /** A correction's header lacks its event's time, so its row keeps what tells a rival. */
+  private static void markRivals(List<ViewRow> rows, int correction, BitSet covered) {
+    ViewRow own = rows.get(correction);
+    Set<Long> events = new HashSet<>(Objects.requireNonNull(own.revision()).corrected);
+    covered.stream()
+        .mapToObj(rows::get)
+        .filter(row -> row.identified() != null && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0)
+        .forEach(row -> events.add(row.sighting().event()));
+    for (int i = 0; i < rows.size(); i++) {
+      ViewRow row = rows.get(i);
+      if (i == correction
+          || (!covered.get(i)
+              && row.identified() != null
+              && events.contains(row.sighting().event()))) {
+        rows.set(
+            i, change(row, its -> new Revision(its.event, its.correction, its.voidedBy, events)));
+      }
+    }
+  }
+
+  /** Whether a row with an identity has other content for an event that is corrected. */
+  public static boolean isRival(ViewRow row) {
+    Revision revision = row.revision();
+    return revision != null && !revision.corrected.isEmpty();
+  }
+
+  /** Whether none of these rows is a later correction of the same event as a correction's. */
+  public static boolean isLast(ViewRow correction, List<ViewRow> rows) {
+    return rows.stream()
+        .noneMatch(one -> one.correction() != null && follows(one, correction, false));
+  }
+
+  private static boolean follows(ViewRow later, ViewRow earlier, boolean shareRows) {
+    Correction one = Objects.requireNonNull(later.correction());
+    Correction other = Objects.requireNonNull(earlier.correction());
+    return LOG_ORDER.compare(earlier.stamp(), later.stamp()) < 0
+        && (shareRows || one.isOfEventOf(other) || other.isOfEventOf(one));
+  }
+
+  /** The positions of the rows that describe a correction's event. */
+  private static BitSet covered(Correction correction, Stamp stamp, List<ViewRow> rows) {
+    BitSet found = new BitSet();
+    Set<Long> events = new HashSet<>();
+    for (int i = 0; i < rows.size(); i++) {
+      ViewRow row = rows.get(i);
+      if (row.correction() == null
+          && (row.identified() == null || correction.covers(row.sighting()))) {
+        found.set(i);
+        Stream.ofNullable(row.identified()).forEach(one -> events.add(one.sighting().event()));
+      }
+    }
+    // A conflict that arrives after the correction is news to the user, so it stays in the list of
+    // conflicts.
+    for (int i = 0; i < rows.size(); i++) {
+      ViewRow row = rows.get(i);
+      if (row.identified() != null
+          && events.contains(row.sighting().event())
+          && LOG_ORDER.compare(row.stamp(), stamp) < 0) {
+        found.set(i);
+      }
+    }
+    return found;
+  }
+
+  private static ViewRow change(ViewRow row, UnaryOperator<Revision> change) {
+    Revision before = row.revision();
+    return row.revised(
+        change.apply(
+            before == null ? new Revision(row.event(), null, List.of(), Set.of()) : before));
+  }
+
+  private Revision voided(Stamp by) {
+    if (voidedBy.stream()
+        .anyMatch(one -> one.origin().equals(by.origin()) && one.version() <= by.version())) {
+      return this;
+    }
+    Stream<Stamp> others = voidedBy.stream().filter(one -> !one.origin().equals(by.origin()));
+    return new Revision(
+        event,
+        correction,
+        Stream.concat(others, Stream.of(by)).sorted(LOG_ORDER).toList(),
+        corrected);
+  }
+
+  void write(Bytes.Writer out) {
+    out.bytes(event.bytes())
+        .bytes(correction == null ? null : correction.encode())
+        .natural(voidedBy.size());
+    voidedBy.forEach(one -> out.origin(one.origin()).natural(one.version()).fixed(one.timestamp()));
+    out.natural(corrected.size());
+    corrected.forEach(out::fixed);
+  }
+
+  static Revision read(Bytes.Reader in) {
+    Key event = in.key();
+    byte[] correction = in.bytes();
+    List<Stamp> voidedBy = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      voidedBy.add(new Stamp(in.origin(), in.natural(), in.fixed()));
+    }
+    return new Revision(
+        event,
+        correction == null ? null : Correction.decode(correction),
+        List.copyOf(voidedBy),
+        Stream.generate(in::fixed).limit(in.count()).collect(Collectors.toSet()));
+  }
+}

@@ -1,0 +1,258 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.Reading;
+import io.parley.app.view.columns.Document;
+import io.parley.app.view.index.Copies.Copy;
+import io.parley.app.view.index.ViewRow.Status;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Part;
+import io.parley.app.view.words.Words;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the rows that one step adds, changes and removes, and then writes them together. */
+final class RowWriter {
+  private static final int CHARS_OF_A_WORD = 8;
+
+  private final Build build;
+  private final Map<Key, Copies> identities = new HashMap<>();
+
+  /**
+   * The rows of the added events and of their corrections. It is empty in a view without
+   * corrections.
+   */
+  private final Map<Key, Map<Stamp, Copy>> events = new HashMap<>();
+
+  /** All rows that may change. */
+  private final List<Copy> touched = new ArrayList<>();
+
+  final PeriodWriter periods;
+
+  RowWriter(Build build) {
+    this.build = build;
+    this.periods = new PeriodWriter(build);
+  }
+
+  /** About how many terms and columns the document of an entry has. */
+  static int weightOf(Reading reading) {
+    int weight = 7;
+    for (List<String> texts : reading.fields()) {
+      weight += texts.size();
+    }
+    for (String text : reading.texts()) {
+      weight += text.length() / CHARS_OF_A_WORD;
+    }
+    return weight;
+  }
+
+  void add(List<ViewRow> added) {
+    build.hasCorrections |= added.stream().anyMatch(row -> row.correction() != null);
+    if (build.hasCorrections) {
+      added.forEach(row -> events.putIfAbsent(row.event(), new LinkedHashMap<>()));
+      loadOriginals(added);
+    }
+    load(added);
+    added.forEach(row -> take(Copy.added(row)));
+    for (Map<Stamp, Copy> event : events.values()) {
+      if (event.size() > 1) {
+        Iterator<ViewRow> revised =
+            Revision.apply(event.values().stream().map(copy -> copy.row).toList()).iterator();
+        event.values().forEach(copy -> copy.row = revised.next());
+      }
+    }
+    identities.values().forEach(Copies::decide);
+  }
+
+  /** Reads the corrected rows that have no identity by which they could be found. */
+  private void loadOriginals(List<ViewRow> added) {
+    List<Key> names =
+        added.stream()
+            .flatMap(row -> Stream.ofNullable(row.correction()))
+            .flatMap(correction -> Stream.ofNullable(correction.original()))
+            .map(entry -> Keys.row(entry.origin(), entry.version()))
+            .toList();
+    if (!names.isEmpty()) {
+      Documents.rows(build.index.read(snapshot -> snapshot.named(names))).stream()
+          .filter(row -> row.identity() == null && row.revision() == null)
+          .forEach(row -> take(Copy.stored(row, null)));
+    }
+  }
+
+  private void take(Copy copy) {
+    touched.add(copy);
+    copiesOf(copy.row).ifPresent(copies -> copies.add(copy));
+    Map<Stamp, Copy> event = events.isEmpty() ? null : events.get(copy.row.event());
+    if (event != null) {
+      event.put(copy.row.stamp(), copy);
+    }
+  }
+
+  /**
+   * Removes rows, each with its erasure, or without one if it has expired.
+   *
+   * @param unguarded see {@link Indexer.Source#unguarded}
+   */
+  void remove(Collection<PendingRemovals.Removal> removed, long unguarded) {
+    // A row without copies needs no lookup.
+    load(removed.stream().map(PendingRemovals.Removal::row).filter(ViewRow::copied).toList());
+    for (PendingRemovals.Removal removal : removed) {
+      if (removal.erasure() != null && !removal.row().hasEvent()) {
+        continue;
+      }
+      Optional<Copies> copies = copiesOf(removal.row()).filter(all -> removal.row().copied());
+      Copy copy =
+          copies.isPresent()
+              ? copies.get().find(removal.row().stamp()).orElseThrow()
+              : alone(removal.row());
+      // An earlier removal may have changed its status.
+      ViewRow row = copy.row;
+      copy.removed = true;
+      copies.ifPresent(all -> all.remove(copy));
+      ErasureCell erasure = removal.erasure();
+      if (erasure == null && row.status() == Status.CORRECTION) {
+        continue;
+      }
+      boolean overrun = erasure == null && row.stamp().timestamp() <= unguarded;
+      Fate credit = overrun ? Fate.LOST : Fate.CONFLICT;
+      periods.leaving(
+          row, copies.filter(all -> all.hasVoidedRivalOf(row)).isEmpty() ? credit : null);
+      if (erasure == null) {
+        boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
+        periods.gone(row, repeated ? Fate.REPEATED : expired(row, overrun));
+      } else {
+        periods.erased(row, erasure);
+        if (row.correction() != null) {
+          // Copies of its event may still arrive, and must stay voided.
+          copy.removed = false;
+          copy.row = row.withoutEvent(null);
+        }
+      }
+    }
+  }
+
+  private Copy alone(ViewRow row) {
+    Copy copy = Copy.stored(row, null);
+    touched.add(copy);
+    return copy;
+  }
+
+  /** The fate of a row that has expired before a statement has read it. */
+  private static Fate expired(ViewRow row, boolean overrun) {
+    if (overrun && row.status() == Status.VOIDED && row.identity() != null) {
+      // No statement can list it any more, so a retry that outlives its corrections would count.
+      return Fate.LOST;
+    }
+    if (row.status() != Status.COUNTED) {
+      return row.status().fate();
+    }
+    // If retention has waited, the row repeats one whose statement the rows do not follow yet.
+    return row.identity() != null && !overrun ? Fate.REPEATED : Fate.LOST;
+  }
+
+  /** See {@link Ruling.Pin}. A row may have been removed meanwhile. */
+  void pin(List<ViewRow> rows) {
+    load(rows);
+    pinCorrections(rows);
+    for (ViewRow row : rows) {
+      copiesOf(row)
+          .flatMap(copies -> copies.find(row.stamp()))
+          .ifPresent(copy -> copy.pinned = row.status());
+    }
+    identities.values().forEach(Copies::decide);
+  }
+
+  /** A correction has no copies that could change its status again. */
+  private void pinCorrections(List<ViewRow> rows) {
+    Map<Key, ViewRow> ruled = new HashMap<>();
+    rows.stream()
+        .filter(row -> row.correction() != null)
+        .forEach(row -> ruled.put(Keys.row(row.stamp()), row));
+    List<Key> names = List.copyOf(ruled.keySet());
+    for (ViewRow stored : Documents.rows(build.index.read(snapshot -> snapshot.named(names)))) {
+      ViewRow row = Objects.requireNonNull(ruled.get(Keys.row(stored.stamp())));
+      // It may have been erased or voided since it was judged.
+      if (row.hasEvent() == stored.hasEvent()
+          && Objects.equals(row.revision(), stored.revision())) {
+        alone(stored).row = row;
+      }
+    }
+  }
+
+  private Optional<Copies> copiesOf(ViewRow row) {
+    return Optional.ofNullable(row.identity()).map(identities::get);
+  }
+
+  /** Reads the stored rows with the identities of these. Call it at most once. */
+  private void load(List<ViewRow> rows) {
+    for (ViewRow row : rows) {
+      Key identity = row.identity();
+      if (identity != null) {
+        identities.computeIfAbsent(identity, first -> new Copies());
+      }
+    }
+    long[] hashes =
+        Stream.concat(
+                identities.keySet().stream(),
+                events.keySet().stream().filter(event -> !identities.containsKey(event)))
+            .mapToLong(Keys::bits)
+            .toArray();
+    for (byte[] content : build.index.withIdentities(hashes)) {
+      take(Copy.stored(Documents.row(content), Documents.pinned(content)));
+    }
+  }
+
+  /** Writes the documents, and then the counts and spans, so that those are never ahead. */
+  void finish() {
+    Documents documents = new Documents(build.view);
+    List<Key> deleted = new ArrayList<>();
+    List<Document> added = new ArrayList<>();
+    Map<Part, Counts> counts = new HashMap<>();
+    for (Copy copy : touched) {
+      ViewRow stored = copy.stored;
+      if (copy.isChanged() && stored != null) {
+        deleted.add(Keys.row(stored.stamp()));
+        count(counts, stored, -1);
+      }
+      if (copy.isChanged() && !copy.removed) {
+        added.add(documents.of(copy.row, copy.pinned, wordsOf(copy)));
+        count(counts, copy.row, 1);
+        if (copy.row.status() != Status.COUNTED) {
+          build.upkeep.mayExpire();
+        }
+      }
+    }
+    periods.addTo(deleted, added);
+    build.upkeep.written(added.size(), deleted.size());
+    build.index.write(deleted, added);
+    counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));
+    counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
+    periods.finish();
+  }
+
+  private @Nullable String wordsOf(Copy copy) {
+    if (copy.stored != null) {
+      return build.view.isSearchable() && copy.row.hasEvent()
+          ? build.index.words(Keys.row(copy.row.stamp()))
+          : null;
+    }
+    List<String> texts = copy.row.reading().texts();
+    return texts.isEmpty() ? null : Words.joined(texts);
+  }
+
+  private void count(Map<Part, Counts> counts, ViewRow row, int change) {
+    counts.merge(row.part(), Counts.of(row.status(), change), Counts::plus);
+    periods.count(row, change);
+  }
+}

@@ -1,0 +1,32 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Period;
+import io.parley.crdt.VersionVector;
+import java.util.List;
+
+/** A change that a view's final statements make to its rows. */
+public sealed interface Ruling {
+  /** Fixes the statuses that these rows have. */
+  record Pin(List<ViewRow> rows) implements Ruling {}
+
+  /** Records that a period cannot credit the events whose replacements others have billed. */
+  record Uncredited(Period period, List<ViewRow> replacements) implements Ruling {}
+
+  /** Deletes traces for which a statement accounts. */
+  record Forget(Period period, List<Trace> traces) implements Ruling {}
+
+  /**
+   * Records that the rows follow a statement.
+   *
+   * @param compared replaces {@link PeriodState#compared}
+   */
+  record Settle(
+      String statement, long serial, Period period, VersionVector cursor, VersionVector compared)
+      implements Ruling {}
+
+  /** Records how far the rows were compared with the statements. */
+  record Compared(VersionVector upTo) implements Ruling {}
+
+  /** Builds the view again, because a statement that the rows follow is no longer final. */
+  record Rebuild() implements Ruling {}
+}

@@ -1,0 +1,371 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Measure;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.Window;
+import io.parley.app.view.columns.Distinct;
+import io.parley.app.view.columns.Snapshot;
+import io.parley.app.view.columns.Subtotals;
+import io.parley.app.view.query.Extent;
+import io.parley.app.view.query.Group;
+import io.parley.app.view.query.Label;
+import io.parley.app.view.query.PageToken;
+import io.parley.app.view.query.Ranking;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Shape;
+import io.parley.app.view.query.Subtotal;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.rows.Bytes;
+import io.parley.crdt.InvalidInputException;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes one page of totals. One pass finds its groups and sums, and another each unique value.
+ */
+final class Totals {
+  /** A sorted query adds up so many groups in each pass over the rows. */
+  private static final int GROUPS_IN_A_PASS = 50_000;
+
+  private final ViewReader reader;
+  private final ViewReader.ClosedPeriods closed;
+  private final ViewDefinition view;
+  private final TotalsQuery query;
+  private final Selection selection;
+  private final Shape shape;
+  private long rowsRead;
+
+  Totals(ViewReader reader, TotalsQuery query, ViewReader.ClosedPeriods closed) {
+    this.closed = closed;
+    this.reader = reader;
+    this.view = reader.view;
+    this.query = query;
+    this.selection = query.selection();
+    this.shape =
+        new Shape(
+            ViewReader.match(selection),
+            query.window(),
+            selection.needsKey() || query.by().contains(Selection.KEY),
+            Stream.of(query.by(), selection.fields().keySet(), selection.missing())
+                .flatMap(Collection::stream)
+                .filter(index -> index >= 0)
+                .distinct()
+                .sorted()
+                .toList());
+  }
+
+  /** Reads the rows from one time up to before another. */
+  @FunctionalInterface
+  private interface Range {
+    void read(long from, long to) throws IOException;
+  }
+
+  /** Where a page begins: at a time, and perhaps after a group of that time's window. */
+  private record Place(long time, @Nullable List<@Nullable String> after) {
+    String token() {
+      Bytes.Writer out = new Bytes.Writer().fixed(time).natural(after == null ? 0 : 1);
+      if (after != null) {
+        after.forEach(out::text);
+      }
+      return PageToken.of(out.toBytes());
+    }
+
+    static Place parse(String token, TotalsQuery query) {
+      Bytes.Reader in = new Bytes.Reader(PageToken.bytesOf(token));
+      try {
+        long time = in.fixed();
+        List<@Nullable String> after = in.natural() == 0 ? null : new ArrayList<>();
+        for (int i = 0; after != null && i < query.by().size(); i++) {
+          after.add(in.text());
+        }
+        if (!in.hasMore() && time >= query.selection().from() && time <= query.selection().to()) {
+          return new Place(time, after);
+        }
+      } catch (BufferUnderflowException | IllegalArgumentException | ArithmeticException e) {
+        // As for one of another query.
+      }
+      throw PageToken.wrong();
+    }
+  }
+
+  ResultPage<Total> page(@Nullable String after, int limit) {
+    if (!query.sort().isEmpty()) {
+      return ranked(new Ranking(query, after, limit));
+    }
+    Place place = after == null ? new Place(selection.from(), null) : Place.parse(after, query);
+    if (place.time() >= selection.to()) {
+      return new ResultPage<>(List.of(), null);
+    }
+    return reader.index.read(
+        snapshot -> {
+          Groups groups = groups(snapshot, place, limit);
+          List<Group> all = all(groups);
+          addUnique(snapshot, groups, all, query.values());
+          Place next = next(groups);
+          return new ResultPage<>(totals(all), next == null ? null : next.token());
+        });
+  }
+
+  /** For a query without groups. */
+  Map<Long, Long> countByWindow() {
+    Place first = new Place(selection.from(), null);
+    Groups groups = reader.index.read(snapshot -> groups(snapshot, first, Integer.MAX_VALUE));
+    Map<Long, Long> counts = new HashMap<>();
+    groups.sums.forEach((name, sums) -> counts.put(name.start(), sums.count()));
+    return counts;
+  }
+
+  /** Adds all groups up, some at a time, so that its memory does not grow with their number. */
+  private ResultPage<Total> ranked(Ranking ranking) {
+    return reader.index.read(
+        snapshot -> {
+          Groups groups;
+          Place place = new Place(selection.from(), null);
+          do {
+            groups = groups(snapshot, place, GROUPS_IN_A_PASS);
+            List<Group> all = all(groups);
+            addUnique(snapshot, groups, all, query.sortedValues());
+            all.forEach(ranking::offer);
+            place = next(groups);
+          } while (place != null);
+          List<Group> best = ranking.page();
+          List<Integer> rest =
+              query.values().stream()
+                  .filter(index -> !query.sortedValues().contains(index))
+                  .toList();
+          addUnique(
+              snapshot,
+              groups,
+              best.stream().sorted(Comparator.comparing(Group::name)).toList(),
+              rest);
+          return new ResultPage<>(totals(best), ranking.next());
+        });
+  }
+
+  private Groups groups(Snapshot snapshot, Place place, int max) throws IOException {
+    Groups groups = new Groups(view.values(), query, startOf(place.time()), place.after(), max);
+    addSums(snapshot, groups);
+    return groups;
+  }
+
+  private List<Group> all(Groups groups) {
+    List<Integer> needed = query.neededValues();
+    List<Group> all = new ArrayList<>();
+    groups.sums.forEach(
+        (name, sums) -> {
+          // Credits can cancel all entries of a group.
+          if (sums.count() != 0) {
+            Group group = new Group(name, new String[view.values().size()]);
+            needed.forEach(index -> group.values()[index] = sums.text(index));
+            all.add(group);
+          }
+        });
+    return all;
+  }
+
+  /**
+   * Fills in those of some values that are unique.
+   *
+   * @param some in the order of their names
+   */
+  private void addUnique(Snapshot snapshot, Groups groups, List<Group> some, List<Integer> values)
+      throws IOException {
+    for (int index : new TreeSet<>(values)) {
+      if (view.values().get(index).kind() == Measure.Kind.UNIQUE && !some.isEmpty()) {
+        List<@Nullable String> counts =
+            countUnique(snapshot, groups, some.stream().map(Group::name).toList(), index);
+        for (int i = 0; i < some.size(); i++) {
+          some.get(i).values()[index] = counts.get(i);
+        }
+      }
+    }
+  }
+
+  private long startOf(long time) {
+    Window window = query.window();
+    return window == null ? Label.ALWAYS : view.start(window, time);
+  }
+
+  private long endOf(long start) {
+    Window window = query.window();
+    return window == null ? selection.to() : view.end(window, start);
+  }
+
+  private List<Total> totals(List<Group> groups) {
+    List<Total> totals = new ArrayList<>();
+    for (Group group : groups) {
+      List<@Nullable String> values = new ArrayList<>();
+      query.values().forEach(index -> values.add(group.values()[index]));
+      long start = query.window() == null ? selection.from() : group.name().start();
+      totals.add(new Total(start, endOf(group.name().start()), group.name().texts(), values));
+    }
+    return totals;
+  }
+
+  private @Nullable Place next(Groups groups) {
+    Group.Name following = groups.next();
+    if (following == null) {
+      return null;
+    }
+    Group.Name last = groups.sums.lastKey();
+    return following.start() == last.start()
+        ? new Place(Math.max(last.start(), selection.from()), last.texts())
+        : new Place(endOf(last.start()), null);
+  }
+
+  /** Passes over the selected times: the closed periods that are wanted, and the rest. */
+  private void read(Supplier<Extent> wanted, Range open, LongConsumer period) throws IOException {
+    long at = selection.from();
+    for (Map.Entry<Long, Long> one : closed.periods().subMap(at, selection.to()).entrySet()) {
+      if (at < one.getKey()) {
+        open.read(at, one.getKey());
+      }
+      long start = startOf(one.getKey());
+      if (start >= wanted.get().first() && start <= wanted.get().last()) {
+        period.accept(one.getKey());
+      }
+      at = one.getValue();
+    }
+    if (at < selection.to()) {
+      open.read(at, selection.to());
+    }
+  }
+
+  private void addSums(Snapshot snapshot, Groups groups) throws IOException {
+    Subtotals subtotals =
+        new Subtotals(
+            view,
+            shape,
+            query.neededValues(),
+            new Subtotals.Target() {
+              @Override
+              public void add(Subtotal subtotal) {
+                groups.add(subtotal.label(), sums -> sums.add(subtotal));
+              }
+
+              @Override
+              public Extent extent() {
+                return groups.extent();
+              }
+
+              @Override
+              public void count(long rows) {
+                Totals.this.count(rows);
+              }
+            });
+    read(
+        groups::extent,
+        (from, to) -> subtotals.add(snapshot, from, to),
+        period -> {
+          long start = startOf(period);
+          closed
+              .source()
+              .read(
+                  period,
+                  cell -> {
+                    count(1);
+                    Label label =
+                        new Label(
+                            start,
+                            cell.stream(),
+                            cell.site(),
+                            cell.key(),
+                            Reading.padded(cell.fields(), view.fields().size()));
+                    if (reader.selects(selection, label, List.of())) {
+                      groups.add(label, sums -> sums.add(cell.sums()));
+                    }
+                  },
+                  selected(row -> groups.add(row.label(start), sums -> sums.add(row))));
+        });
+  }
+
+  /** Applies the filter to rows that no scan has tested. */
+  private Consumer<ViewRow> selected(Consumer<ViewRow> action) {
+    return row -> {
+      if (reader.selects(selection, row.label(Label.ALWAYS), row.reading().values())) {
+        action.accept(row);
+      }
+    };
+  }
+
+  /** Groups that have too many values together are counted in halves. */
+  private List<@Nullable String> countUnique(
+      Snapshot snapshot, Groups groups, List<Group.Name> names, int index) throws IOException {
+    List<@Nullable String> counts = new ArrayList<>();
+    try {
+      Distinct distinct = distinct(snapshot, groups, names, index);
+      for (int group = 0; group < names.size(); group++) {
+        OptionalInt count = distinct.count(group);
+        counts.add(count.isPresent() ? Integer.toString(count.getAsInt()) : null);
+      }
+    } catch (Distinct.FullException e) {
+      if (names.size() == 1) {
+        throw new InvalidInputException(
+            ("A group has more than %d unique values, which is the limit. Ask for a shorter window,"
+                    + " or leave the value out with the parameter values")
+                .formatted(ViewLimits.UNIQUE),
+            e);
+      }
+      int half = names.size() / 2;
+      counts.addAll(countUnique(snapshot, groups, names.subList(0, half), index));
+      counts.addAll(countUnique(snapshot, groups, names.subList(half, names.size()), index));
+    }
+    return counts;
+  }
+
+  private Distinct distinct(Snapshot snapshot, Groups groups, List<Group.Name> names, int index)
+      throws IOException {
+    Map<Group.Name, Integer> numbers = new HashMap<>();
+    names.forEach(name -> numbers.put(name, numbers.size()));
+    Function<Label, int[]> groupsOf =
+        label -> {
+          IntStream.Builder found = IntStream.builder();
+          groups.forEachName(label, name -> found.add(numbers.getOrDefault(name, -1)));
+          return found.build().filter(number -> number >= 0).toArray();
+        };
+    Distinct distinct = new Distinct(view, index, names.size());
+    Extent extent = groups.extent(names.get(0), names.get(names.size() - 1));
+    read(
+        () -> extent,
+        (from, to) -> count(distinct.add(snapshot, shape, from, to, extent, groupsOf)),
+        period -> {
+          long start = startOf(period);
+          closed
+              .source()
+              .read(
+                  period,
+                  cell -> {},
+                  selected(
+                      row -> {
+                        for (int group : groupsOf.apply(row.label(start))) {
+                          distinct.add(group, row.reading().values().get(index));
+                        }
+                      }));
+        });
+    return distinct;
+  }
+
+  private void count(long rows) {
+    rowsRead += rows;
+    ViewReader.requireWithinLimit(rowsRead);
+  }
+}

@@ -1,0 +1,322 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.columns.Newest;
+import io.parley.app.view.columns.ViewIndex;
+import io.parley.app.view.query.Filter;
+import io.parley.app.view.query.Label;
+import io.parley.app.view.query.Match;
+import io.parley.app.view.query.PageToken;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Slice;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Position;
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers queries from one build of a view. Each takes {@link ResultPage#next} as {@code after}.
+ */
+public final class ViewReader {
+  private static final int MAX_CHUNK = 16_384;
+
+  private static final int MAX_OMITTED = 10_000;
+
+  /** A page of a search ends after this many rows, even if few of them match (I8). */
+  private static final int MAX_EXAMINED = 65_536;
+
+  /**
+   * Periods whose rows are no longer complete, and what stands in for them.
+   *
+   * @param periods the end of each by its start. A query must not divide any of them
+   */
+  public record ClosedPeriods(NavigableMap<Long, Long> periods, Source source) {
+    static final ClosedPeriods NONE =
+        new ClosedPeriods(Collections.emptyNavigableMap(), (start, cells, rows) -> {});
+
+    /**
+     * Gives the sums of a period's statements, and the rows that are in none of them. A credit has
+     * negative sums.
+     */
+    public interface Source {
+      void read(long start, Consumer<Cell> cells, Consumer<ViewRow> rows);
+    }
+  }
+
+  final Build build;
+  final ViewDefinition view;
+  final ViewIndex index;
+
+  ViewReader(Build build) {
+    this.build = build;
+    this.view = build.view;
+    this.index = build.index;
+  }
+
+  /** Ask after a query. If not, its rows were being given up, and its result may be wrong. */
+  public boolean isCurrent() {
+    return index.isOpen();
+  }
+
+  /** In the query's order. */
+  public ResultPage<Total> totals(TotalsQuery query, @Nullable String after, int limit) {
+    return totals(query, ClosedPeriods.NONE, after, limit);
+  }
+
+  /** The same, with the totals of some periods taken from their statements. */
+  public ResultPage<Total> totals(
+      TotalsQuery query, ClosedPeriods closed, @Nullable String after, int limit) {
+    if (limit < 1 || limit > ViewLimits.GROUPS) {
+      throw new InvalidInputException("limit: got " + limit + ", want 1 to " + ViewLimits.GROUPS);
+    }
+    return new Totals(this, query, closed).page(after, limit);
+  }
+
+  /** The counted entries, newest first by their own times. */
+  public ResultPage<ViewRow> search(Selection selection, @Nullable String after, int limit) {
+    return page(selection, match(selection), true, row -> counts(selection, row), after, limit);
+  }
+
+  /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
+  public ResultPage<ViewRow> rejected(Selection selection, @Nullable String after, int limit) {
+    return page(selection, Match.of(List.of(Keys.LISTED)), false, row -> true, after, limit);
+  }
+
+  /** The rows of corrections and those that they have voided, newest first. */
+  public ResultPage<ViewRow> revised(@Nullable String after, int limit) {
+    return page(Selection.ALL, Match.of(List.of(Keys.REVISED)), false, row -> true, after, limit);
+  }
+
+  /**
+   * Counts the rejected entries and conflicts that totals may lack. Only the slice, streams and
+   * times select them, and a rejected entry without a readable time may be of any time. If there
+   * are too many to read, it counts those of all times.
+   */
+  public Counts omitted(Selection selection) {
+    Predicate<ViewRow> inTime =
+        row ->
+            EntryReader.isUndated(view, row.reading())
+                || (selection.from() <= row.reading().time()
+                    && row.reading().time() < selection.to());
+    if (!selection.slice().isAll()) {
+      Counts[] counts = {Counts.NONE};
+      forEachListed(
+          selection,
+          row -> counts[0] = counts[0].plus(Counts.of(row.status(), inTime.test(row) ? 1 : 0)));
+      return counts[0];
+    }
+    Counts all = build.counts(selection.streams());
+    Counts everywhere = build.counts(stream -> true);
+    if (all.rejected() + all.conflicts() == 0
+        || everywhere.rejected() + everywhere.conflicts() > MAX_OMITTED
+        || (selection.from() == EventTime.MIN && selection.to() == EventTime.MAX)) {
+      return new Counts(0, 0, all.conflicts(), all.rejected());
+    }
+    return rejected(Selection.ALL, null, MAX_OMITTED).items().stream()
+        .filter(row -> selection.streams().test(row.stream()))
+        .filter(inTime)
+        .map(row -> Counts.of(row.status(), 1))
+        .reduce(Counts.NONE, Counts::plus);
+  }
+
+  /** Passes over the rejected entries and the conflicts. Only the slice and streams select them. */
+  public void forEachListed(Selection selection, Consumer<ViewRow> action) {
+    index.read(
+        snapshot -> {
+          snapshot.forEachRow(
+              match(selection.slice(), Keys.LISTED),
+              EventTime.MIN,
+              EventTime.MAX,
+              chunk ->
+                  Documents.rows(chunk).stream()
+                      .filter(row -> selection.streams().test(row.stream()))
+                      .filter(row -> isIn(selection.slice(), row))
+                      .forEach(action));
+          return true;
+        });
+  }
+
+  /** A rejected row has no key, unless the view takes the entry's own. */
+  private boolean isIn(Slice slice, ViewRow row) {
+    return slice.has(view.key() == null ? row.entryKey() : row.reading().key(), row.site());
+  }
+
+  /**
+   * The number of counted entries by the start of their period. A view without periods has one
+   * number.
+   */
+  public Map<Long, Long> countByPeriod(Selection selection) {
+    TotalsQuery query = new TotalsQuery(selection, view.period(), List.of(), List.of(), List.of());
+    return new Totals(this, query, ClosedPeriods.NONE).countByWindow();
+  }
+
+  /** Whether the strict rules might read an entry of this period differently. */
+  public boolean hasLenientRows(Period period) {
+    return has(Keys.LENIENT, during(period), false);
+  }
+
+  /** Whether a correction concerns this period. */
+  public boolean hasRevisedRows(Period period) {
+    return build.corrected.containsKey(period.start()) || has(Keys.REVISED, during(period), false);
+  }
+
+  private static Selection during(Period period) {
+    return new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of());
+  }
+
+  /**
+   * Whether a counted entry of the selected streams and times has a shortened text in this field.
+   */
+  public boolean hasShortened(Selection selection, int field) {
+    return has(Keys.shortened(field), selection, true);
+  }
+
+  private boolean has(Key term, Selection selection, boolean counted) {
+    return !page(selection, match(selection.slice(), term), counted, row -> true, null, 1)
+        .items()
+        .isEmpty();
+  }
+
+  /** The rows with an entry's identity and stream, in any order. The entry needs no body. */
+  public List<ViewRow> copies(Entry entry) {
+    Key identity = ViewRow.identityOf(entry);
+    return identity == null
+        ? List.of()
+        : new PeriodRows(this)
+            .withIdentities(Stream.of(identity))
+            .getOrDefault(identity, List.of());
+  }
+
+  /** As {@link #copies(Entry)} for several entries, by {@link ViewRow#identity}. */
+  public Map<Key, List<ViewRow>> copies(List<Entry> entries) {
+    return new PeriodRows(this)
+        .withIdentities(
+            entries.stream().flatMap(entry -> Stream.ofNullable(ViewRow.identityOf(entry))));
+  }
+
+  /**
+   * The rows that corrections concern among those of these {@link ViewRow#event}s, and their
+   * copies.
+   */
+  public Map<Key, List<ViewRow>> events(Set<Key> events) {
+    long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
+    return Documents.rows(index.read(snapshot -> snapshot.withIdentities(hashes))).stream()
+        .filter(row -> events.contains(row.event()))
+        .collect(Collectors.groupingBy(ViewRow::event));
+  }
+
+  /** The rows that it has of these entries, each given with the time of its event. */
+  public List<ViewRow> rowsOf(List<Map.Entry<Stamp, Long>> entries) {
+    Set<Map.Entry<Stamp, Long>> wanted = Set.copyOf(entries);
+    List<Key> names = wanted.stream().map(one -> Keys.row(one.getKey())).toList();
+    return Documents.rows(index.read(snapshot -> snapshot.named(names))).stream()
+        .filter(row -> wanted.contains(Map.entry(row.stamp(), row.reading().time())))
+        .toList();
+  }
+
+  private boolean counts(Selection selection, ViewRow row) {
+    return row.status() == ViewRow.Status.COUNTED
+        && selects(selection, row.label(Label.ALWAYS), row.reading().values());
+  }
+
+  /** Tests all but the time and the words; see {@link Filter#passes}. */
+  boolean selects(Selection selection, Label label, List<List<String>> values) {
+    Filter filter = selection.filter();
+    return selection.matches(label.stream(), label.site(), label.key(), label.fields())
+        && (filter == null || filter.passes(label, values));
+  }
+
+  static Match match(Selection selection) {
+    List<Key> terms = new ArrayList<>();
+    String key = selection.key();
+    if (key != null) {
+      terms.add(Keys.keyed(ErasureCell.hashOf(key)));
+    }
+    String site = selection.site();
+    if (site != null) {
+      terms.add(Keys.site(site));
+    }
+    new TreeMap<>(selection.fields()).forEach((at, value) -> terms.add(Keys.field(at, value)));
+    return new Match(
+        terms, match(selection.slice()).choices(), selection.words(), selection.filter());
+  }
+
+  /** An entry's own key has the same term as the view's key, so test the rows that this finds. */
+  static Match match(Slice slice, Key... terms) {
+    List<Key> keys =
+        slice.keys().stream().sorted().map(key -> Keys.keyed(ErasureCell.hashOf(key))).toList();
+    List<Key> sites = slice.sites().stream().sorted().map(Keys::site).toList();
+    return new Match(
+        List.of(terms), Stream.of(keys, sites).filter(any -> !any.isEmpty()).toList(), null, null);
+  }
+
+  /** The token that continues a search after this row. */
+  public static String after(ViewRow row) {
+    return PageToken.of(row.position().next().bytes());
+  }
+
+  private ResultPage<ViewRow> page(
+      Selection selection,
+      Match match,
+      boolean counted,
+      Predicate<ViewRow> wanted,
+      @Nullable String after,
+      int limit) {
+    Key from = Position.before(selection.to());
+    Key resumed = after == null ? from : new Key(PageToken.bytesOf(after));
+    var query = new Newest.Query(match, counted, selection.streams(), selection.from());
+    return index.read(
+        snapshot -> {
+          List<ViewRow> found = new ArrayList<>();
+          Key at = resumed.compareTo(from) > 0 ? resumed : from;
+          int chunk = Math.min(limit + 1, MAX_CHUNK);
+          for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
+            List<ViewRow> rows = Documents.rows(Newest.find(snapshot, query, at, chunk));
+            for (ViewRow row : rows) {
+              if (isIn(selection.slice(), row) && wanted.test(row)) {
+                if (found.size() == limit) {
+                  return new ResultPage<>(found, after(found.get(limit - 1)));
+                }
+                found.add(row);
+              }
+              if (++examined > MAX_EXAMINED) {
+                return new ResultPage<>(found, after(row));
+              }
+            }
+            if (rows.size() < chunk) {
+              return new ResultPage<>(found, null);
+            }
+            at = rows.get(chunk - 1).position().next();
+          }
+        });
+  }
+
+  static void requireWithinLimit(long rowsRead) {
+    if (rowsRead > ViewLimits.ROWS_READ) {
+      throw new InvalidInputException(
+          "The query reads more than %s rows, which is the limit. Narrow it with from and to"
+              .formatted(ViewLimits.ROWS_READ));
+    }
+  }
+}

@@ -1,0 +1,395 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Correction;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Period;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.query.Label;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Part;
+import io.parley.app.view.rows.Position;
+import io.parley.crdt.VersionVector;
+import io.parley.entry.FirstWrite;
+import io.parley.merkle.Hash;
+import io.parley.replica.CopyNote;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryHeader;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.IdWindow;
+import io.parley.retention.internal.Originals;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a view keeps of one entry.
+ *
+ * @param site where the entry came from; null for the cluster's own
+ * @param digest the entry's, by which an erasure names it
+ * @param entryKey the entry's own key, which need not be the view's
+ * @param identity a hash of the entry's identity and stream
+ * @param identified null without an identity or a body
+ * @param copied whether the view has another entry with that identity
+ * @param revision null for most rows that no correction concerns
+ */
+public record ViewRow(
+    Stamp stamp,
+    long sequence,
+    String stream,
+    @Nullable String site,
+    Hash digest,
+    @Nullable String entryKey,
+    @Nullable Key identity,
+    @Nullable Identified identified,
+    Status status,
+    boolean copied,
+    Reading reading,
+    @Nullable Revision revision) {
+
+  /** Only counted entries are in totals and searches. */
+  public enum Status {
+    COUNTED,
+    /** An earlier or a billed entry has its identity and its content. */
+    DUPLICATE,
+    /** An earlier or a billed entry is its {@link Sighting rival}, with other content. */
+    CONFLICT,
+    /** See {@link Reading#rejection}. */
+    REJECTED,
+    /** A correction has taken its place. */
+    VOIDED,
+    /**
+     * It is a correction that gives the view no event: a void, or a replacement that is skipped or
+     * gone.
+     */
+    CORRECTION;
+
+    /** As long as no statement has read the row. */
+    public Fate fate() {
+      return switch (this) {
+        case COUNTED -> Fate.UNBILLED;
+        case DUPLICATE -> Fate.REPEATED;
+        case CONFLICT -> Fate.CONFLICT;
+        case REJECTED -> Fate.REJECTED;
+        case VOIDED -> Fate.VOIDED;
+        case CORRECTION -> throw new IllegalStateException("only events have a fate");
+      };
+    }
+
+    boolean isListed() {
+      return this == CONFLICT || this == REJECTED;
+    }
+  }
+
+  /**
+   * What a row with an identity has to compare with the other rows of that identity.
+   *
+   * @param ofSite whether the entry is a copy from a site
+   */
+  public record Identified(Sighting sighting, IdWindow window, boolean ofSite) {
+    /** As {@link Sighting#fate}. A rejected entry is told apart later. */
+    public Status status(List<Sighting> others) {
+      return switch (sighting.fate(window, ofSite, others)) {
+        case REPEATED -> Status.DUPLICATE;
+        case CONFLICT -> Status.CONFLICT;
+        default -> Status.COUNTED;
+      };
+    }
+
+    Bytes.Writer write(Bytes.Writer out) {
+      out.bytes(sighting.write(ByteBuffer.allocate(Sighting.BYTES)).array())
+          .natural(ofSite ? 1 : 0)
+          .natural(window.retention())
+          .natural(window.unheard().size());
+      if (!window.unheard().isEmpty()) {
+        new TreeMap<>(window.unheard()).forEach((node, since) -> out.text(node).natural(since));
+      }
+      return out;
+    }
+
+    static Identified read(Bytes.Reader in) {
+      Sighting sighting = Sighting.read(ByteBuffer.wrap(in.key().bytes()));
+      boolean ofSite = in.count() == 1;
+      long retention = in.natural();
+      Map<String, Long> unheard = new HashMap<>();
+      for (int left = in.count(); left > 0; left--) {
+        unheard.put(in.name(), in.natural());
+      }
+      return new Identified(sighting, new IdWindow(retention, unheard), ofSite);
+    }
+  }
+
+  private static final Status[] STATUSES = Status.values();
+
+  /** The row of an entry that has no earlier copy. It is for a reader that knows no id window. */
+  public static ViewRow of(ViewDefinition view, Entry entry, Reading reading) {
+    return of(view, entry, reading, any -> IdWindow.UNLIMITED);
+  }
+
+  static ViewRow of(
+      ViewDefinition view, Entry entry, Reading reading, Function<Entry, IdWindow> windows) {
+    Key identity = identityOf(entry);
+    String site = FirstWrite.site(entry);
+    return new ViewRow(
+            entry.stamp(),
+            entry.sequence(),
+            entry.stream(),
+            site,
+            entry.digest(),
+            entry.attributes().key(),
+            identity,
+            identity == null || !entry.hasBody()
+                ? null
+                : new Identified(
+                    Sighting.of(view, entry, reading), windows.apply(entry), site != null),
+            Status.COUNTED,
+            false,
+            reading,
+            Revision.of(entry))
+        .with(Status.COUNTED, false);
+  }
+
+  /** The row of a correction that gives the view no event. The entry needs no body. */
+  public static ViewRow ofCorrection(Entry entry) {
+    return new ViewRow(
+        entry.stamp(),
+        entry.sequence(),
+        entry.stream(),
+        FirstWrite.site(entry),
+        entry.digest(),
+        null,
+        null,
+        null,
+        Status.CORRECTION,
+        false,
+        unread(entry.timestamp(), null),
+        Revision.of(entry));
+  }
+
+  /**
+   * The row of a correction as a void. It is a conflict of the period that owes a credit, if any.
+   */
+  public ViewRow withoutEvent(@Nullable Period owing) {
+    Status next = owing == null ? Status.CORRECTION : Status.CONFLICT;
+    Reading none =
+        owing == null ? unread(stamp.timestamp(), null) : unread(owing.start(), Revision.NO_CREDIT);
+    return new ViewRow(
+        stamp, sequence, stream, site, digest, null, null, null, next, false, none, revision);
+  }
+
+  public boolean isUncreditedVoid() {
+    return Revision.NO_CREDIT.equals(reading.rejection());
+  }
+
+  public boolean hasEvent() {
+    return status != Status.CORRECTION && !isUncreditedVoid();
+  }
+
+  private static Reading unread(long time, @Nullable String reason) {
+    return new Reading(Math.min(EventTime.MAX - 1, time), null, List.of(), List.of(), reason);
+  }
+
+  /**
+   * See {@link #identity}. The entry needs no body. A correction has none, because it is no copy of
+   * another.
+   */
+  public static @Nullable Key identityOf(Entry entry) {
+    Hash identity = entry.header().identity();
+    return identity == null || Correction.in(entry).isPresent()
+        ? null
+        : Revision.eventOf(identity, entry.stream());
+  }
+
+  /** The {@link #event} of an entry's row. The entry needs no body. */
+  public static Key eventOf(Entry entry) {
+    Hash subject =
+        Correction.in(entry).map(Correction::subject).orElseGet(() -> Originals.subject(entry));
+    return Revision.eventOf(subject, entry.stream());
+  }
+
+  /** See {@link Revision#event}. */
+  public Key event() {
+    if (revision != null) {
+      return revision.event();
+    }
+    return identity != null
+        ? identity
+        : Revision.eventOf(
+            Originals.subject(new CopyNote(stamp.origin(), sequence, stamp.timestamp())), stream);
+  }
+
+  /** Null unless it is the row of a correction. */
+  public @Nullable Correction correction() {
+    return revision == null ? null : revision.correction();
+  }
+
+  /** See {@link Revision#voidedBy}. */
+  public List<Stamp> voidedBy() {
+    return revision == null ? List.of() : revision.voidedBy();
+  }
+
+  /** Whether a correction within this cursor takes its place. */
+  public boolean isVoidedAt(VersionVector cursor) {
+    return revision != null
+        && revision.voidedBy().stream().anyMatch(one -> one.version() <= cursor.get(one.origin()));
+  }
+
+  ViewRow revised(Revision next) {
+    return new ViewRow(
+            stamp,
+            sequence,
+            stream,
+            site,
+            digest,
+            entryKey,
+            identity,
+            identified,
+            status,
+            copied,
+            reading,
+            next)
+        .with(status, copied);
+  }
+
+  /** The row must have an identity and a body. */
+  public Sighting sighting() {
+    return Objects.requireNonNull(identified).sighting();
+  }
+
+  /** The same row, as if its node had had another window. */
+  public ViewRow within(IdWindow window) {
+    Identified other =
+        identified == null ? null : new Identified(sighting(), window, identified.ofSite());
+    return new ViewRow(
+        stamp, sequence, stream, site, digest, entryKey, identity, other, status, copied, reading,
+        revision);
+  }
+
+  /** The first copy of an identity is counted, unless it is rejected or voided. */
+  public ViewRow with(Status next, boolean hasCopies) {
+    Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
+    if (actual != Status.DUPLICATE && actual != Status.CORRECTION && !voidedBy().isEmpty()) {
+      actual = Status.VOIDED;
+    }
+    if (actual == status && hasCopies == copied) {
+      return this;
+    }
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        entryKey,
+        identity,
+        identified,
+        actual,
+        hasCopies,
+        reading,
+        revision);
+  }
+
+  public EntryRef ref() {
+    return new EntryRef(stamp.origin(), stamp.version());
+  }
+
+  Part part() {
+    return new Part(stamp.origin(), stream);
+  }
+
+  /**
+   * @param start of its window
+   */
+  Label label(long start) {
+    return new Label(start, stream, site, reading.key(), reading.fields());
+  }
+
+  Key position() {
+    return Position.of(reading.time(), stamp);
+  }
+
+  boolean isErasedBy(ErasureCell erasure) {
+    if (erasure.entry() == null
+        && (entryKey == null || !ErasureCell.hashOf(entryKey).equals(erasure.target()))) {
+      return false;
+    }
+    int partition = new EntryAttributes(entryKey, null, null).partition();
+    // An erasure does not depend on the media type, size or identity.
+    EntryHeader header = new EntryHeader(sequence, "a/b", 0, digest, stream, partition, null);
+    return erasure.coversHeader(new Entry(stamp, header, null));
+  }
+
+  @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
+  Bytes.Writer write(Bytes.Writer out) {
+    boolean sameKey = Objects.equals(entryKey, reading.key());
+    out.origin(stamp.origin())
+        .natural(stamp.version())
+        .fixed(stamp.timestamp())
+        .natural(sequence)
+        .text(stream)
+        .text(site)
+        .bytes(digest.bytes())
+        .text(entryKey)
+        .bytes(identity == null ? null : identity.bytes());
+    if (identified != null) {
+      identified.write(out);
+    }
+    out.natural(status.ordinal())
+        .natural(copied ? 1 : 0)
+        .fixed(reading.time())
+        .natural(sameKey ? 1 : 0);
+    if (!sameKey) {
+      out.text(reading.key());
+    }
+    out.lists(reading.fields())
+        .lists(reading.values())
+        .text(reading.rejection())
+        .natural(reading.lenient() ? 1 : 0)
+        .natural(revision == null ? 0 : 1);
+    if (revision != null) {
+      revision.write(out);
+    }
+    return out;
+  }
+
+  static ViewRow read(Bytes.Reader in) {
+    Stamp stamp = new Stamp(in.origin(), in.natural(), in.fixed());
+    long sequence = in.natural();
+    String stream = in.name();
+    String site = in.text();
+    Hash digest = Hash.of(in.key().bytes());
+    String entryKey = in.text();
+    byte[] identity = in.bytes();
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
+        entryKey,
+        identity == null ? null : new Key(identity),
+        identity == null ? null : Identified.read(in),
+        STATUSES[in.count()],
+        in.count() == 1,
+        new Reading(
+            in.fixed(),
+            in.count() == 1 ? entryKey : in.text(),
+            in.lists(),
+            in.lists(),
+            in.text(),
+            List.of(),
+            in.count() == 1),
+        in.count() == 0 ? null : Revision.read(in));
+  }
+}

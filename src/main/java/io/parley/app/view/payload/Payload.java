@@ -1,0 +1,130 @@
+package io.parley.app.view.payload;
+
+import io.parley.json.JsonTree;
+import io.parley.json.Pointer;
+import io.parley.json.UnreadableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds values in the {@link JsonTree} of one entry. For one thread.
+ *
+ * <p>A <b>lenient</b> payload also looks into JSON that a string holds, follows {@link
+ * Pointer#EACH} through arrays, and takes the text {@code NULL} for an absent value. Signed
+ * statements depend on both ways of reading.
+ */
+public final class Payload {
+  private static final Pattern INDEX = Pattern.compile("0|[1-9][0-9]{0,8}");
+
+  private final @Nullable Object tree;
+  private final boolean lenient;
+  private boolean differs;
+
+  /** Several paths often lead into the same string. */
+  private @Nullable String lastText;
+
+  private @Nullable Object lastDecoded;
+
+  public Payload(@Nullable Object tree, boolean lenient) {
+    this.tree = tree;
+    this.lenient = lenient;
+  }
+
+  public boolean isLenient() {
+    return lenient;
+  }
+
+  /** Whether a payload that is not lenient might have given another result so far. */
+  public boolean differs() {
+    return differs;
+  }
+
+  /** Returns whether it is lenient. A caller that gets true is about to rely on that. */
+  public boolean useLeniency() {
+    differs |= lenient;
+    return lenient;
+  }
+
+  /** Null if nothing is there. */
+  public @Nullable Object at(List<String> tokens) {
+    return in(tree, tokens);
+  }
+
+  /** As {@link #at}, but it begins at this value. */
+  public @Nullable Object in(@Nullable Object start, List<String> tokens) {
+    Object value = start;
+    boolean decoded = false;
+    for (int i = 0; i < tokens.size() && value != null; i++) {
+      String token = tokens.get(i);
+      if (lenient && value instanceof String) {
+        value = decoded(value);
+        decoded = true;
+      }
+      if (value instanceof Map<?, ?> members) {
+        value = members.get(token);
+      } else if (!(value instanceof List<?> items)) {
+        return null;
+      } else if (token.equals(Pointer.EACH)) {
+        return useLeniency() ? inEach(items, tokens.subList(i + 1, tokens.size())) : null;
+      } else {
+        boolean exists = INDEX.matcher(token).matches() && Integer.parseInt(token) < items.size();
+        value = exists ? items.get(Integer.parseInt(token)) : null;
+      }
+    }
+    differs |= decoded && value != null;
+    return value;
+  }
+
+  private List<@Nullable Object> inEach(List<?> items, List<String> tokens) {
+    List<@Nullable Object> found = new ArrayList<>();
+    for (Object item : items) {
+      Object value = in(item, tokens);
+      if (value instanceof List<?> several) {
+        found.addAll(several);
+      } else if (!isAbsent(value)) {
+        found.add(value);
+      }
+    }
+    return found;
+  }
+
+  /** The object or array that a string holds as JSON; otherwise the value itself. */
+  public @Nullable Object decoded(@Nullable Object value) {
+    if (!(value instanceof String text)) {
+      return value;
+    }
+    if (!text.equals(lastText)) {
+      lastText = text;
+      lastDecoded = text;
+      String json = text.stripLeading();
+      try {
+        if (json.startsWith("{") || json.startsWith("[")) {
+          lastDecoded = JsonTree.parse(text);
+        }
+      } catch (UnreadableException e) {
+        // It is an ordinary text that begins with a bracket.
+      }
+    }
+    return lastDecoded;
+  }
+
+  /** An empty cell of a CSV file arrives as the empty string, and databases export NULL. */
+  public boolean isAbsent(@Nullable Object value) {
+    return value == null || "".equals(value) || ("NULL".equals(value) && useLeniency());
+  }
+
+  /** The value with null in place of what is absent, also among an array's elements. */
+  public @Nullable Object withNulls(@Nullable Object value) {
+    if (!(value instanceof List<?> items)) {
+      return isAbsent(value) ? null : value;
+    }
+    List<@Nullable Object> all = new ArrayList<>(items.size());
+    for (Object item : items) {
+      all.add(isAbsent(item) ? null : item);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,29 @@
+package io.parley.app.view.query;
+
+import io.parley.crdt.InvalidInputException;
+import java.util.Base64;
+
+/** The text of a {@link ResultPage#next}. */
+public final class PageToken {
+  private PageToken() {}
+
+  public static String of(byte[] bytes) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  public static byte[] bytesOf(String token) {
+    try {
+      byte[] bytes = Base64.getUrlDecoder().decode(token);
+      if (bytes.length > Long.BYTES) {
+        return bytes;
+      }
+    } catch (IllegalArgumentException e) {
+      // As for one that is too short.
+    }
+    throw wrong();
+  }
+
+  public static InvalidInputException wrong() {
+    return new InvalidInputException("after: got another text, want the next of an earlier page");
+  }
+}

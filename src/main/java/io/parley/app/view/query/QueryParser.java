@@ -1,0 +1,219 @@
+package io.parley.app.view.query;
+
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Texts;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.Window;
+import io.parley.app.view.words.Words;
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.StreamPattern;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the parameters of a query. It ignores those that it does not know. Each error is an {@link
+ * InvalidInputException} that names the parameter.
+ */
+public final class QueryParser {
+  /** Followed by a field's name, this is a parameter. */
+  public static final String FIELD = "field.";
+
+  private final ViewDefinition view;
+  private final Slice slice;
+  private final Map<String, List<String>> parameters;
+
+  /**
+   * @param parameters decoded, with each value of a repeated one
+   */
+  public QueryParser(ViewDefinition view, Map<String, List<String>> parameters) {
+    this(view, parameters, Slice.ALL);
+  }
+
+  /** Its queries select nothing outside the slice. */
+  public QueryParser(ViewDefinition view, Map<String, List<String>> parameters, Slice slice) {
+    this.slice = slice;
+    this.view = view;
+    this.parameters = parameters;
+  }
+
+  /**
+   * Reads {@code stream}, {@code from}, {@code to}, {@code key}, {@code site}, {@code field.NAME},
+   * {@code missing}, {@code filter} and {@code q}.
+   *
+   * @param rights selects the streams that the caller may read
+   */
+  public Selection selection(EntryFilter rights) {
+    List<StreamPattern> patterns = all("stream").stream().map(StreamPattern::new).toList();
+    EntryFilter streams = patterns.isEmpty() ? rights : rights.inStreams(patterns);
+    long from = time("from", EventTime.MIN);
+    long to = time("to", EventTime.MAX);
+    if (from > to) {
+      throw wrong("to", String.valueOf(single("to")), "a time that is not before from");
+    }
+    Map<Integer, String> fields = new HashMap<>();
+    for (String parameter : parameters.keySet()) {
+      if (parameter.startsWith(FIELD)) {
+        int index = dimension(parameter, parameter.substring(FIELD.length()), List.of());
+        String value = exact(parameter);
+        if (value != null) {
+          fields.put(index, Texts.shortened(value));
+        }
+      }
+    }
+    Set<Integer> missing = new HashSet<>();
+    list("missing")
+        .forEach(name -> missing.add(dimension("missing", name, List.of("key", "site"))));
+    String key = exact("key");
+    String filter = exact("filter");
+    Map<String, Boolean> allowed = new ConcurrentHashMap<>();
+    return new Selection(
+        stream -> allowed.computeIfAbsent(stream, streams::matchesStream),
+        from,
+        to,
+        key == null || view.key() == null ? key : Texts.shortened(key),
+        exact("site"),
+        fields,
+        missing,
+        filter == null ? null : Filter.parse(view, filter),
+        words(),
+        slice);
+  }
+
+  private @Nullable Words words() {
+    String text = single("q");
+    if (text != null && !view.isSearchable()) {
+      throw new InvalidInputException(
+          "q: this view has no texts to search. List their paths under \"text\" in its definition");
+    }
+    return text == null ? null : Words.parse(text);
+  }
+
+  /** Also reads {@code window}, {@code by}, {@code values} and {@code sort}. */
+  public TotalsQuery totals(EntryFilter rights) {
+    List<Integer> by =
+        list("by").stream()
+            .map(name -> dimension("by", name, List.of("key", "stream", "site")))
+            .toList();
+    List<String> names = view.values().stream().map(Measure::name).toList();
+    List<Integer> values = new ArrayList<>();
+    for (String name : list("values")) {
+      if (!names.contains(name)) {
+        throw wrong("values", name, "one of " + names);
+      }
+      values.add(names.indexOf(name));
+    }
+    return new TotalsQuery(
+        selection(rights),
+        window(),
+        by,
+        values.isEmpty() ? IntStream.range(0, names.size()).boxed().toList() : values,
+        list("sort").stream().map(one -> sort(one, names)).toList());
+  }
+
+  private TotalsQuery.Sort sort(String text, List<String> values) {
+    String name = text.replaceFirst("^[+-]", "");
+    boolean descending = text.startsWith("-");
+    List<String> by = list("by");
+    if (values.contains(name)) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.VALUE, values.indexOf(name), descending);
+    }
+    if (by.contains(name)) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.GROUP, by.indexOf(name), descending);
+    }
+    if (name.equals("start") && window() != null) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.START, 0, descending);
+    }
+    List<String> known = new ArrayList<>(values);
+    known.addAll(by);
+    if (window() != null) {
+      known.add("start");
+    }
+    throw wrong("sort", text, "one of " + known + ", with - in front for descending");
+  }
+
+  private @Nullable Window window() {
+    String label = single("window");
+    List<String> labels = Arrays.stream(Window.values()).map(Window::label).toList();
+    if (label != null && !labels.contains(label)) {
+      throw wrong("window", label, "one of " + labels);
+    }
+    return label == null ? null : Window.valueOf(label.toUpperCase(Locale.ROOT));
+  }
+
+  private int dimension(String parameter, String name, List<String> builtIn) {
+    if (builtIn.contains(name)) {
+      return switch (name) {
+        case "key" -> Selection.KEY;
+        case "site" -> Selection.SITE;
+        default -> Selection.STREAM;
+      };
+    }
+    int index = view.fieldIndex(name);
+    if (index < 0) {
+      List<String> known = new ArrayList<>(builtIn);
+      view.fields().forEach(field -> known.add(field.name()));
+      throw wrong(parameter, name, known.isEmpty() ? "a view that has fields" : "one of " + known);
+    }
+    return index;
+  }
+
+  private long time(String parameter, long otherwise) {
+    String text = single(parameter);
+    // In a query, an offset's plus sign that is not encoded arrives as a space.
+    return text == null
+        ? otherwise
+        : view.readBound(
+            parameter, text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,9}) (?=\\d\\d:\\d\\d$)", "+"));
+  }
+
+  /** An empty value counts as absent. */
+  private List<String> all(String parameter) {
+    return parameters.getOrDefault(parameter, List.of()).stream()
+        .filter(value -> !value.isEmpty())
+        .toList();
+  }
+
+  private List<String> list(String parameter) {
+    return all(parameter).stream()
+        .flatMap(value -> Arrays.stream(value.split(",", -1)))
+        .map(String::strip)
+        .distinct()
+        .toList();
+  }
+
+  private @Nullable String single(String parameter) {
+    List<String> values = all(parameter);
+    if (values.size() > 1) {
+      throw new InvalidInputException(parameter + ": got " + values.size() + " values, want one");
+    }
+    return values.isEmpty() ? null : values.get(0);
+  }
+
+  /** A script whose variable is empty would otherwise get the figures of all customers. */
+  private @Nullable String exact(String parameter) {
+    if (parameters.getOrDefault(parameter, List.of()).contains("")) {
+      throw wrong(
+          parameter,
+          "",
+          parameter.equals("filter")
+              ? "a formula"
+              : "a value; for entries without one, use missing");
+    }
+    return single(parameter);
+  }
+
+  private static InvalidInputException wrong(String parameter, String got, String want) {
+    return new InvalidInputException("%s: got \"%.100s\", want %s".formatted(parameter, got, want));
+  }
+}

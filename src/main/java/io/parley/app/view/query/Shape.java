@@ -1,0 +1,12 @@
+package io.parley.app.view.query;
+
+import io.parley.app.view.Window;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which counted rows a scan reads, and what divides them into cells beside the stream and the site.
+ *
+ * @param fields positions in the definition, ascending
+ */
+public record Shape(Match match, @Nullable Window window, boolean hasKey, List<Integer> fields) {}

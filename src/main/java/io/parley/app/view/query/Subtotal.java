@@ -1,0 +1,33 @@
+package io.parley.app.view.query;
+
+import io.parley.app.view.aggregate.Aggregate;
+import io.parley.app.view.aggregate.Latest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The figures of one cell in one segment. */
+public record Subtotal(Label label, long count, List<Figure> figures) {
+  /**
+   * One of the view's values, by its position in the definition. Nothing may change the aggregate.
+   */
+  public record Figure(int index, Aggregate aggregate) {}
+
+  /** About what it takes of the heap. */
+  public long bytes() {
+    long bytes = 120 + 8L * label.fields().size() + weight(label.key());
+    for (List<String> texts : label.fields()) {
+      for (String text : texts) {
+        bytes += weight(text);
+      }
+    }
+    for (Figure figure : figures) {
+      bytes +=
+          figure.aggregate() instanceof Latest latest ? 120 + weight(latest.result(count)) : 96;
+    }
+    return bytes;
+  }
+
+  private static int weight(@Nullable String text) {
+    return text == null ? 0 : 40 + text.length();
+  }
+}

@@ -1,0 +1,69 @@
+package io.parley.app.view.rows;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** A set of small numbers. It is a hash table while that is smaller than a bit for each number. */
+public final class IdSet {
+  /** Open addressing. Each has a number plus one, or 0. */
+  private int[] slots = new int[4];
+
+  private long @Nullable [] bits;
+  private int size;
+  private int greatest;
+
+  public int size() {
+    return size;
+  }
+
+  public long bytes() {
+    return bits == null ? (long) Integer.BYTES * slots.length : (long) Long.BYTES * bits.length;
+  }
+
+  public boolean has(int id) {
+    return bits == null
+        ? slots[slotOf(id)] != 0
+        : id >>> 6 < bits.length && (bits[id >>> 6] >>> id & 1) != 0;
+  }
+
+  public void add(int id) {
+    if (bits != null) {
+      if (id >>> 6 >= bits.length) {
+        bits = Arrays.copyOf(bits, Math.max((id >>> 6) + 1, bits.length + bits.length / 8));
+      }
+      size += (int) (~bits[id >>> 6] >>> id) & 1;
+      bits[id >>> 6] |= 1L << id;
+      return;
+    }
+    int slot = slotOf(id);
+    if (slots[slot] == 0) {
+      slots[slot] = id + 1;
+      greatest = Math.max(greatest, id);
+      if (++size > slots.length / 4 * 3) {
+        grow();
+      }
+    }
+  }
+
+  private int slotOf(int id) {
+    int slot = (int) ((id * 0x9E3779B97F4A7C15L) >>> 32) & (slots.length - 1);
+    while (slots[slot] != 0 && slots[slot] != id + 1) {
+      slot = (slot + 1) & (slots.length - 1);
+    }
+    return slot;
+  }
+
+  private void grow() {
+    int[] before = slots;
+    // A small set stays a table, because later numbers may be much greater.
+    boolean dense = size > 256 && greatest / Integer.SIZE < 2 * before.length;
+    bits = dense ? new long[(greatest >>> 6) + 1] : null;
+    slots = new int[dense ? 0 : 2 * before.length];
+    size = 0;
+    for (int one : before) {
+      if (one != 0) {
+        add(one - 1);
+      }
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.parley.app.view.rows;
+
+import io.parley.replica.Stamp;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A row's place in the order of events: its event time, timestamp and origin with every bit
+ * inverted, so that the newest row comes first. Statements and page tokens hold these bytes.
+ */
+public final class Position {
+  private Position() {}
+
+  public static Key of(long time, Stamp stamp) {
+    return inverted(new Bytes.Writer().fixed(time).fixed(stamp.timestamp()).origin(stamp.origin()));
+  }
+
+  /**
+   * As {@link #of(long, Stamp)}.
+   *
+   * @param origin as {@link Bytes.Writer#origin} writes it
+   */
+  public static Key of(long time, long timestamp, byte[] origin) {
+    return inverted(new Bytes.Writer().fixed(time).fixed(timestamp).raw(origin, origin.length));
+  }
+
+  /** Sorts after the positions from this time on, and before all earlier ones. */
+  public static Key before(long time) {
+    return inverted(new Bytes.Writer().fixed(time - 1));
+  }
+
+  /** The greatest time of the positions from this key on. */
+  public static long time(Key key) {
+    return numberAt(key, 0);
+  }
+
+  /** The greatest timestamp of those among them that have that time. */
+  public static long timestamp(Key key) {
+    return numberAt(key, Long.BYTES);
+  }
+
+  private static long numberAt(Key key, int at) {
+    return ~ByteBuffer.wrap(Arrays.copyOf(key.bytes(), 2 * Long.BYTES)).getLong(at)
+        ^ Long.MIN_VALUE;
+  }
+
+  private static Key inverted(Bytes.Writer out) {
+    byte[] bytes = out.toBytes();
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) ~bytes[i];
+    }
+    return new Key(bytes);
+  }
+}

@@ -1,0 +1,59 @@
+package io.parley.app.view.service;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.query.ResultPage;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Port: what a view must know of its statements. Each method may block for seconds, and throws a
+ * {@link ViewBehindException} if they cannot be found in time.
+ */
+public interface BilledPeriods {
+  /**
+   * As {@link View#read}, for any view. One with periods first learns what its statements have
+   * billed.
+   */
+  <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query);
+
+  /** For a view with a period. */
+  Totals totals(View view, TotalsQuery query);
+
+  /** The definition that a view's statements were made with, if it has any. */
+  Optional<ViewDefinition> billedDefinition(String name);
+
+  /** Refuses a change from a period on if that or a later one is closed. */
+  void requireOpenFrom(String name, String from);
+
+  /** Refuses a definition that cannot have statements, or does not fit those that exist. */
+  void requireDefinable(String name, ViewDefinition definition);
+
+  /** The definition of a view with a period, with the bounds that its statements have fixed. */
+  ViewDefinition boundedDefinition(View view);
+
+  /** The totals of one request, in which statements stand in for expired entries. */
+  interface Totals {
+    /** As {@link View#read}, with rows that follow the statements. */
+    <T> View.Result<T> read(boolean allowsPartial, Function<ViewReader, T> action);
+
+    /** As {@link ViewReader#totals}. Call it within {@link #read}. */
+    ResultPage<Total> page(ViewReader rows, @Nullable String after, int limit);
+
+    /** Whether the pages so far lack expired entries, because no statement has what was asked. */
+    boolean isPartial();
+
+    /**
+     * Whether the pages so far have figures of erased entries, which a statement cannot give up.
+     */
+    boolean includesErased();
+
+    /**
+     * Whether selected entries may have expired, or got lost at a site, before they were billed.
+     */
+    boolean lacksUnbilled(ViewReader rows);
+  }
+}

@@ -1,0 +1,167 @@
+package io.parley.app.view.service;
+
+import io.parley.app.view.index.Indexer;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.BodyChange;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/** The entries of the latest commits, so that views need not read them back. Thread-safe. */
+final class FreshEntries implements Indexer.Fresh {
+  /** All entries of one origin after a version. */
+  private static final class Run {
+    /** Each commit's entries, by the version of the last one. */
+    final NavigableMap<Long, List<Entry>> commits = new TreeMap<>();
+
+    long after;
+    long nextSequence = -1;
+  }
+
+  /** About what an entry with an id and a key takes, with some room to spare. */
+  private static final int ENTRY_BYTES = 2048;
+
+  private final LongSupplier generation;
+  private final long capacity;
+  private final Map<Origin, Run> runs = new HashMap<>();
+  private long heldIn;
+  private long bytes;
+
+  /** The bytes that have come since the views were last asked to read. */
+  private long added;
+
+  /** Whether all views are so far behind that new entries would be dropped before they are read. */
+  private boolean behind;
+
+  /**
+   * @param generation see {@link io.parley.replica.LogIndex#generation}
+   */
+  FreshEntries(LongSupplier generation, long capacity) {
+    this.generation = generation;
+    this.capacity = capacity;
+  }
+
+  /** Takes note of a commit, and returns whether the views should read now. */
+  synchronized boolean committed(Changes changes) {
+    long now = generation.getAsLong();
+    if (now != heldIn) {
+      heldIn = now;
+      clear();
+    }
+    List<Entry> entries = changes.entries();
+    for (int from = 0, to = 1; from < entries.size(); to++) {
+      if (to == entries.size() || !follows(entries.get(to), entries.get(to - 1))) {
+        add(entries.subList(from, to));
+        from = to;
+      }
+    }
+    if (bytes > capacity) {
+      // The views are behind, and will find the newest entries here when they have caught up.
+      runs.values().forEach(run -> drop(run, run.commits.isEmpty() ? 0 : run.commits.firstKey()));
+    }
+    if (bytes > 2 * capacity || outdates(changes)) {
+      clear();
+    }
+    // Entries that are read soon cost the garbage collector little. A view that is stuck keeps it
+    // full, and is asked less often.
+    boolean slow = behind || bytes > capacity / 4;
+    boolean due = slow ? added > capacity / 4 : Math.min(added, bytes) > capacity / 32;
+    added = due ? 0 : added;
+    return due;
+  }
+
+  /** Whether a commit leaves an entry that is held without its body. */
+  private boolean outdates(Changes changes) {
+    return changes.entries().stream().anyMatch(entry -> !entry.hasBody())
+        || changes.attached(BodyChange.class).stream()
+            .map(BodyChange::entry)
+            .anyMatch(
+                entry -> {
+                  Run run = runs.get(entry.origin());
+                  return run != null && entry.version() > run.after;
+                });
+  }
+
+  private static boolean follows(Entry entry, Entry before) {
+    return entry.sequence() == before.sequence() + 1 && entry.origin().equals(before.origin());
+  }
+
+  private void add(List<Entry> entries) {
+    long weight = weight(entries);
+    added += weight;
+    if (behind) {
+      return;
+    }
+    Entry first = entries.get(0);
+    Entry last = entries.get(entries.size() - 1);
+    Run run = runs.computeIfAbsent(first.origin(), origin -> new Run());
+    if (first.sequence() != run.nextSequence) {
+      drop(run, Long.MAX_VALUE);
+      run.after = first.version() - 1;
+    }
+    run.commits.put(last.version(), List.copyOf(entries));
+    run.nextSequence = last.sequence() + 1;
+    bytes += weight;
+  }
+
+  /** An entry's objects take more of the heap than it counts as. */
+  private static long weight(List<Entry> entries) {
+    return entries.stream().mapToLong(entry -> 400L + entry.weight()).sum();
+  }
+
+  private void drop(Run run, long upTo) {
+    while (!run.commits.isEmpty() && run.commits.firstKey() <= upTo) {
+      run.after = run.commits.firstKey();
+      bytes -= weight(run.commits.pollFirstEntry().getValue());
+    }
+  }
+
+  /** Forgets the entries that all views have read. */
+  synchronized void forget(VersionVector read) {
+    runs.forEach((origin, run) -> drop(run, read.get(origin)));
+  }
+
+  /** Takes note of how many writes the foremost view has yet to read. */
+  synchronized void lag(long writes) {
+    behind = writes > capacity / ENTRY_BYTES;
+  }
+
+  synchronized void clear() {
+    runs.clear();
+    bytes = 0;
+  }
+
+  @Override
+  public List<Entry> entries(EntryFilter filter, Origin origin, long after, long upTo, int max) {
+    List<Entry> found = new ArrayList<>();
+    // The writer must not wait while the entries are matched.
+    Map<String, Boolean> streams = new HashMap<>();
+    for (List<Entry> commit : commitsAfter(origin, after)) {
+      for (Entry entry : commit) {
+        if (found.size() == max || entry.version() > upTo) {
+          return found;
+        }
+        if (entry.version() > after
+            && streams.computeIfAbsent(entry.stream(), filter::matchesStream)) {
+          found.add(entry);
+        }
+      }
+    }
+    return found;
+  }
+
+  private synchronized List<List<Entry>> commitsAfter(Origin origin, long after) {
+    Run run = runs.get(origin);
+    return run == null || after < run.after || heldIn != generation.getAsLong()
+        ? List.of()
+        : List.copyOf(run.commits.tailMap(after, false).values());
+  }
+}

@@ -1,0 +1,103 @@
+package io.parley.app.view.service;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.RemovalSet.Expiries;
+import io.parley.crdt.InvalidInputException;
+import io.parley.node.state.DefinitionService;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records that entries of a view with periods have expired without waiting for a final statement,
+ * because of a hard limit, or because the view was not defined.
+ */
+public final class Overruns {
+  private Overruns() {}
+
+  private static String name(String view) {
+    return "overrun." + view;
+  }
+
+  private static String deleted(String view) {
+    return "deleted." + view;
+  }
+
+  /** The record holds the greatest timestamp of such an entry. */
+  public static void record(WriteBatch batch, String view, long timestamp) {
+    DefinitionService.record(
+        batch,
+        Views.CLOSING,
+        name(view),
+        Long.toString(Math.max(read(batch, name(view)), timestamp)));
+  }
+
+  private static long read(WriteBatch batch, String name) {
+    return DefinitionService.present(batch, Views.CLOSING, name).map(Overruns::upTo).orElse(0L);
+  }
+
+  private static long upTo(Definition record) {
+    return Long.parseLong(record.json());
+  }
+
+  /**
+   * Call it when a view is changed or deleted.
+   *
+   * @param before see {@link #withPeriods}
+   * @param next null for a deletion
+   */
+  static void redefined(
+      WriteBatch batch,
+      String view,
+      @Nullable ViewDefinition before,
+      @Nullable ViewDefinition next,
+      Expiries expiries) {
+    if (next == null) {
+      long expired = before == null ? 0 : expiries.latestOf(before, stream -> true);
+      if (expired > 0) {
+        DefinitionService.record(batch, Views.CLOSING, deleted(view), Long.toString(expired));
+      }
+    } else if (next.period() != null
+        && (before == null || !before.streams().equals(next.streams()))) {
+      long expired = expiries.latestOf(next, stream -> true);
+      // What had expired when the view was deleted had waited for its statements.
+      if (expired > 0 && expired != read(batch, deleted(view))) {
+        record(batch, view, expired);
+      }
+    }
+  }
+
+  /** The current definition; null unless it has periods. */
+  static @Nullable ViewDefinition withPeriods(WriteBatch batch, String view) {
+    try {
+      return DefinitionService.present(batch, Views.KIND, view)
+          .map(one -> ViewDefinition.parse(one.json()))
+          .filter(one -> one.period() != null)
+          .orElse(null);
+    } catch (InvalidInputException e) {
+      // A later release has defined it.
+      return null;
+    }
+  }
+
+  /** The greatest timestamp of such an entry, if any has expired after a time; otherwise 0. */
+  public static long since(Views views, String view, long time) {
+    return views.closingRecords().stream()
+        .filter(record -> record.name().equals(name(view)) && record.time() > time)
+        .mapToLong(Overruns::upTo)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * When such an entry last expired; or 0. Any entry before that may be lost, even one later than
+   * {@link #since}: a conflict is not waited for, but counts once its rival is gone.
+   */
+  static long latest(Views views, String view) {
+    return views.closingRecords().stream()
+        .filter(record -> record.name().equals(name(view)))
+        .mapToLong(record -> Math.max(record.time(), upTo(record)))
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,48 @@
+package io.parley.app.view.service;
+
+import io.parley.app.view.ViewDefinition;
+import java.util.List;
+
+/** Port: how far the sites that feed a view have sent their entries. */
+@FunctionalInterface
+public interface SiteReports {
+  SiteReports NONE = view -> List.of();
+
+  /** The record among the {@link Views#CLOSING} ones whose write asks the sites to report again. */
+  String BARRIER = "barrier";
+
+  /**
+   * One site. The times are in microseconds since the epoch.
+   *
+   * @param complete this node has all of its entries from before this time
+   * @param connected whether it can be expected to answer now
+   * @param answered it has answered every {@link #BARRIER} up to this time, by this cluster's clock
+   */
+  record Sent(String site, long complete, boolean connected, long answered) {}
+
+  /** Why entries of a site never arrived. */
+  enum Cause {
+    /** A hard limit dropped them, they left a gap, or an administrator set them aside. */
+    LOST,
+    /** The site erased them before the upload, or withheld them otherwise. */
+    ERASED
+  }
+
+  /**
+   * Entries of one site that never arrived. The times are in microseconds since the epoch.
+   *
+   * @param count -1 if it is unknown
+   * @param from the site appended none of them before this time
+   * @param to the site appended none of them after this time
+   * @param reported when this cluster learnt of it, by its own clock
+   */
+  record Shortfall(String site, Cause cause, long count, long from, long to, long reported) {}
+
+  /** By name. */
+  List<Sent> of(ViewDefinition view);
+
+  /** Only those that concern the view's streams. */
+  default List<Shortfall> shortfalls(ViewDefinition view) {
+    return List.of();
+  }
+}

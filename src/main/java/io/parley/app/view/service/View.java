@@ -1,0 +1,311 @@
+package io.parley.app.view.service;
+
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.columns.IndexClosedException;
+import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.Indexer;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Ruling;
+import io.parley.app.view.index.ViewReader;
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
+import io.parley.node.error.ReplicationException;
+import io.parley.replica.internal.Definition;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One definition of a view at this node. A reader brings the view up to date itself, so it sees
+ * every write that the node had when it asked. Thread-safe.
+ */
+public final class View {
+  private static final System.Logger LOG = System.getLogger(View.class.getName());
+
+  /** How long a reader works on the view, or waits for another thread that does. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  /**
+   * A query's result.
+   *
+   * @param partial whether the view had not reached the end of the log
+   */
+  public record Result<T>(T value, boolean partial) {}
+
+  private final Definition stored;
+  private final Indexer.Source source;
+  private final @Nullable Indexer served;
+  private final Lock stepping = new ReentrantLock(true);
+  private volatile @Nullable String problem;
+
+  /** Where the background work is going. A moving target would let one busy log starve others. */
+  private @Nullable VersionVector goal;
+
+  View(Definition stored, Indexer.Source source) {
+    this.stored = stored;
+    this.source = source;
+    Indexer readable = null;
+    try {
+      ViewDefinition definition = ViewDefinition.parse(stored.json());
+      readable = new Indexer(name(), stored.time(), definition, source);
+    } catch (InvalidInputException e) {
+      problem = "This node cannot read the definition, and may need an upgrade: " + e.getMessage();
+    }
+    this.served = readable;
+  }
+
+  public String name() {
+    return stored.name();
+  }
+
+  /** The definition as it is replicated. */
+  public Definition stored() {
+    return stored;
+  }
+
+  /** Whether this release can read the definition. */
+  public boolean isServed() {
+    return served != null;
+  }
+
+  /** Throws a {@link ReplicationException} unless it {@link #isServed}. */
+  public ViewDefinition definition() {
+    return served().definition();
+  }
+
+  private Indexer served() {
+    if (served == null) {
+      throw new ReplicationException(about(problem));
+    }
+    return served;
+  }
+
+  private String about(@Nullable String what) {
+    return "view \"" + name() + "\": " + what;
+  }
+
+  /**
+   * Runs a query. It may block for seconds, so the writer must not call it.
+   *
+   * @param partial whether to answer from what is read so far, instead of failing
+   * @throws ViewBehindException if the view does not reach the end of the log in time
+   */
+  public <T> Result<T> read(boolean partial, Function<ViewReader, T> query) {
+    Indexer indexer = served();
+    VersionVector target = source.state().get().version();
+    RemovalSet.Erasures erasures = source.removals().get().erasures();
+    boolean complete =
+        catchUp(target, partial && !indexer.isFilled() ? Duration.ofSeconds(1) : CATCH_UP);
+    // A partial result may lack entries, but must not show erased ones.
+    if (complete || (partial && indexer.hasApplied(erasures))) {
+      ViewReader reader =
+          indexer.reader(complete ? target : VersionVector.EMPTY).orElseThrow(this::behind);
+      try {
+        T value = query.apply(reader);
+        if (reader.isCurrent()) {
+          return new Result<>(value, !complete);
+        }
+      } catch (IndexClosedException e) {
+        throw behind(e);
+      }
+    }
+    throw behind();
+  }
+
+  /** Whether it is served and has a period. */
+  public boolean hasPeriods() {
+    return served != null && served.definition().period() != null;
+  }
+
+  /** Works on the view for a few seconds. Empty unless it has then read the log this far. */
+  public Optional<ViewReader> reach(VersionVector target) {
+    return catchUp(target, CATCH_UP) ? served().reader(target) : Optional.empty();
+  }
+
+  /** As {@link Indexer#keep}. */
+  public void keep(ClosedBounds bounds) {
+    served().keep(bounds);
+  }
+
+  /**
+   * Applies what a statement has decided about rows that were read.
+   *
+   * @throws ViewBehindException if those rows are no longer the current ones
+   */
+  public void apply(ViewReader readFrom, Ruling ruling) {
+    change(() -> served().apply(readFrom, ruling));
+  }
+
+  /**
+   * Call it before retention learns what was read; see {@link Indexer#secure}.
+   *
+   * @throws ViewBehindException if the rows are no longer the current ones
+   */
+  public void secure(ViewReader readFrom) {
+    change(() -> served().secure(readFrom));
+  }
+
+  private void change(BooleanSupplier change) {
+    stepping.lock();
+    try {
+      if (!change.getAsBoolean()) {
+        throw new ViewBehindException(about("it is being read again; try again in a moment"));
+      }
+    } catch (IndexClosedException e) {
+      throw behind(e);
+    } finally {
+      stepping.unlock();
+    }
+  }
+
+  /** The size of its index in the database. It costs no query. */
+  public long bytes() {
+    return served == null ? 0 : served.bytes();
+  }
+
+  /** How far the log is read. */
+  public VersionVector cursor() {
+    return served().cursor();
+  }
+
+  /** Without any work. Empty unless the view has been filled, and has read the log this far. */
+  public Optional<ViewReader> reached(VersionVector cursor) {
+    Indexer indexer = served();
+    return indexer.reader(cursor).filter(reader -> indexer.isFilled());
+  }
+
+  private ViewBehindException behind(IndexClosedException cause) {
+    ViewBehindException behind = new ViewBehindException(about(cause.getMessage()));
+    behind.initCause(cause);
+    return behind;
+  }
+
+  private ViewBehindException behind() {
+    ViewStatus now = status(stream -> false);
+    return new ViewBehindException(
+        about(
+            now.problem() != null
+                ? "it cannot follow the log. " + now.problem()
+                : "it has read %d %% of the log; try again in a moment"
+                    .formatted((int) (100 * now.progress()))));
+  }
+
+  private boolean catchUp(VersionVector target, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Indexer.Step step = Indexer.Step.MORE;
+    for (long left = timeout.toNanos();
+        step == Indexer.Step.MORE && left > 0;
+        left = deadline - System.nanoTime()) {
+      step = work(left, indexer -> step(indexer, target));
+    }
+    return step == Indexer.Step.DONE;
+  }
+
+  /** Takes one step of the background work, and returns whether more is due at once. */
+  boolean advance() {
+    VersionVector target = goal == null ? source.state().get().version() : goal;
+    Indexer.Step step = work(CATCH_UP.toNanos(), indexer -> step(indexer, target));
+    goal = step == Indexer.Step.MORE ? target : null;
+    return step == Indexer.Step.MORE;
+  }
+
+  /** As {@link Indexer#maintain}. It goes on while the log cannot be read, as an erasure must. */
+  boolean maintain(boolean endsRound) {
+    return Indexer.Step.MORE
+        == work(
+            CATCH_UP.toNanos(),
+            indexer -> indexer.maintain(endsRound) ? Indexer.Step.MORE : Indexer.Step.WAITING);
+  }
+
+  /** Commits what it has read, unless it is busy. */
+  void flush() {
+    work(
+        0,
+        indexer -> {
+          indexer.flush();
+          return Indexer.Step.DONE;
+        });
+  }
+
+  private Indexer.Step step(Indexer indexer, VersionVector target) {
+    Indexer.Step step = indexer.step(target);
+    problem = null;
+    return step;
+  }
+
+  private Indexer.Step work(long waitNanos, Function<Indexer, Indexer.Step> work) {
+    try {
+      if (served == null || !stepping.tryLock(waitNanos, TimeUnit.NANOSECONDS)) {
+        return Indexer.Step.WAITING;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Indexer.Step.WAITING;
+    }
+    try {
+      return work.apply(served);
+    } catch (RuntimeException e) {
+      failed(e);
+      return Indexer.Step.WAITING;
+    } finally {
+      stepping.unlock();
+    }
+  }
+
+  private void failed(RuntimeException e) {
+    String cause = e.getMessage() == null ? e.toString() : e.getMessage();
+    if (problem == null) {
+      // A node that is stopping takes no commit, and readiness reports a failing store.
+      LOG.log(
+          e instanceof ReplicationException
+              ? System.Logger.Level.DEBUG
+              : System.Logger.Level.WARNING,
+          about("a step has failed, and will be tried again: " + cause),
+          e);
+    }
+    problem = cause;
+  }
+
+  /** Ends its work, because its definition was replaced or deleted. */
+  void retire() {
+    if (served != null) {
+      served.retire();
+    }
+  }
+
+  /** As {@link Indexer#hasPurged}. */
+  boolean hasPurged(RemovalSet.Erasures erasures) {
+    return served == null || served.hasPurged(erasures);
+  }
+
+  Optional<String> warning() {
+    return Optional.ofNullable(problem).map(this::about);
+  }
+
+  /**
+   * Costs no query.
+   *
+   * @param streams those whose entries are counted
+   */
+  public ViewStatus status(Predicate<String> streams) {
+    VersionVector log = source.state().get().version();
+    long all = VersionVector.EMPTY.lacks(log);
+    long lag = served == null ? all : served.cursor().lacks(log);
+    String failure = problem;
+    ViewStatus.State working =
+        served != null && served.isFilled() ? ViewStatus.State.READY : ViewStatus.State.FILLING;
+    return new ViewStatus(
+        failure == null ? working : ViewStatus.State.FAILING,
+        lag,
+        all == 0 ? 1 : 1 - (double) lag / all,
+        served == null ? Counts.NONE : served.counts(streams),
+        failure);
+  }
+}

@@ -1,0 +1,373 @@
+package io.parley.app.view.service;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.index.Directory;
+import io.parley.app.view.index.Indexer;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.concurrent.CachedCells;
+import io.parley.crdt.VersionVector;
+import io.parley.json.DefinitionJson;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.Changes;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Store;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.segment.Segments;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The views of one node. It has no thread of its own. Thread-safe. */
+public final class Views {
+  /** The kind of a view's {@link Definition}. */
+  public static final String KIND = "view";
+
+  /** The kind of the records that the closing of periods keeps. */
+  public static final String CLOSING = "closing";
+
+  /** Finds the entries of statements, also in the archive. No user's view can have this name. */
+  private static final Definition STATEMENTS =
+      new Definition(
+          KIND,
+          "_statements",
+          "{\"streams\":[\"%s\"],\"key\":\"/key\",\"fields\":{\"type\":\"/type\"}}"
+              .formatted(StatementStreams.of("**")),
+          0);
+
+  /** What a pass found: no rows at all under these definitions, or none of these erasures. */
+  private record Cleared(@Nullable List<Definition> withoutViews, RemovalSet.Erasures erasures) {}
+
+  private final DefinitionService definitions;
+  private final Writes writer;
+  private final LongSupplier generation;
+  private final CachedCells<ErasureCell, RemovalSet.Erasures> erasures;
+  private final CachedCells<ExpiryCell, RemovalSet.Expiries> expiries;
+  private final Indexer.Source source;
+  private final FreshEntries fresh;
+  private volatile Runnable onBacklog = () -> {};
+  private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
+
+  /** The list from which {@link #views} were made. */
+  private volatile @Nullable List<Definition> known;
+
+  private volatile Map<String, View> views = Map.of();
+  private volatile boolean findsStatements;
+  private volatile Cleared cleared = new Cleared(null, RemovalSet.Erasures.NONE);
+
+  /** The definitions for which the directory was last put in order. For {@link #advance} alone. */
+  private @Nullable List<Definition> retained;
+
+  /**
+   * Reads nothing before its first use. Pass it every commit.
+   *
+   * @param rewrites see {@link Indexer.Source#rewrites}
+   */
+  public Views(
+      DefinitionService definitions,
+      Writes writer,
+      Store store,
+      WholeLog log,
+      Segments segments,
+      LongSupplier rewrites) {
+    this.definitions = definitions;
+    this.writer = writer;
+    this.generation = log.local()::generation;
+    this.erasures =
+        new CachedCells<>(store, generation, ErasureCell.KIND, RemovalSet.Erasures::new);
+    this.expiries = new CachedCells<>(store, generation, ExpiryCell.KIND, RemovalSet.Expiries::new);
+    this.fresh = new FreshEntries(generation, Runtime.getRuntime().maxMemory() / 16);
+    this.source =
+        new Indexer.Source(
+            new Directory(segments),
+            log.index(),
+            fresh,
+            rewrites,
+            this::isStillIn,
+            writer::state,
+            () -> new RemovalSet(erasures.get(), expiries.get()),
+            view -> unguarded(view, log));
+  }
+
+  /** Before a view's first statement, a node that lacks its definition may expire anything. */
+  private long unguarded(String view, WholeLog log) {
+    return hasStatements(view, log) ? Overruns.latest(this, view) : Long.MAX_VALUE;
+  }
+
+  /** Whether the log has entries of a view's statements, here or in the archive. */
+  public static boolean hasStatements(String view, WholeLog log) {
+    String stream = StatementStreams.of(view);
+    return log.local().streams().containsKey(stream) || log.counts().streams().contains(stream);
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    erasures.committed(changes);
+    expiries.committed(changes);
+    if (views.isEmpty()) {
+      fresh.clear();
+    } else if (fresh.committed(changes)) {
+      onBacklog.run();
+    }
+  }
+
+  /** The listener is told when many entries wait for the views. It must not block. */
+  void onBacklog(Runnable listener) {
+    onBacklog = listener;
+  }
+
+  private boolean isStillIn(long readIn) {
+    try {
+      return writer.submit(Operation.local(batch -> generation.getAsLong() == readIn), 0).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /** Creates or replaces a view. A changed one is built again. */
+  public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
+    return defining(name, definition, definition);
+  }
+
+  /**
+   * As {@link #defining(String, ViewDefinition)}.
+   *
+   * @param fallback is stored instead while a node does not know the lenient rules
+   */
+  public Write<DefinitionService.Stored> defining(
+      String name, ViewDefinition definition, ViewDefinition fallback) {
+    for (StreamPattern one : definition.streams()) {
+      // The parser must accept it, because an earlier release may have signed such a definition.
+      if (definition.period() != null && StatementStreams.holdsNotices(one.text())) {
+        throw DefinitionJson.wrong(
+            "streams", one.text(), "no stream of notices in a view with a period");
+      }
+    }
+    Write<DefinitionService.Stored> preferred = storing(name, definition);
+    return new Write<>(
+        batch -> {
+          try {
+            if (definition.needsLaterNodes()) {
+              batch.require(ViewDefinition.LENIENT_SINCE);
+            }
+          } catch (UnknownKindException e) {
+            if (fallback.needsLaterNodes()) {
+              throw e;
+            }
+            return storing(name, fallback).operation().stage(batch);
+          }
+          return preferred.operation().stage(batch);
+        },
+        preferred.bytes());
+  }
+
+  private Write<DefinitionService.Stored> storing(String name, ViewDefinition definition) {
+    return noting(
+        name, definition, definitions.putting(KIND, name, definition.stored(), ViewLimits.VIEWS));
+  }
+
+  public Write<Definition> deleting(String name) {
+    Write<Definition> write = noting(name, null, definitions.deleting(KIND, name));
+    return new Write<>(
+        batch -> {
+          Definition deleted = write.operation().stage(batch);
+          onDeleting.accept(batch, name);
+          return deleted;
+        },
+        write.bytes());
+  }
+
+  /** The listener runs on the writer, and deletes what belongs to the named view. */
+  public void onDeleting(BiConsumer<WriteBatch, String> listener) {
+    onDeleting = listener;
+  }
+
+  /**
+   * Retention waits only for a view that is defined, so its statements must know of other times.
+   */
+  private <T> Write<T> noting(String name, @Nullable ViewDefinition next, Write<T> write) {
+    return new Write<>(
+        batch -> {
+          ViewDefinition before = Overruns.withPeriods(batch, name);
+          T result = write.operation().stage(batch);
+          Overruns.redefined(batch, name, before, next, expiries.get());
+          return result;
+        },
+        write.bytes());
+  }
+
+  /** By name. It may read the store. */
+  public List<View> all() {
+    refresh();
+    return known();
+  }
+
+  /** As of the last pass or request, without reading the store. */
+  public List<View> known() {
+    return views.values().stream().filter(view -> !view.stored().equals(STATEMENTS)).toList();
+  }
+
+  /**
+   * Makes {@link #ofStatements} exist from now on, so that those of a deleted view can be found.
+   */
+  public synchronized void findStatements() {
+    if (!findsStatements) {
+      findsStatements = true;
+      refresh();
+      cleared = new Cleared(null, RemovalSet.Erasures.NONE);
+    }
+  }
+
+  /** The view over the entries of all statements. It exists while any view has periods. */
+  public Optional<View> ofStatements() {
+    refresh();
+    return Optional.ofNullable(views.get(STATEMENTS.name()));
+  }
+
+  public DefinitionService definitions() {
+    return definitions;
+  }
+
+  /** It may read the store. */
+  public RemovalSet removals() {
+    return source.removals().get();
+  }
+
+  /** The records of the kind {@link #CLOSING}. It may read the store. */
+  public List<Definition> closingRecords() {
+    return definitions.all(CLOSING);
+  }
+
+  /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
+  public View get(String name) {
+    refresh();
+    View view = views.get(name);
+    if (view == null || view.stored().equals(STATEMENTS)) {
+      throw DefinitionService.unknown(KIND, name);
+    }
+    return view;
+  }
+
+  private synchronized List<Definition> refresh() {
+    List<Definition> now = definitions.all();
+    if (!isSame(now, known) || (findsStatements && !views.containsKey(STATEMENTS.name()))) {
+      Map<String, View> next = new LinkedHashMap<>();
+      for (Definition one : now) {
+        if (one.kind().equals(KIND)) {
+          next.put(one.name(), viewOf(one));
+        }
+      }
+      if (findsStatements || next.values().stream().anyMatch(View::hasPeriods)) {
+        next.put(STATEMENTS.name(), viewOf(STATEMENTS));
+      }
+      views.values().stream().filter(view -> !next.containsValue(view)).forEach(View::retire);
+      views = next;
+      known = now;
+    }
+    return now;
+  }
+
+  private View viewOf(Definition definition) {
+    View present = views.get(definition.name());
+    return present != null && present.stored().equals(definition)
+        ? present
+        : new View(definition, source);
+  }
+
+  /** The list is read anew when the store is reloaded, whose rows may then be other ones too. */
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean isSame(List<Definition> one, @Nullable List<Definition> other) {
+    return one == other;
+  }
+
+  /**
+   * Takes one step for each view, and deletes the indexes of former ones. Only one thread at a time
+   * may call it. Without views it costs no query.
+   *
+   * @return whether more is due at once
+   */
+  public boolean advance() {
+    return advance(true);
+  }
+
+  /**
+   * @param ticked whether a second has passed, by which the views count their rounds
+   */
+  boolean advance(boolean ticked) {
+    List<Definition> now = refresh();
+    if (isSame(now, cleared.withoutViews())) {
+      return false;
+    }
+    List<View> all = List.copyOf(views.values());
+    RemovalSet.Erasures due = all.isEmpty() ? RemovalSet.Erasures.NONE : erasures.get();
+    if (!isSame(now, retained)) {
+      source.directory().retain(this::servedNames);
+      retained = now;
+    }
+    boolean more = false;
+    for (View view : all) {
+      more |= view.advance();
+    }
+    boolean endsRound = ticked && !more;
+    for (View view : all) {
+      more |= view.maintain(endsRound);
+    }
+    List<VersionVector> cursors = all.stream().filter(View::isServed).map(View::cursor).toList();
+    cursors.stream().reduce(VersionVector::minimum).ifPresentOrElse(fresh::forget, fresh::clear);
+    VersionVector log = source.state().get().version();
+    fresh.lag(cursors.stream().mapToLong(cursor -> cursor.lacks(log)).min().orElse(0));
+    if (all.stream().allMatch(view -> view.hasPurged(due))) {
+      cleared = new Cleared(all.isEmpty() ? now : null, due);
+    }
+    return more;
+  }
+
+  /** Commits what the views have read. Call it when the background work has stopped. */
+  public void flush() {
+    views.values().forEach(View::flush);
+  }
+
+  private Set<String> servedNames() {
+    return views.values().stream()
+        .filter(View::isServed)
+        .map(View::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether no row that the erasure covers is stored any more, nor can be. */
+  public boolean hasApplied(ErasureCell erasure) {
+    Cleared last = cleared;
+    return last.erasures().has(erasure) || isSame(definitions.all(), last.withoutViews());
+  }
+
+  /** The definitions that this node cannot serve. It does not read the store. */
+  public List<String> warnings() {
+    Stream<String> unknown =
+        Stream.ofNullable(known)
+            .flatMap(List::stream)
+            .filter(one -> !DefinitionService.KINDS.contains(one.kind()))
+            .map(
+                one ->
+                    "%s \"%s\": this node does not know such definitions, and needs an upgrade"
+                        .formatted(one.kind(), one.name()));
+    return Stream.concat(views.values().stream().flatMap(view -> view.warning().stream()), unknown)
+        .toList();
+  }
+}

@@ -1,5 +1,0 @@
-/** What the user says about a file, and the problems that ask the user to say more. */
-@NullMarked
-package io.parley.load.option;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Turns the bytes of a file or a pipe into entries, in bounded memory. */
-@NullMarked
-package io.parley.load.read;
-
-import org.jspecify.annotations.NullMarked;

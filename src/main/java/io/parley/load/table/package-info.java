@@ -1,5 +1,0 @@
-/** Reads CSV and workbooks as people save them. Where a file leaves doubt, it names an option. */
-@NullMarked
-package io.parley.load.table;
-
-import org.jspecify.annotations.NullMarked;

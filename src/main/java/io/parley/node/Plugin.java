@@ -1,0 +1,27 @@
+package io.parley.node;
+
+import io.parley.head.HeadsState;
+import io.parley.persistence.query.LogReader;
+import io.parley.persistence.query.NamedCellReader;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Adds applications to a server's node, which knows none of them. CDI supplies it. */
+public interface Plugin {
+  /**
+   * What only a server offers.
+   *
+   * @param erased whether all erasures are finished in this cluster. Do not ask it during the
+   *     installation
+   */
+  record Server(
+      ThreadFactory threads,
+      LogReader logReader,
+      NamedCellReader cellReader,
+      Supplier<HeadsState> heads,
+      BooleanSupplier erased) {}
+
+  /** Creates the services, and starts nothing. An exception fails the deployment. */
+  Components install(Platform platform, Server server);
+}

@@ -1,0 +1,35 @@
+package io.parley.node.erasure;
+
+import io.parley.node.checkpoint.StateStorage;
+import io.parley.node.erasure.ErasureStep.Stage;
+import io.parley.persistence.JpaStore;
+import io.parley.persistence.wipe.Marks;
+import io.parley.persistence.wipe.Wipe;
+import java.util.List;
+
+/** The steps that remove what erased data leaves in a node's database. */
+public final class DatabaseSteps {
+  private DatabaseSteps() {}
+
+  /** {@code postgres} says whether the database's files need {@code wipe.sql}. */
+  public static List<ErasureStep> of(
+      JpaStore store, StateStorage states, Wipe wipe, Marks marks, boolean postgres) {
+    return List.of(
+        ErasureStep.pass(
+            Stage.DATABASE,
+            "keys",
+            "The node is removing keys from its index.",
+            store.lookupKeeper()::purge),
+        ErasureStep.pass(
+            Stage.DATABASE, "states", "The node is deleting discarded states.", states::sweepAll),
+        ErasureStep.pass(
+            Stage.DATABASE,
+            "responses",
+            "The node is wiping what it stores for idempotency keys.",
+            wipe::requests),
+        postgres
+            ? new ScriptStep(marks)
+            : ErasureStep.pass(
+                Stage.DATABASE, "files", "The node is wiping its database's files.", wipe::files));
+  }
+}

@@ -1,0 +1,132 @@
+package io.parley.node.state;
+
+import io.parley.concurrent.CachedCells;
+import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.writer.Write;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.DefinitionKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The named, replicated definitions of all features. It does not read their JSON. Thread-safe. */
+public final class DefinitionService {
+  /** The kinds that this release serves. */
+  public static final List<String> KINDS =
+      List.of(
+          "view",
+          "closing",
+          "threshold",
+          "notice-source",
+          "sink",
+          "sink-note",
+          "token",
+          "token-keys",
+          "token-revocation",
+          "site",
+          "site-template");
+
+  private static final DefinitionKind<CellKind<?>, NamedCell, Stamp> CELLS =
+      CellKinds.definitions();
+
+  /**
+   * The result of a write.
+   *
+   * @param created whether the name was free
+   */
+  public record Stored(Definition definition, boolean created) {}
+
+  private final CellService cells;
+  private final CachedCells<?, List<Definition>> cached;
+
+  /**
+   * @param generation see {@link io.parley.replica.LogIndex#generation}
+   */
+  public DefinitionService(CellService cells, Store store, LongSupplier generation) {
+    this.cells = cells;
+    this.cached = new CachedCells<>(store, generation, CELLS.kind(), DefinitionService::live);
+  }
+
+  private static List<Definition> live(List<? extends NamedCell> cells) {
+    return cells.stream()
+        .flatMap(cell -> Stream.ofNullable(CELLS.read(cell)))
+        .sorted(Comparator.comparing(Definition::name))
+        .toList();
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    cached.committed(changes);
+  }
+
+  /** Of all kinds, by name. */
+  public List<Definition> all() {
+    return cached.get();
+  }
+
+  /** By name. */
+  public List<Definition> all(String kind) {
+    return all().stream().filter(one -> one.kind().equals(kind)).toList();
+  }
+
+  /**
+   * Creates or replaces a definition. An equal one is left as it is.
+   *
+   * @param max how many definitions of this kind there may be
+   */
+  public Write<Stored> putting(String kind, String name, String json, int max) {
+    return cells.writing(
+        CELLS.kind(),
+        CELLS.cellName(kind, name),
+        batch -> {
+          Optional<Definition> present = present(batch, kind, name);
+          if (present.isPresent() && present.get().json().equals(json)) {
+            return new Stored(present.get(), false);
+          }
+          if (present.isEmpty() && all(kind).size() >= max) {
+            throw new LimitReachedException(
+                "The cluster has %d %ss, which is the limit. Delete one first"
+                    .formatted(max, kind));
+          }
+          NamedCell cell = batch.write(stamp -> CELLS.cell(stamp, kind, name, json));
+          return new Stored(new Definition(kind, name, json, cell.timestamp()), present.isEmpty());
+        });
+  }
+
+  /**
+   * Writes a record that a feature keeps for itself, or deletes it. No storage limit applies to it.
+   */
+  public static Stamp record(WriteBatch batch, String kind, String name, @Nullable String json) {
+    return batch.writeImplied(stamp -> CELLS.cell(stamp, kind, name, json)).stamp();
+  }
+
+  /** Includes staged writes. */
+  public static Optional<Definition> present(WriteBatch batch, String kind, String name) {
+    return live(batch.named(CELLS.kind(), CELLS.cellName(kind, name))).stream().findFirst();
+  }
+
+  /** Deletes a definition, and returns it. Fails with an {@link UnknownNameException}. */
+  public Write<Definition> deleting(String kind, String name) {
+    return cells.removing(
+        batch -> {
+          Definition present = present(batch, kind, name).orElseThrow(() -> unknown(kind, name));
+          batch.write(stamp -> CELLS.cell(stamp, kind, name, null));
+          return present;
+        });
+  }
+
+  public static UnknownNameException unknown(String kind, String name) {
+    return new UnknownNameException("%s \"%s\": unknown at this node".formatted(kind, name));
+  }
+}

@@ -1,5 +1,0 @@
-/** The thresholds of views, and the notices that a key's total has reached one. */
-@NullMarked
-package io.parley.node.threshold;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Posts entries to a URL, signed as Standard Webhooks specifies. */
-@NullMarked
-package io.parley.sink.webhook;
-
-import org.jspecify.annotations.NullMarked;

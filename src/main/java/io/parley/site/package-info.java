@@ -1,5 +1,0 @@
-/** The rules, secrets, pages and proofs of the link between a site and its headquarters. */
-@NullMarked
-package io.parley.site;
-
-import org.jspecify.annotations.NullMarked;

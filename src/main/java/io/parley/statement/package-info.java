@@ -1,5 +1,0 @@
-/** What the entries of a statement hold, and which of rival statements count. */
-@NullMarked
-package io.parley.statement;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The ways to combine the values of a group of entries, with one class for each. */
-@NullMarked
-package io.parley.view.aggregate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The Lucene index of a view: its documents, and the scans that read them. */
-@NullMarked
-package io.parley.view.columns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The rows of views, how they follow the log, and the totals and searches over them. */
-@NullMarked
-package io.parley.view.index;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The search of texts by words and phrases. */
-@NullMarked
-package io.parley.view.words;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package io.parley.app.product;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.app.statement.http.StatementQuery;
+import io.parley.app.view.http.ViewQuery;
+import io.parley.cli.signer.SiteProofs;
+import io.parley.cli.statement.Recomputation;
+import io.parley.cli.support.Terminal;
+import io.parley.replica.EntryFilter;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a client of one node gets to see. */
+record Answers(Server node) {
+  /** A period's or a window's start and end. */
+  record Bounds(long start, long end) {
+    static Bounds of(JsonObject json) {
+      return new Bounds(Clock.micros(json.getString("start")), Clock.micros(json.getString("end")));
+    }
+
+    boolean has(long time) {
+      return start <= time && time < end;
+    }
+  }
+
+  /**
+   * The figures of one sale in totals, a statement or the table.
+   *
+   * @param site null for headquarters
+   * @param bounds null if the answer is for all times
+   */
+  record Item(int sale, String site, String key, long count, BigDecimal amount, Bounds bounds) {}
+
+  private static Map<String, List<String>> parameters(String query) {
+    return Stream.of((query + "&limit=1000").split("&", -1))
+        .filter(pair -> !pair.isEmpty())
+        .map(pair -> pair.split("=", 2))
+        .collect(Collectors.toMap(pair -> pair[0], pair -> List.of(pair[1])));
+  }
+
+  private static JsonObject parse(byte[] json) {
+    try (JsonReader reader =
+        io.parley.api.text.Json.PROVIDER.createReader(new ByteArrayInputStream(json))) {
+      return reader.readObject();
+    }
+  }
+
+  static List<JsonObject> list(JsonObject json, String name) {
+    return json.getJsonArray(name).getValuesAs(JsonObject.class);
+  }
+
+  /** The items of an answer that is grouped by sale, key and site. */
+  static List<Item> items(JsonObject page) {
+    return list(page, "items").stream()
+        .map(
+            item ->
+                new Item(
+                    Integer.parseInt(item.getJsonObject("fields").getString("sale")),
+                    item.getString("site", null),
+                    item.getString("key"),
+                    value(item, "count").longValueExact(),
+                    value(item, "amount"),
+                    item.containsKey("start") ? Bounds.of(item) : null))
+        .toList();
+  }
+
+  static BigDecimal value(JsonObject json, String name) {
+    return new BigDecimal(json.getJsonObject("values").getString(name, "0"));
+  }
+
+  private ViewQuery view(String query) {
+    return new ViewQuery(
+        node.views,
+        node.statements,
+        node.data.wholeLog(),
+        EntryFilter.ALL,
+        Company.VIEW,
+        parameters(query));
+  }
+
+  StatementQuery statements(String query) {
+    return new StatementQuery(
+        node.views, node.statements, EntryFilter.ALL, Company.VIEW, parameters(query));
+  }
+
+  JsonObject totals(String query) {
+    return parse(view(query).totals());
+  }
+
+  List<JsonObject> search() {
+    return list(parse(view("").entries()), "items");
+  }
+
+  List<JsonObject> periods() {
+    return list(parse(statements("").periods().get()), "items");
+  }
+
+  JsonObject period(String name) {
+    return parse(statements("").period(name).get());
+  }
+
+  /** The statements that the periods list, with their lines. */
+  List<JsonObject> allStatements() {
+    StatementQuery query = statements("by=sale,site");
+    List<JsonObject> periods = periods();
+    Disagreement.unless(
+        periods.stream().map(one -> one.getString("period")).distinct().count() == periods.size(),
+        "a period is listed once",
+        periods);
+    return periods.stream()
+        .flatMap(period -> list(period, "statements").stream())
+        .map(one -> query.statement(one.getString("period"), one.get("number").toString()))
+        .map(json -> parse(json.get()))
+        .toList();
+  }
+
+  /** What {@code recompute} prints. */
+  String recompute(String period) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(bytes, true, UTF_8);
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
+    var unused =
+        new Recomputation(
+                List.copyOf(NodeLog.all(node)),
+                Company.VIEW,
+                new SiteProofs(Map.of(), false),
+                terminal)
+            .run(period, null);
+    return bytes.toString(UTF_8);
+  }
+}

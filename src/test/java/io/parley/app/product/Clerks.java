@@ -1,0 +1,151 @@
+package io.parley.app.product;
+
+import static io.parley.app.product.Disagreement.unless;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.access.ForbiddenException;
+import io.parley.app.correction.service.Change;
+import io.parley.app.correction.service.EventName;
+import io.parley.app.correction.service.Outcome;
+import io.parley.app.product.Model.Copy;
+import io.parley.app.product.Model.Sale;
+import io.parley.app.product.Model.State;
+import io.parley.app.view.Correction;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.Appended;
+import io.parley.node.state.PartRefusedException;
+import io.parley.node.state.Value;
+import io.parley.replica.Entry;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** Corrects sales, and tells the model what was acknowledged. */
+record Clerks(Company company, Model model, Tills tills, Consumer<String> trace) {
+  /** Corrects one of the entries that a node has. It prefers those that were corrected before. */
+  void correct(Cluster cluster, Server node, Random random) {
+    Map<Copy, Entry> here = NodeLog.sales(node, cluster.name, model);
+    List<Copy> all = model.copies.stream().filter(here::containsKey).toList();
+    List<Copy> corrections = all.stream().filter(one -> one.corrects != null).toList();
+    List<Copy> some = random.nextInt(3) == 0 && !corrections.isEmpty() ? corrections : all;
+    if (!some.isEmpty()) {
+      correct(cluster, node, some.get(random.nextInt(some.size())), here, random);
+    }
+  }
+
+  /** Corrects one entry at each of these nodes of headquarters, if they all have one. */
+  void correctAtEach(List<Server> nodes, Random random) {
+    List<Map<Copy, Entry>> logs =
+        nodes.stream().map(node -> NodeLog.sales(node, Company.HQ, model)).toList();
+    List<Copy> common =
+        model.copies.stream()
+            .filter(one -> logs.stream().allMatch(log -> log.containsKey(one)))
+            .toList();
+    if (!common.isEmpty()) {
+      Copy named = common.get(random.nextInt(common.size()));
+      for (int i = 0; i < nodes.size(); i++) {
+        correct(company.hq, nodes.get(i), named, logs.get(i), random);
+      }
+    }
+  }
+
+  private void correct(
+      Cluster cluster, Server node, Copy named, Map<Copy, Entry> here, Random random) {
+    Entry entry = here.get(named);
+    boolean voids = random.nextInt(4) == 0;
+    Sale sale = tills.replacement(named.original().sale, random);
+    Change change =
+        new Change(
+            new EventName.ByPlace(entry.origin(), entry.sequence()),
+            "typo",
+            false,
+            sale.key(),
+            voids ? null : type -> new Value("application/json", sale.payload().getBytes(UTF_8)));
+    trace.accept(
+        "at %s of %s, %s sale %d%s"
+            .formatted(
+                node.id,
+                cluster.name,
+                voids ? "void" : "replace",
+                named.sale.number(),
+                voids ? " with key " + sale.key() : " by " + sale));
+    Outcome outcome;
+    try {
+      outcome =
+          node.commit(node.apps.corrections().correcting(entry.stream(), List.of(change), "ann", 0))
+              .get(0);
+    } catch (PartRefusedException e) {
+      trace.accept("  refused: " + e.getMessage());
+      requireCause(e, cluster, named, here);
+      return;
+    }
+    if (outcome.kind() == Outcome.Kind.UNCHANGED) {
+      trace.accept("  unchanged");
+      unless(
+          voids
+              && model.versionsOf(named).stream()
+                  .anyMatch(one -> one.corrects != null && (one.isVoid || one.state != State.LIVE)),
+          "a new correction is stored",
+          named);
+    } else {
+      acknowledged(cluster, named, sale, voids, outcome.entry());
+    }
+  }
+
+  private void requireCause(
+      PartRefusedException refusal, Cluster cluster, Copy named, Map<Copy, Entry> here) {
+    if (refusal.getCause() instanceof ReplicationException unavailable) {
+      throw unavailable;
+    }
+    unless(
+        refusal.getCause() instanceof ForbiddenException
+            ? cluster
+                .first()
+                .transfers
+                .link()
+                .filter(link -> link.status().rules() == null)
+                .isPresent()
+            : model.versionsOf(named).stream()
+                .anyMatch(one -> one.state != State.LIVE || !here.containsKey(one)),
+        "only an event whose values are gone cannot be corrected",
+        named,
+        refusal.getMessage());
+  }
+
+  private void acknowledged(Cluster cluster, Copy named, Sale sale, boolean voids, Entry entry) {
+    Copy original = originalOf(entry);
+    unless(
+        model.versionsOf(named).contains(original),
+        "a correction is of the event that was named",
+        named,
+        original);
+    Sale written =
+        voids ? new Sale(sale.number(), sale.site(), null, sale.key(), null, null) : sale;
+    Copy copy = new Copy(written, entry.timestamp(), cluster.name, original, voids);
+    // A shop's erasure of a key also takes the replacements that headquarters writes while it is on
+    // its way.
+    boolean erasedAtShop =
+        !original.site.equals(cluster.name)
+            && original.state != State.LIVE
+            && original.sale.key().equals(sale.key());
+    if (erasedAtShop || model.versionsOf(named).stream().anyMatch(one -> one.takesCorrections)) {
+      copy.state = State.EITHER;
+    }
+    model.copies.add(copy);
+    tills.places.put(
+        copy, new Appended(entry.origin(), entry.sequence(), entry.timestamp(), false));
+    if (cluster.equals(company.hq)) {
+      copy.stored = 1;
+      model.arrived(entry.timestamp(), original, copy);
+    }
+  }
+
+  /**
+   * Of an event's copies, the one that a correction names. It gives a view without time its period.
+   */
+  Copy originalOf(Entry correction) {
+    String site = correction.stream().substring("sales.".length());
+    return model.find(site, Correction.named(correction.mediaType()).appended()).orElseThrow();
+  }
+}

@@ -1,0 +1,433 @@
+package io.parley.app.product;
+
+import static io.parley.app.product.Disagreement.unless;
+
+import io.parley.app.product.Answers.Bounds;
+import io.parley.app.product.Answers.Item;
+import io.parley.app.product.Model.Copy;
+import io.parley.app.product.Model.Sale;
+import io.parley.app.product.Model.State;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/** Compares statements, totals, {@code recompute} and the table with the model. */
+final class Comparison {
+  /** The lines of each statement that some node has shown as final, by its id. */
+  final Map<String, String> finals = new HashMap<>();
+
+  boolean zoneHasChanged;
+
+  /** The rare cases that a comparison has met. */
+  final Set<String> reached = new TreeSet<>();
+
+  final TableCheck table;
+
+  private final Company company;
+  private final Model model;
+
+  /** The erased entries that no statement had billed when all nodes knew of the erasure. */
+  private final Set<Copy> neverToBill = new HashSet<>();
+
+  /** From and to when no period may close by itself, because all nodes were restored. */
+  private Bounds held = new Bounds(0, 0);
+
+  // These are as of the comparison that is under way.
+  private List<List<Copy>> events;
+  private Set<Copy> present;
+  private List<JsonObject> periods;
+  private List<Item> billed;
+  private Prices.Check prices;
+  private CorrectionCheck corrections;
+
+  Comparison(Company company, Model model) {
+    this.company = company;
+    this.model = model;
+    this.table = new TableCheck(company, model, this);
+  }
+
+  void restored(Map<String, String> finalsThen) {
+    finals.keySet().retainAll(finalsThen.keySet());
+    neverToBill.clear();
+    held = new Bounds(company.clock.now(), Long.MAX_VALUE);
+  }
+
+  /** Call it before an administrator closes a period or changes the view. */
+  void releaseHold() {
+    held = new Bounds(held.start(), Math.min(held.end(), company.clock.now()));
+  }
+
+  void noteFinals(List<JsonObject> statements) {
+    for (JsonObject one : statements) {
+      if (one.getString("status").equals("final")) {
+        String lines = Answers.items(one).toString();
+        String before = finals.computeIfAbsent(one.getString("id"), id -> lines);
+        unless(before.equals(lines), "a final statement never changes", before, "became", lines);
+      }
+    }
+  }
+
+  /** The copies whose bodies a cluster still has. */
+  Set<Copy> withBodies(Cluster cluster) {
+    return NodeLog.sales(cluster.first(), cluster.name, model).keySet();
+  }
+
+  /** The names of all days that can have a sale, whatever the zone's offset. */
+  private List<String> days() {
+    LongSummaryStatistics times =
+        model.copies.stream()
+            .flatMapToLong(one -> LongStream.of(model.time(one), one.appended))
+            .summaryStatistics();
+    long hour = Clock.micros(Duration.ofHours(1));
+    return times.getCount() == 0
+        ? List.of()
+        : LongStream.rangeClosed(
+                (times.getMin() - hour) / (24 * hour), (times.getMax() + hour) / (24 * hour))
+            .mapToObj(day -> LocalDate.ofEpochDay(day).toString())
+            .toList();
+  }
+
+  void closeAll() {
+    company.clock.pass(Duration.ofDays(2));
+    company.run(3);
+    releaseHold();
+    List<CompletableFuture<?>> closings = new ArrayList<>();
+    days().forEach(day -> closings.add(company.close(company.hq.first(), day, false)));
+    company.rest();
+    for (CompletableFuture<?> closing : closings) {
+      Throwable failure = closing.handle((closed, thrown) -> thrown).join();
+      unless(failure == null, "a period can be closed", failure);
+    }
+    compare(true);
+  }
+
+  /** Call it while the product is at rest. */
+  void compare(boolean allClosed) {
+    events = model.events();
+    present = withBodies(company.hq);
+    for (Copy copy : present) {
+      unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
+    }
+    corrections = new CorrectionCheck(model, present);
+    corrections.checkArrivals(this::hasGap);
+    for (Server node : company.hq.nodes()) {
+      Answers answers = new Answers(node);
+      periods = days().stream().map(answers::period).toList();
+      prices = new Prices.Check(model, periods);
+      checkPeriods();
+      checkStatements(answers.allStatements(), allClosed);
+      checkTotals(answers, "");
+      checkTotals(answers, "&window=day");
+      new AccountCheck(
+              model, corrections, present, periods, billed, answers.totals("by=sale,key,site"))
+          .check();
+    }
+    table.check(present, corrections);
+    noteRareCases();
+    if (allClosed) {
+      checkRecomputation();
+    }
+  }
+
+  private void noteRareCases() {
+    Server node = company.hq.first();
+    note(
+        "archived and cut",
+        node.state().origins().values().stream()
+            .anyMatch(
+                log ->
+                    node.data.wholeLog().firstSequence(log.origin())
+                        < log.pruning().firstSequence()));
+    note(
+        "expired",
+        model.copies.stream()
+            .anyMatch(one -> one.state == State.LIVE && one.stored > 0 && !present.contains(one)));
+    note("credit", billed.stream().anyMatch(one -> one.count() < 0));
+    note("new price", prices.hasSeveral());
+    note("partial", periods.stream().anyMatch(Comparison::isPartial));
+    note("supplement", periods.stream().anyMatch(one -> one.getJsonArray("statements").size() > 1));
+    note("stored twice", events.stream().anyMatch(event -> event.size() > 1));
+  }
+
+  private void note(String what, boolean happened) {
+    if (happened) {
+      reached.add(what);
+    }
+  }
+
+  private void checkPeriods() {
+    Bounds before = null;
+    for (JsonObject period : periods) {
+      Bounds bounds = Bounds.of(period);
+      unless(before == null || before.end() == bounds.start(), "periods join", periods);
+      before = bounds;
+      int number = 0;
+      for (JsonObject statement : Answers.list(period, "statements")) {
+        unless(
+            statement.getInt("number") == ++number && Bounds.of(statement).equals(bounds),
+            "a period's statements follow each other",
+            period);
+      }
+      unless(model.allowsLoss || !isPartial(period), "only a loss makes a period partial", period);
+    }
+  }
+
+  private static boolean isPartial(JsonObject period) {
+    return period.getBoolean("partial", false)
+        || Answers.list(period, "statements").stream().anyMatch(one -> one.getBoolean("partial"));
+  }
+
+  private void checkStatements(List<JsonObject> statements, boolean allClosed) {
+    noteFinals(statements);
+    List<String> ids = statements.stream().map(one -> one.getString("id")).toList();
+    unless(ids.containsAll(finals.keySet()), "a final statement stays", finals.keySet(), ids);
+    billed = new ArrayList<>();
+    for (JsonObject statement : statements) {
+      List<Item> items = Answers.items(statement);
+      unless(
+          Answers.value(statement, "amount").compareTo(sum(items)) == 0
+              && statement.getInt("entries") - statement.getInt("credited", 0)
+                  == items.stream().mapToLong(Item::count).sum(),
+          "a statement's lines add up to its summary",
+          statement);
+      unless(
+          statement.containsKey("by") || !held.has(Clock.micros(statement.getString("opened"))),
+          "nothing closes unasked after a restore",
+          statement);
+      billed.addAll(items);
+    }
+    requireKnown(billed, "a statement");
+    corrections.checkStatements(billed, periods, allClosed);
+    for (List<Copy> event : events) {
+      Optional<Sale> sale = counted(event, billed, "a statement");
+      if (sale.isPresent()) {
+        unless(
+            !neverToBill.containsAll(copiesOf(event, sale.get())),
+            "an erased sale is not billed",
+            event);
+      } else {
+        event.stream().filter(one -> one.state == State.ERASED).forEach(neverToBill::add);
+        if (allClosed && mustCount(event) && !isHeldBack(event)) {
+          unless(isLost(event), "every event is billed", event);
+          unless(
+              isInPartialPeriod(event), "a period that lacks an event is partial", event, periods);
+        }
+      }
+    }
+    for (JsonObject period : periods) {
+      unless(!allClosed || period.getInt("unbilled") == 0, "a closing leaves nothing", period);
+    }
+  }
+
+  private static BigDecimal sum(List<Item> items) {
+    return items.stream().map(Item::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+  }
+
+  static List<Copy> copiesOf(List<Copy> event, Sale sale) {
+    return event.stream().filter(one -> one.sale.equals(sale)).toList();
+  }
+
+  /** Each item must be a readable sale, with its own figures and in its own period. */
+  void requireKnown(List<Item> items, String where) {
+    for (Item item : items) {
+      List<Copy> copies =
+          model.copies.stream()
+              .filter(one -> !one.isUndone() && one.sale.number() == item.sale())
+              .toList();
+      unless(!copies.isEmpty(), where + " has only what the log has had", item);
+      Sale sale = copies.get(0).sale;
+      unless(
+          model.isReadable(sale)
+              && sale.key().equals(item.key())
+              && sale.site().equals(Objects.requireNonNullElse(item.site(), Company.HQ)),
+          where + " has a sale as it was sent",
+          item,
+          sale);
+      unless(
+          item.bounds() == null
+              || copies.stream().anyMatch(one -> item.bounds().has(model.time(one))),
+          where + " has a sale in its period",
+          item,
+          copies);
+      // A table cannot read an entry again that the log has lost.
+      if (where.equals("the table") && copies.stream().anyMatch(one -> !present.contains(one))) {
+        prices.requireAny(item, sale, where);
+      } else {
+        prices.require(item, copies, where);
+      }
+    }
+  }
+
+  /** The sale by which these items count an event. */
+  static Optional<Sale> counted(List<Copy> event, List<Item> items, String where) {
+    List<Sale> found = new ArrayList<>();
+    for (Sale sale : event.stream().map(one -> one.sale).distinct().toList()) {
+      long count =
+          items.stream().filter(item -> item.sale() == sale.number()).mapToLong(Item::count).sum();
+      unless(count >= 0, where + " credits only what was billed", sale);
+      found.addAll(Collections.nCopies((int) count, sale));
+    }
+    unless(found.size() <= 1, where + " counts an event once", found, "of", event);
+    return found.stream().findFirst();
+  }
+
+  /** The copies that may count now. Once one is billed, its rivals never do. */
+  private List<Copy> candidates(List<Copy> event) {
+    return counted(event, billed, "a statement").map(sale -> copiesOf(event, sale)).orElse(event);
+  }
+
+  /** Whether the log still has a copy that counts. A billed copy may be the one that is gone. */
+  boolean isDeliverable(List<Copy> event) {
+    List<Copy> stored = candidates(event).stream().filter(one -> one.stored > 0).toList();
+    return counted(event, billed, "a statement").isPresent()
+        ? present.containsAll(stored)
+        : stored.stream().anyMatch(present::contains);
+  }
+
+  /** A repeat of a billed event need not take the place of its erased copy. */
+  boolean mustCount(List<Copy> event) {
+    Predicate<Copy> live =
+        one -> one.state == State.LIVE && model.isReadable(one.sale) && !corrections.isSettled(one);
+    return counted(event, billed, "a statement").isPresent()
+        ? candidates(event).stream().allMatch(live)
+        : event.stream().anyMatch(live);
+  }
+
+  /** Whether it is a replacement that is left out, because what it replaces cannot be credited. */
+  boolean isHeldBack(List<Copy> event) {
+    Copy first = event.get(0);
+    JsonObject account = periodAt(model.time(first), periods).getJsonObject("account");
+    return corrections.mayLackCredit(first) && account.getInt("conflicts", 1) > 0;
+  }
+
+  private boolean isLost(List<Copy> event) {
+    return model.allowsLoss && event.stream().noneMatch(present::contains);
+  }
+
+  private boolean isInPartialPeriod(List<Copy> event) {
+    for (Copy copy : event) {
+      JsonObject own = periodAt(model.time(copy), periods);
+      if (isPartial(own)
+          || inPlaceOf(own, copy, periods)
+              .filter(other -> isPartial(other) || isClosed(other))
+              .isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * If an entry is gone before the view has read it, nobody knows its time. It is then reported in
+   * the periods that were open at its append, because it would otherwise mark every closed one.
+   *
+   * @return the period of the append, if the entry's own was closed by then
+   */
+  static Optional<JsonObject> inPlaceOf(JsonObject own, Copy copy, List<JsonObject> periods) {
+    return Answers.list(own, "statements").stream()
+        .findFirst()
+        .filter(first -> Clock.micros(first.getString("opened")) < copy.appended)
+        .map(first -> periodAt(copy.appended, periods));
+  }
+
+  /** A closed period cannot report an entry that a view has lost since. Only the totals do. */
+  static boolean isClosed(JsonObject period) {
+    return !Answers.list(period, "statements").isEmpty();
+  }
+
+  static JsonObject periodAt(long time, List<JsonObject> periods) {
+    return periods.stream().filter(one -> Bounds.of(one).has(time)).findFirst().orElseThrow();
+  }
+
+  /** Whether the event never reached headquarters, and the status of its site says so. */
+  boolean isInReportedGap(List<Copy> event) {
+    return event.stream().anyMatch(one -> one.state == State.LIVE && one.stored == 0)
+        && hasGap(event.get(0).site);
+  }
+
+  private boolean hasGap(String site) {
+    return company.hq.first().transfers.sites().status(site).received().hasGap();
+  }
+
+  private void checkTotals(Answers answers, String window) {
+    JsonObject totals = answers.totals("by=sale,key,site" + window);
+    List<Item> items = Answers.items(totals);
+    requireKnown(items, "a total");
+    JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
+    boolean marked = totals.getBoolean("partial", false) || omitted.getBoolean("expired", false);
+    corrections.checkTotals(items, billed, marked);
+    // A day of the new rules is only a part of a period that was closed under the old ones.
+    boolean cutsPeriods = zoneHasChanged && !window.isEmpty();
+    for (List<Copy> event : events) {
+      Optional<Sale> sale = counted(event, items, "a total");
+      if (sale.isPresent()) {
+        checkChoice(event, sale.get(), totals.getBoolean("includesErased", false));
+      } else if (mustCount(event) && !isHeldBack(event)) {
+        boolean isBilled = counted(event, billed, "a statement").isPresent();
+        unless(isBilled ? cutsPeriods : isLost(event), "totals have every event", event, totals);
+        unless(
+            marked || isInReportedGap(event), "totals say that they lack an event", event, totals);
+      }
+    }
+    // Totals without groups may come from other sums.
+    JsonObject plain = answers.totals(window);
+    BigDecimal all =
+        Answers.list(plain, "items").stream()
+            .map(one -> Answers.value(one, "amount"))
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    unless(all.compareTo(sum(items)) == 0, "groups add up to the whole", plain, totals);
+  }
+
+  private void checkChoice(List<Copy> event, Sale sale, boolean includesErased) {
+    boolean isBilled = counted(event, billed, "a statement").isPresent();
+    List<Copy> copies = copiesOf(candidates(event), sale);
+    unless(!copies.isEmpty(), "totals count the rival that was billed", sale, "of", event);
+    unless(
+        (isBilled && includesErased) || copies.stream().anyMatch(one -> one.state != State.ERASED),
+        "totals have no erased sale",
+        event);
+    Optional<Copy> first =
+        event.stream().filter(one -> one.state == State.LIVE && present.contains(one)).findFirst();
+    unless(
+        isBilled || first.isEmpty() || copies.get(0).appended <= first.get().appended,
+        "totals count the first rival",
+        sale,
+        "of",
+        event);
+  }
+
+  private void checkRecomputation() {
+    boolean hasAll =
+        model.copies.stream()
+            .allMatch(one -> one.stored == 0 || (one.state == State.LIVE && present.contains(one)));
+    boolean isWhole = NodeLog.all(company.hq.first()).stream().allMatch(log -> log.first() == 0);
+    for (String day : days()) {
+      String output = new Answers(company.hq.first()).recompute(day);
+      unless(
+          !output.contains("FAILED") && !output.contains("INCOMPLETE"),
+          "recompute finds no difference",
+          output);
+      unless(
+          !hasAll || !isWhole || !output.contains("PARTLY"),
+          "recompute proves a whole log",
+          output);
+      unless(!output.contains("no statement here has"), "recompute finds nothing unbilled", output);
+    }
+  }
+}

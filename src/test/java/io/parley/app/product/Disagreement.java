@@ -1,0 +1,27 @@
+package io.parley.app.product;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The product has broken a rule of the model. */
+final class Disagreement extends AssertionError {
+  private static final List<String> IGNORED =
+      List.of(System.getProperty("parley.sim.ignore", "").replace('-', ' ').split(",", -1));
+
+  /** Is the same for all failures of one check. */
+  final String rule;
+
+  Disagreement(String rule, String detail) {
+    super("Broken rule: " + rule + ". Found: " + detail);
+    this.rule = rule;
+  }
+
+  /** Throws one if the rule does not hold. The details are only then turned into text. */
+  static void unless(boolean holds, String rule, Object... details) {
+    if (!holds && !IGNORED.contains(rule)) {
+      throw new Disagreement(
+          rule, Arrays.stream(details).map(String::valueOf).collect(Collectors.joining(" ")));
+    }
+  }
+}

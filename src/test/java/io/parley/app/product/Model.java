@@ -1,0 +1,265 @@
+package io.parley.app.product;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What was acknowledged, and which of it is one event. It uses no code of the product. */
+final class Model {
+  /** Short waits add up to much less than this, and long ones are much longer. */
+  static final Duration ID_RETENTION = Duration.ofHours(1);
+
+  /**
+   * What a till sends. A retry sends the same again.
+   *
+   * @param number is in the payload, so that every answer shows which sales it counts
+   * @param time null if it is unreadable, as is the amount
+   */
+  record Sale(int number, String site, String id, String key, Long time, BigDecimal amount) {
+    String payload() {
+      return "{\"sale\":%d,\"time\":\"%s\",\"amount\":\"%s\"}"
+          .formatted(
+              number, time == null ? "noon" : Clock.instant(time), amount == null ? "1,5" : amount);
+    }
+
+    @Override
+    public String toString() {
+      return "%s (%s, id %s, key %s)".formatted(payload(), site, id, key);
+    }
+  }
+
+  enum State {
+    LIVE,
+    ERASED,
+    /** The rules allow both, as after a restore that has undone an erasure at one end. */
+    EITHER
+  }
+
+  /** A sale that a node has acknowledged as a new entry. */
+  static final class Copy {
+    final Sale sale;
+    final long appended;
+
+    /** The cluster that has acknowledged it. */
+    final String site;
+
+    /** The sale as it was first sent, if this is a correction; otherwise null. */
+    final Copy corrects;
+
+    /**
+     * Whether it is a correction without a replacement. Its sale then has only a number and a key.
+     */
+    final boolean isVoid;
+
+    State state = State.LIVE;
+
+    /** How many entries headquarters has stored for it. */
+    int stored;
+
+    /** Whether a restore has taken it from the cluster that acknowledged it. */
+    boolean rolledBack;
+
+    /** Whether its entry was erased. A correction that is written before that is known goes too. */
+    boolean takesCorrections;
+
+    Copy(Sale sale, long appended) {
+      this(sale, appended, sale.site(), null, false);
+    }
+
+    Copy(Sale sale, long appended, String site, Copy corrects, boolean isVoid) {
+      this.sale = sale;
+      this.appended = appended;
+      this.site = site;
+      this.corrects = corrects;
+      this.isVoid = isVoid;
+    }
+
+    Copy original() {
+      return corrects == null ? this : corrects;
+    }
+
+    /** Whether a restore has taken it from every log. */
+    boolean isUndone() {
+      return rolledBack && stored == 0;
+    }
+
+    @Override
+    public String toString() {
+      return "%s %s, appended %s, stored %d times%s"
+          .formatted(
+              state,
+              sale,
+              Clock.instant(appended),
+              stored,
+              corrects == null
+                  ? ""
+                  : ", %s sale %d at %s"
+                      .formatted(isVoid ? "voids" : "replaces", corrects.sale.number(), site));
+    }
+  }
+
+  /**
+   * Headquarters has stored a correction.
+   *
+   * @param correction null if it was erased on its way, and has arrived as a void
+   */
+  record Arrival(long time, Copy original, Copy correction) {}
+
+  /** In the order of the log. */
+  final List<Arrival> arrivals = new ArrayList<>();
+
+  final Prices prices = new Prices();
+
+  /** In the order of their appends. */
+  final List<Copy> copies = new ArrayList<>();
+
+  /** Whether a step has let entries expire that no statement has billed. */
+  boolean allowsLoss;
+
+  private final boolean hasTime;
+
+  /** Whether a hard limit may take entries that no statement has read. */
+  private final boolean losesUnread;
+
+  Model(boolean hasTime, boolean losesUnread) {
+    this.losesUnread = losesUnread;
+    this.hasTime = hasTime;
+  }
+
+  boolean isReadable(Sale sale) {
+    return sale.amount() != null && (!hasTime || sale.time() != null);
+  }
+
+  /** The time that decides its period. */
+  long time(Copy copy) {
+    return hasTime && copy.sale.time() != null ? copy.sale.time() : copy.original().appended;
+  }
+
+  boolean isSameEvent(Sale one, Sale other) {
+    return one.equals(other) || (hasTime && Objects.equals(one.time(), other.time()));
+  }
+
+  private boolean countOnce(Copy one, Copy other) {
+    return one.equals(other)
+        || (shareId(one.sale, other.sale)
+            && (isSameEvent(one.sale, other.sale)
+                || Math.abs(one.appended - other.appended) <= Clock.micros(ID_RETENTION)));
+  }
+
+  static boolean shareId(Sale one, Sale other) {
+    return one.id() != null && one.id().equals(other.id()) && one.site().equals(other.site());
+  }
+
+  List<Copy> eventOf(Copy copy) {
+    return copies.stream().filter(other -> !other.isUndone() && countOnce(copy, other)).toList();
+  }
+
+  /** The groups of copies of which one counts. */
+  List<List<Copy>> events() {
+    return copies.stream()
+        .filter(one -> !one.isUndone() && !one.isVoid)
+        .map(this::eventOf)
+        .distinct()
+        .toList();
+  }
+
+  /** An event's copies and all its corrections. */
+  List<Copy> versionsOf(Copy copy) {
+    return copies.stream()
+        .filter(one -> !one.isUndone() && countOnce(copy.original(), one.original()))
+        .toList();
+  }
+
+  List<Arrival> arrivalsOf(Copy copy) {
+    return arrivals.stream().filter(one -> countOnce(copy.original(), one.original())).toList();
+  }
+
+  /** Whether a correction has taken its place. The last one in the log of headquarters wins. */
+  boolean isVoided(Copy copy) {
+    List<Arrival> all = arrivalsOf(copy);
+    return !all.isEmpty() && !copy.equals(all.get(all.size() - 1).correction());
+  }
+
+  void arrived(long time, Copy original, Copy correction) {
+    arrivals.add(new Arrival(time, original, correction));
+    arrivals.sort(Comparator.comparingLong(Arrival::time));
+  }
+
+  /** The rules do not say what counts if a sale joins only a part of an event, or two events. */
+  boolean isAmbiguous(Sale sale, long now) {
+    List<Copy> joined = eventOf(new Copy(sale, now));
+    // Nothing knows the time of a corrected event that has gone, together with its corrections,
+    // before a statement has read it.
+    if (losesUnread
+        && joined.stream()
+            .anyMatch(
+                one ->
+                    !one.sale.equals(sale)
+                        && now - one.appended > Clock.micros(ID_RETENTION)
+                        && versionsOf(one).size() > joined.size())) {
+      return true;
+    }
+    // A restored shop has forgotten an id that headquarters still has, and may rightly use it
+    // again.
+    return joined.stream()
+        .anyMatch(
+            one -> !eventOf(one).equals(joined) || (one.rolledBack && !one.sale.equals(sale)));
+  }
+
+  Copy acknowledged(Sale sale, long appended) {
+    Copy copy = new Copy(sale, appended);
+    // Headquarters may take it for a retry of the erased entry.
+    if (eventOf(copy).stream().anyMatch(one -> one.state != State.LIVE && one.sale.equals(sale))) {
+      copy.state = State.EITHER;
+    }
+    copies.add(copy);
+    return copy;
+  }
+
+  void erase(Predicate<Sale> covered) {
+    copies.stream().filter(one -> covered.test(one.sale)).forEach(one -> one.state = State.ERASED);
+  }
+
+  /** The erasure of an event's entry takes its corrections too. */
+  void eraseCorrectionsOf(int number) {
+    for (Copy event : copies) {
+      if (event.corrects == null && event.sale.number() == number) {
+        event.takesCorrections = true;
+        for (Copy one : versionsOf(event)) {
+          if (one.corrects != null && one.state != State.ERASED) {
+            // A correction of a rival belongs to the same event only if both were in the log.
+            one.state = one.corrects.sale.equals(event.sale) ? State.ERASED : State.EITHER;
+          }
+        }
+      }
+    }
+  }
+
+  /**
+   * A cluster has gone back to a time. The other end keeps what it has received or erased since.
+   */
+  void restore(String site, long time) {
+    if (site.equals(Company.HQ)) {
+      arrivals.removeIf(one -> one.time() > time);
+      prices.restore(time);
+    }
+    for (Copy copy : copies) {
+      boolean own = copy.sale.site().equals(site);
+      copy.rolledBack |= copy.site.equals(site) && copy.appended > time;
+      if (copy.state == State.ERASED && (own || site.equals(Company.HQ))) {
+        copy.state = State.EITHER;
+      }
+    }
+  }
+
+  Optional<Copy> find(String site, long appended) {
+    return copies.stream()
+        .filter(one -> one.appended == appended && one.site.equals(site))
+        .findFirst();
+  }
+}

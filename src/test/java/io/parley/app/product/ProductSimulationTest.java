@@ -1,0 +1,87 @@
+package io.parley.app.product;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.parley.Seeds;
+import io.parley.Trials;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Shops, headquarters, a view, its statements and its table run together. Totals, statements,
+ * {@code recompute} and the table must equal a {@link Model}, or the product must report the
+ * difference.
+ *
+ * <p>It reads these properties besides those of {@link Seeds}:
+ *
+ * <ul>
+ *   <li>{@code parley.sim.without=zone,hard-limit} switches off {@linkplain Step.Kind kinds of
+ *       step}, and {@code parley.sim.with} switches them on.
+ *   <li>{@code parley.sim.ignore=periods-join} looks past the failures of some rules.
+ *   <li>{@code parley.sim.shrink=80} is the number of runs that may be spent on a shorter trace.
+ * </ul>
+ */
+class ProductSimulationTest {
+  private final Set<String> reached = new ConcurrentSkipListSet<>();
+
+  @Test
+  void totalsStatementsAndTheTableAgreeWithTheModelOrReportTheDifference(TestInfo test) {
+    Set<Step.Kind> with = kinds("parley.sim.with");
+    Set<Step.Kind> without = kinds("parley.sim.without");
+    Seeds seeds = Seeds.of(test, Trials.of(100));
+    seeds.runInParallel(seed -> simulate(Setup.of(seed, with, without)));
+    if (seeds.areFixed() && with.isEmpty() && without.isEmpty()) {
+      assertEquals(
+          Set.of(
+              "archived and cut",
+              "credit",
+              "expired",
+              "new price",
+              "partial",
+              "rival corrections",
+              "stored twice",
+              "supplement"),
+          reached);
+    }
+  }
+
+  @ParameterizedTest(name = "{1}")
+  @CsvSource({
+    "480903447903, a void is corrected again while its credit is provisional",
+    "889417032403, a lost sale is repeated after a change of price",
+    "1018328934153, a correction from a shop crosses the erasure of its sale"
+  })
+  void theyAlsoAgreeInRareCases(long seed, String story) {
+    Setup setup = Setup.of(seed, Set.of(Step.Kind.HARD_LIMIT), Set.of());
+    assertNull(Run.of(setup, setup.steps()).failure(), story);
+  }
+
+  @Test
+  void theTableHasTheViewsPricesAfterTheZonesRulesHaveChanged() {
+    Setup setup = Setup.of(138301732172L, Set.of(), Set.of());
+    assertNull(Run.of(setup, setup.steps()).failure());
+  }
+
+  private static Set<Step.Kind> kinds(String property) {
+    return Stream.of(System.getProperty(property, "").split(",", -1))
+        .filter(name -> !name.isBlank())
+        .map(Step.Kind::named)
+        .collect(Collectors.toSet());
+  }
+
+  private void simulate(Setup setup) {
+    Run run = Run.of(setup, setup.steps());
+    reached.addAll(run.reached());
+    if (run.failure() != null) {
+      Run shortest = run.shrunk(Integer.getInteger("parley.sim.shrink", 80));
+      throw new AssertionError(shortest.report(), shortest.failure());
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.parley.app.product;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.app.sink.service.SinkStatus;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.LogStart;
+import io.parley.replica.NewEntry;
+import io.parley.replica.RetentionLimits;
+import io.parley.retention.StreamPolicy;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A statement or a table was written without knowing of some writes, and learns of them later. */
+class UnheardWritesTest {
+  private static final RetentionLimits NONE = RetentionLimits.NONE;
+  private static final RetentionLimits SOON = new RetentionLimits(1, 0, 0);
+
+  private Company company;
+  private Server first;
+  private String day;
+
+  private void open(int nodes, int shops) throws Exception {
+    ChangingZone.set(0, true);
+    company = new Company(new Setup(1, nodes, shops, false, false, Set.of()), one -> {});
+    first = company.hq.first();
+    day = LocalDate.ofInstant(Clock.instant(company.clock.now()), ZoneOffset.UTC).toString();
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    company.close();
+  }
+
+  @Test
+  void aLossThatOnlyTheMissingNodeKnewOfMakesThePeriodPartial() throws Exception {
+    open(2, 1);
+    Server berlin = company.shops.get(0).first();
+    company.offline.add("berlin");
+    berlin.change(new StreamPolicy("sales.*", NONE, new RetentionLimits(0, 1, 0), true)::write);
+    sell(berlin, "berlin", 1, "ann");
+    sell(berlin, "berlin", 2, "bob");
+    company.clock.pass(Duration.ofMinutes(3));
+    company.run(8);
+
+    company.hq.isolate(first.id);
+    company.shops.get(0).line = first::serve;
+    company.shops.get(0).restart(berlin);
+    company.clock.pass(Duration.ofMinutes(3));
+    company.run(8);
+    assertTrue(first.transfers.sites().status("berlin").received().hasGap());
+    var unused = company.close(company.hq.nodes().get(1), day, true);
+    company.run(8);
+    assertEquals(1, new Answers(company.hq.nodes().get(1)).allStatements().size());
+
+    company.rest();
+    assertTrue(new Answers(first).period(day).getBoolean("partial"));
+  }
+
+  @Test
+  void anErasureByANodeWithoutEntriesJustBeforeTheStatementOutlastsExpiry() throws Exception {
+    open(2, 0);
+    sell(first, "hq", 1, "ann");
+    sell(first, "hq", 2, "bob");
+    company.rest();
+    company.clock.pass(Duration.ofDays(1));
+    var unused = company.close(first, day, false);
+    // The other node reports, and its erasure is still on the way when the statement is written.
+    first.work();
+    company.hq.gossip();
+    company.hq.gossip();
+    company.hq.gossip();
+    Server second = company.hq.nodes().get(1);
+    second.commit(second.data.retention().erasingKey("ann", null, "asked", null));
+    company.clock.pass(Duration.ofSeconds(1));
+    first.work();
+    assertEquals(2, new Answers(first).allStatements().get(0).getInt("entries"));
+
+    company.rest();
+    first.change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
+    company.clock.pass(Duration.ofMinutes(3));
+    company.rest();
+    assertEquals(List.of(), new Answers(first).search());
+    assertEquals(
+        List.of("bob"),
+        Answers.items(new Answers(first).totals("by=sale,key,site")).stream()
+            .map(Answers.Item::key)
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTableReportsAnUnnoticedRestoreAlthoughTheLogIsCutSince(boolean sellsAgain)
+      throws Exception {
+    open(1, 0);
+    Cluster.Backup backup = company.hq.backup();
+    for (int number = 1; number <= 20; number++) {
+      sell(first, "hq", number, "ann");
+    }
+    company.rest();
+    assertFalse(company.table().isEmpty());
+
+    company.tableIsDown = true;
+    company.hq.restore(backup);
+    Server restored = company.hq.first();
+    if (sellsAgain) {
+      sell(restored, "hq", 21, "bob");
+      restored.change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
+    }
+    restored.change(new StreamPolicy(World.FILLER, SOON, NONE, true)::write);
+    NewEntry filler = new NewEntry(World.FILLER, "text/plain", new byte[1], EntryAttributes.NONE);
+    restored.change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
+    company.hq.signs = true;
+    company.clock.pass(Duration.ofMinutes(3));
+    company.run(10);
+    assertTrue(restored.state().cuts().size() > 0, "cut");
+
+    company.rest();
+    company.run(10);
+    SinkStatus status = restored.sinks.status(Company.SINK);
+    assertEquals(20, status.loss().rows());
+    assertEquals(sellsAgain, status.overrun() > 0);
+  }
+
+  private static void sell(Server node, String site, int number, String key) {
+    NewEntry entry =
+        new NewEntry(
+            "sales." + site,
+            "application/json",
+            "{\"sale\":%d,\"amount\":1}".formatted(number).getBytes(UTF_8),
+            new EntryAttributes(key, null, null));
+    node.change(batch -> batch.append(entry));
+  }
+}

@@ -1,0 +1,265 @@
+package io.parley.app.site.service.hub;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.app.site.LinkException;
+import io.parley.app.site.proto.Progress;
+import io.parley.app.site.service.hub.LinkedCluster.Member;
+import io.parley.app.site.service.link.LinkStatus;
+import io.parley.app.statement.service.ClosingRefusedException;
+import io.parley.node.error.MergeConflictException;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.NewEntry;
+import io.parley.replica.RetentionLimits;
+import io.parley.retention.StreamPolicy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** How entries go up, and what waits for them. */
+class SiteEntriesTest {
+  private final Company company = new Company(2);
+  private final Member hq = company.entrance;
+
+  private static void sell(Member shop, String... payloads) {
+    for (String payload : payloads) {
+      shop.node.append("sales.berlin", null, null, payload);
+    }
+  }
+
+  private static void limit(
+      Member at, String stream, RetentionLimits retention, RetentionLimits hard) {
+    at.write(new StreamPolicy(stream, retention, hard, true)::write);
+  }
+
+  private long stored() {
+    return hq.node.local.entries().size();
+  }
+
+  @Test
+  void aBatchThatIsLargerThanAPageArrivesInOneCommit() {
+    Member shop = company.open("berlin");
+    sell(shop, "0");
+    shop.write(
+        batch -> {
+          for (int i = 0; i < 2500; i++) {
+            batch.append(
+                new NewEntry("sales.berlin", "text/plain", new byte[] {1}, EntryAttributes.NONE));
+          }
+        });
+    List<Integer> commits = new ArrayList<>();
+    hq.observer = changes -> commits.add(changes.entries().size());
+    company.run(5);
+    assertEquals(List.of(1, 2500), commits.stream().filter(size -> size > 0).toList());
+  }
+
+  @Test
+  void theSameIdWithOtherContentIsStoredAndOtherSitesHaveTheirOwnIds() {
+    Member berlin = company.open("berlin");
+    Member paris = company.open("paris");
+    berlin.node.append("shared", null, "a", "1");
+    berlin.node.append("shared", null, "a", "2");
+    paris.node.append("shared", null, "a", "1");
+    company.run(8);
+    assertEquals(List.of("1", "2", "1"), hq.payloads("shared"));
+    assertEquals(1, company.status("berlin").received().getConflicts());
+    assertEquals(
+        List.of("1", "2", "1"), berlin.payloads("shared"), "only the other site's comes down");
+  }
+
+  @Test
+  void aRestoredShopStopsAndItsResyncDoublesNothingAfterMonths() {
+    Member shop = company.open("berlin");
+    sell(shop, "1");
+    company.run(10);
+    sell(shop, "2");
+    List<Changes> dump = shop.dump();
+    sell(shop, "3", "4");
+    company.run(5);
+    company.advance(Duration.ofDays(90));
+    shop.restore(dump);
+    sell(shop, "5", "6", "7");
+    company.run(8);
+    assertEquals(LinkException.FORKED, shop.link().failure().getType());
+    assertEquals(SiteStatus.State.FORKED, company.status("berlin").state());
+    assertEquals(4, stored());
+
+    hq.node.write(hq.sites().resyncing("berlin"));
+    company.run(8);
+    assertEquals(List.of("1", "2", "3", "4", "5", "6", "7"), hq.payloads("**"));
+    assertEquals(7, stored());
+    assertEquals(LinkStatus.State.CONNECTED, shop.link().state());
+    assertThrows(MergeConflictException.class, () -> hq.node.write(hq.sites().resyncing("berlin")));
+  }
+
+  @Test
+  void entriesThatHeadquartersCanNoLongerLookUpAreNotDoubledAndShowAsAGap() {
+    Member shop = company.open("berlin");
+    company.run(8);
+    IntStream.range(0, 300).forEach(i -> sell(shop, "0"));
+    List<Changes> dump = shop.dump();
+    sell(shop, "1");
+    company.run(8);
+    limit(hq, "sales.berlin", new RetentionLimits(0, 10, 0), RetentionLimits.NONE);
+    company.run(5);
+    company.advance(Duration.ofDays(30));
+    company.run(10);
+    assertFalse(company.status("berlin").received().hasGap());
+
+    shop.restore(dump);
+    sell(shop, "2");
+    company.run(8);
+    hq.node.write(hq.sites().resyncing("berlin"));
+    company.run(8);
+    Progress received = company.status("berlin").received();
+    assertEquals(List.of(302L, 256L), List.of(received.getEntries(), received.getUnverified()));
+    assertTrue(received.hasGap());
+  }
+
+  @Test
+  void aRestoreThatLostNoEntryIsNoForkAlthoughItUsesVersionsAgain() {
+    Member shop = company.open("berlin");
+    company.run(5);
+    company.offline.add("berlin");
+    sell(shop, "1");
+    List<Changes> dump = shop.dump();
+    IntStream.range(0, 100).forEach(i -> shop.put("own", "" + i));
+    company.offline.clear();
+    company.run(8);
+    shop.restore(dump);
+    sell(shop, "2");
+    company.run(8);
+    assertEquals(List.of("1", "2"), hq.payloads("**"));
+  }
+
+  @Test
+  void aShopKeepsEntriesUntilAllNodesHaveHadThemForTheMargin() {
+    Member shop = company.open("berlin");
+    company.run(5);
+    limit(shop, "sales.berlin", new RetentionLimits(0, 1, 0), RetentionLimits.NONE);
+    company.hq.network.split(List.of(Set.of("n1")));
+    company.advance(Duration.ofHours(1));
+    sell(shop, "1", "2", "3");
+    company.settle();
+    company.advance(Duration.ofHours(2));
+    company.settle();
+    assertEquals(3, shop.payloads("**").size(), "one node of headquarters lacks them");
+
+    company.hq.network.split(List.of());
+    company.settle();
+    assertEquals(List.of("3"), shop.payloads("**"));
+    sell(shop, "4", "5");
+    company.settle();
+    assertEquals(List.of("4", "5"), shop.payloads("**"), "the margin has not passed");
+    assertFalse(company.status("berlin").received().hasGap());
+  }
+
+  @Test
+  void aHardLimitWinsAndIsReportedAsAGap() {
+    Member shop = company.open("berlin");
+    company.run(5);
+    company.offline.add("berlin");
+    limit(shop, "sales.berlin", RetentionLimits.NONE, new RetentionLimits(0, 1, 0));
+    sell(shop, "1", "2");
+    company.run(5);
+    company.offline.clear();
+    company.settle();
+    assertEquals(List.of("2"), hq.payloads("**"));
+    assertTrue(company.status("berlin").received().hasGap());
+    assertTrue(shop.link().sent().hasGap());
+  }
+
+  @Test
+  void anAbsentSiteHoldsNothingUpAndIsToldWhatItHasMissed() {
+    Member shop = company.open("berlin");
+    company.run(5);
+    company.offline.add("berlin");
+    limit(hq, "catalog", new RetentionLimits(0, 1, 0), RetentionLimits.NONE);
+    hq.node.append("catalog", null, null, "1");
+    hq.node.append("catalog", null, null, "2");
+    company.run(8);
+    assertEquals(List.of("2"), hq.payloads("catalog"));
+    Member later = company.open("paris");
+    company.offline.clear();
+    company.settle();
+    assertEquals(List.of("2"), shop.payloads("catalog"));
+    assertTrue(company.status("berlin").report().hasGap());
+    assertFalse(later.link().received().hasGap());
+  }
+
+  @Test
+  void aPeriodWaitsForEverySiteThatFeedsIt() {
+    Member berlin = company.open("berlin");
+    Member paris = company.open("paris");
+    company.open("rome", hq.define("rome", "{'up':{'streams':'other'}}"), Duration.ZERO);
+    hq.define("invited", Company.RULES);
+    hq.node.define("v", "{'streams':'sales.*','period':'day'}");
+    company.run(5);
+    company.offline.addAll(List.of("paris", "rome"));
+    sell(berlin, "1");
+    paris.node.append("sales.paris", null, null, "2");
+    company.advance(Duration.ofDays(1));
+    company.run(3);
+
+    ClosingRefusedException refused =
+        assertThrows(ClosingRefusedException.class, () -> company.close("2027-01-15", false));
+    assertEquals(List.of("site:paris"), refused.missing());
+    assertTrue(refused.getMessage().contains("the sites [paris]"), refused.getMessage());
+
+    company.offline.remove("paris");
+    company.settle();
+    assertEquals(List.of(), company.close("2027-01-15", false).statement().summary().missing());
+  }
+
+  @Test
+  void aWrongClockIsReportedAndCopiesGetTheReceiversTime() {
+    Member shop = company.open("berlin", hq.define("berlin", Company.RULES), Duration.ofHours(3));
+    sell(shop, "1");
+    company.settle();
+    assertEquals(3, Math.round(company.status("berlin").report().getSkew() / 3.6e9));
+    Entry copy = hq.feed("**").get(0);
+    assertTrue(copy.timestamp() <= company.hq.network.time());
+    assertTrue(copy.attributes().from().timestamp() > company.hq.network.time());
+  }
+
+  @Test
+  void idleSitesCauseAlmostNoWrites() {
+    company.open("berlin");
+    company.settle();
+    List<String> names = new ArrayList<>();
+    hq.observer = changes -> changes.put().forEach(cell -> names.add(cell.name()));
+    company.run(90);
+    assertTrue(
+        names.size() <= 3 && names.stream().allMatch(name -> name.startsWith("contacts/")),
+        names::toString);
+  }
+
+  @Test
+  void aPausedLinkMovesNothingAndHeadquartersKnows() {
+    Member shop = company.open("berlin");
+    company.run(5);
+    shop.node.write(shop.transfers.link().orElseThrow().pausing(true));
+    company.run(1);
+    sell(shop, "1");
+    hq.put("price/tea", "2");
+    company.run(5);
+    assertEquals(SiteStatus.State.PAUSED, company.status("berlin").state());
+    assertEquals(
+        List.of(0L, 1L, Map.of()),
+        List.of(stored(), shop.link().lag().entries(), shop.registers("")));
+
+    shop.node.write(shop.transfers.link().orElseThrow().pausing(false));
+    company.run(3);
+    assertEquals(SiteStatus.State.CONNECTED, company.status("berlin").state());
+    assertEquals(List.of(1L, Map.of("price/tea", "2")), List.of(stored(), shop.registers("")));
+  }
+}

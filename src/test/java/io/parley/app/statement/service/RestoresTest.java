@@ -1,0 +1,101 @@
+package io.parley.app.statement.service;
+
+import static io.parley.app.statement.service.StatementNode.VIEW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.app.view.EventTime;
+import io.parley.local.LocalNetwork;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RestoresTest {
+  private static final String JANUARY = "2027-01";
+  private static final String FEBRUARY = "2027-02";
+
+  private final LocalNetwork network =
+      new LocalNetwork(EventTime.micros(Instant.parse("2027-02-01T12:00:00Z")), 1);
+  private final StatementNode b = new StatementNode("b", network);
+  private final List<StatementNode> nodes = new ArrayList<>(List.of(b));
+
+  @BeforeEach
+  void fill() {
+    define("P1D");
+    b.node.append("use", "acme", null, "{'t':'2027-01-05T10:00:00Z'}");
+    b.node.append("use", "acme", null, "{'t':'2027-02-01T10:00:00Z'}");
+  }
+
+  private void define(String grace) {
+    b.node.define(VIEW, "{'streams':'use','time':'/t','period':'month','grace':'" + grace + "'}");
+  }
+
+  private void restore() {
+    network.round();
+    b.node.restored = network.time();
+    b.restart();
+  }
+
+  private void pass(int days) {
+    network.advanceTo(network.time() + TimeUnit.DAYS.toMicros(days));
+    for (int round = 0; round < 12; round++) {
+      network.round();
+      nodes.forEach(StatementNode::advance);
+    }
+  }
+
+  private int statements(String period) {
+    return b.status(period).statements().size();
+  }
+
+  @Test
+  void nothingClosesByItselfUntilAnAdministratorHasClosedAPeriod() {
+    restore();
+    pass(40);
+    assertEquals(0, statements(JANUARY) + statements(FEBRUARY));
+    assertTrue(b.statements.warnings().get(0).contains("no period closes by itself"));
+
+    assertThrows(ClosingRefusedException.class, () -> b.close("2028-01", false));
+    assertEquals(1, b.statements.held().size());
+    b.close(JANUARY, false);
+    pass(0);
+    assertEquals(1, statements(FEBRUARY));
+    assertEquals(List.of(), b.statements.warnings());
+  }
+
+  @Test
+  void aNodeThatStartsEmptyWaitsToo() {
+    restore();
+    StatementNode a = new StatementNode("a", network);
+    nodes.add(0, a);
+    network.settle();
+    pass(5);
+    assertEquals(0, statements(JANUARY));
+    assertEquals(1, a.statements.held().size());
+  }
+
+  @Test
+  void aRequestThatFindsNothingNewConfirmsOnlyTheRestoreBeforeIt() {
+    pass(5);
+    restore();
+    assertFalse(b.close(JANUARY, false).created());
+    assertEquals(List.of(), b.statements.held());
+    restore();
+    pass(40);
+    assertEquals(0, statements(FEBRUARY));
+  }
+
+  @Test
+  void aNewGraceEndsTheWait() {
+    restore();
+    pass(5);
+    define("P2D");
+    pass(0);
+    assertEquals(1, statements(JANUARY));
+  }
+}
