@@ -47,9 +47,11 @@ public class ErrorServlet extends HttpServlet {
    * take its 404 as final.
    */
   static Problem problem(HttpServletRequest request, int status, String path) {
+    // Payara names no servlet until it has registered the default one.
+    Object servlet = request.getAttribute(RequestDispatcher.ERROR_SERVLET_NAME);
     boolean early =
         status == 404
-            && "default".equals(request.getAttribute(RequestDispatcher.ERROR_SERVLET_NAME))
+            && (servlet == null || servlet.equals("default"))
             && path.startsWith(request.getContextPath() + "/api/v1/")
             && !PARENT.matcher(path).find();
     return early

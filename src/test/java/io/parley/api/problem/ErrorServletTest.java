@@ -11,6 +11,8 @@ class ErrorServletTest {
   @ParameterizedTest
   @CsvSource({
     "default, 404, /parley/api/v1/streams/a.b/entries, 503",
+    ", 404, /parley/api/v1/streams/a.b/entries, 503",
+    ", 404, /parley/nothing, 404",
     "default, 400, /parley/api/v1/streams/a.b/entries, 400",
     "default, 404, /parley/api/v2/streams, 404",
     "default, 404, /parley/api/v1/%2e%2e/other, 404",
