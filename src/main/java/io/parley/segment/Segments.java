@@ -58,7 +58,9 @@ public final class Segments {
       if (directory != null && directory.isDamaged()) {
         throw new CorruptIndexException("a page is damaged or missing", name, e);
       }
-      if (e instanceof IOException && !(e instanceof CorruptIndexException)) {
+      // Lucene reports the codec of another version as an illegal argument.
+      if (e instanceof IllegalArgumentException
+          || (e instanceof IOException && !(e instanceof CorruptIndexException))) {
         throw new CorruptIndexException("it cannot be read: " + e, name, e);
       }
       throw e;

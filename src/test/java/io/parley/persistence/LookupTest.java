@@ -22,11 +22,14 @@ import io.parley.replica.LogStart;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import io.parley.segment.Pages;
+import io.parley.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +39,7 @@ import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.Version;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -210,6 +214,28 @@ class LookupTest {
         fork.checkLookup();
       }
     }
+  }
+
+  @Test
+  void onlyAnIndexOfAnotherLuceneIsBuiltAgain() throws IOException {
+    steps(1);
+    assertTrue(survivesWithMark(Version.LATEST.toString()));
+    assertFalse(survivesWithMark("9.11.1"));
+    // Parley 1.0.0 wrote no mark.
+    assertEquals(Version.LATEST.toString().equals("9.12.3"), survivesWithMark(null));
+  }
+
+  private boolean survivesWithMark(String lucene) throws IOException {
+    SegmentIndex keys = both.store.segments().open(KEYS, config -> {});
+    Map<String, String> data = new HashMap<>(keys.committed());
+    assertEquals(Version.LATEST.toString(), data.get("lucene"));
+    data.compute("lucene", (name, written) -> lucene);
+    keys.commit(data);
+    restart();
+    steps(1);
+    both.checkLookup();
+    return data.get("build")
+        .equals(both.store.segments().open(KEYS, config -> {}).committed().get("build"));
   }
 
   @Test

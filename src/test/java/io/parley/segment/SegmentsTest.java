@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.apache.lucene.codecs.Codec;
+import org.apache.lucene.codecs.FilterCodec;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.Term;
@@ -239,5 +243,23 @@ class SegmentsTest {
         assertThrows(CorruptIndexException.class, () -> open(shorter));
       }
     }
+  }
+
+  @Test
+  void anIndexWithTheCodecOfAnotherLuceneMustBeCreatedAnew() throws IOException {
+    Pages pages = new MemoryPages();
+    Codec unknown = new FilterCodec("Lucene1", Codec.getDefault()) {};
+    try (PagedDirectory directory =
+        new PagedDirectory(NAME, pages, new PageCache(1 << 20), false)) {
+      try (IndexWriter writer =
+          new IndexWriter(directory, new IndexWriterConfig(null).setCodec(unknown))) {
+        writer.addDocument(List.of());
+      }
+      directory.publish(List.of(directory.listAll()), false);
+    }
+    Segments segments = new Segments(pages);
+    Exception refusal =
+        assertThrows(CorruptIndexException.class, () -> segments.open(NAME, config -> {}));
+    assertTrue(refusal.getMessage().contains("Lucene1"), refusal::getMessage);
   }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.util.Version;
 
 /**
  * The two open indexes, and how far they have followed each log. Only the keys' commit has that
@@ -33,6 +34,15 @@ final class Indexes {
 
   /** The format and a random name, which show that the two indexes belong together. */
   private static final String BUILD = "build";
+
+  /**
+   * The other part of the format: the Lucene that wrote the indexes. Its Bloom filters have no
+   * stable format, so another version can open them without an error, and then miss most ids.
+   */
+  private static final String LUCENE = "lucene";
+
+  /** Parley 1.0.0 had this version, and did not record it. */
+  private static final String UNRECORDED_LUCENE = "9.12.3";
 
   private static final String LOGS = "logs";
   private static final String ERASED = "erased";
@@ -80,6 +90,10 @@ final class Indexes {
         || !Objects.equals(data.get(BUILD), identities.segments().committed().get(BUILD))) {
       throw new CorruptIndexException(
           "it is incomplete, or of another format", Documents.KEYS.index);
+    }
+    String lucene = data.getOrDefault(LUCENE, UNRECORDED_LUCENE);
+    if (!data.isEmpty() && !lucene.equals(Version.LATEST.toString())) {
+      throw new CorruptIndexException("it was written by Lucene " + lucene, Documents.KEYS.index);
     }
     logs = Progress.decode(data.getOrDefault(LOGS, ""));
     erasures.set(data.containsKey(ERASED) ? 1 : 0);
@@ -201,7 +215,8 @@ final class Indexes {
   }
 
   void commit(Frozen frozen, Cleaning cleaning) throws IOException {
-    Map<String, String> data = new HashMap<>(Map.of(BUILD, build));
+    Map<String, String> data =
+        new HashMap<>(Map.of(BUILD, build, LUCENE, Version.LATEST.toString()));
     identities.commit(data, cleaning);
     data.put(LOGS, frozen.logs());
     if (cleaning != Cleaning.PURGE && frozen.erasures() > purged) {
