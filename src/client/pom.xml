@@ -14,5 +14,12 @@
       <version>3.0.4</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Yasson would bring a version that has CVE-2026-9563. -->
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <version>1.1.9</version>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>

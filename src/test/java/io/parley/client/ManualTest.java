@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -12,6 +13,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,21 @@ class ManualTest {
     assertEquals(version("pom.xml", "parley"), version("src/client/pom.xml", "parley-client"));
     assertEquals(version("pom.xml", "parley"), version(Manual.CLIENT, "parley-client"));
     assertEquals(version("pom.xml", "yasson"), version("src/client/pom.xml", "yasson"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"src/client/pom.xml", "src/testing/pom.xml"})
+  void anInstalledPomBringsTheLibrariesThatAreTested(Path pom) throws IOException {
+    List<String> jars =
+        Pattern.compile(">(?!parley)([\\w.-]+)</artifactId>\\s*<version>([^<]+)")
+            .matcher(Files.readString(pom))
+            .results()
+            .map(found -> found.group(1) + "-" + found.group(2) + ".jar")
+            .toList();
+    assertTrue(jars.stream().anyMatch(jar -> jar.startsWith("parsson-")), "Yasson's is too old");
+    for (String jar : jars) {
+      assertTrue(System.getProperty("java.class.path").contains(File.separator + jar), jar);
+    }
   }
 
   private static String version(String file, String artifact) throws IOException {
