@@ -64,6 +64,10 @@ final class GroupMapping {
             .formatted(label, Arrays.stream(Role.values()).map(Role::label).toList()));
   }
 
+  List<String> groups() {
+    return List.copyOf(grants.keySet());
+  }
+
   /** What a member of these groups may do; empty if none of them has a rule. */
   Optional<Grant> grant(Collection<?> groups) {
     List<Grant> matching =

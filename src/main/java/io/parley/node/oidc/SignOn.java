@@ -35,7 +35,6 @@ import io.parley.outbound.HttpProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +91,16 @@ public final class SignOn {
     this.accepted = counter(metrics, "accepted");
     this.refused = counter(metrics, "refused");
     this.failed = counter(metrics, "failed");
+    List<String> ambiguous = users.ambiguousGroups(issuer.toString());
+    if (!ambiguous.isEmpty()) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "{0}: {1} can match any Keycloak subgroup of the same name. Turn on \"Full group path\" in"
+              + " the mapper, and write paths such as /{2}",
+          GROUPS.name(),
+          ambiguous,
+          ambiguous.get(0));
+    }
   }
 
   /**
@@ -169,11 +178,10 @@ public final class SignOn {
       throws IOException, ParseException {
     OIDCTokens tokens = provider.exchange(grant, secret());
     IDTokenClaimsSet user = provider.validate(tokens.getIDToken(), nonce(grant.getCodeVerifier()));
-    Map<String, Object> claims = new HashMap<>(user.toJSONObject());
-    if (!users.areComplete(claims)) {
-      provider.userInfo(tokens.getAccessToken(), user).forEach(claims::putIfAbsent);
-    }
-    return claims;
+    Map<String, Object> claims = user.toJSONObject();
+    return users.areComplete(claims)
+        ? claims
+        : UserClaims.merge(claims, provider.userInfo(tokens.getAccessToken(), user));
   }
 
   /** Binds the ID token to the browser's secret, even if the provider ignores PKCE. */

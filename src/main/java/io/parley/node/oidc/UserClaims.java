@@ -8,14 +8,19 @@ import io.parley.access.RolesClaim;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.config.Settings;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Reads a user's name and groups from claims that the provider has proved. */
 final class UserClaims {
   private static final int MAX_NAME_CHARS = 128;
   private static final Pattern NAME = Pattern.compile("\\P{C}{1," + MAX_NAME_CHARS + "}");
+
+  private static final String EMAIL = "email";
+  private static final String VERIFIED = "email_verified";
 
   private final List<String> namePath;
   private final List<String> groupsPath;
@@ -27,8 +32,33 @@ final class UserClaims {
     mapping = new GroupMapping(settings.get(GROUPS));
   }
 
+  /** The groups with a rule that any Keycloak subgroup of the same name would match. */
+  List<String> ambiguousGroups(String issuer) {
+    return issuer.contains("/realms/") && groupsPath.equals(List.of("groups"))
+        ? mapping.groups().stream().filter(group -> !group.startsWith("/")).toList()
+        : List.of();
+  }
+
   boolean areComplete(Map<String, Object> claims) {
-    return RolesClaim.find(claims, namePath) != null && RolesClaim.find(claims, groupsPath) != null;
+    return RolesClaim.find(claims, namePath) != null
+        && RolesClaim.find(claims, groupsPath) != null
+        && (!groupsPath.equals(List.of(EMAIL)) || claims.get(VERIFIED) != null);
+  }
+
+  /** Adds the claims that the ID token lacks. A verification counts only for its own address. */
+  static Map<String, Object> merge(Map<String, Object> token, Map<String, Object> userInfo) {
+    Map<String, Object> claims = new HashMap<>(token);
+    userInfo.forEach(claims::putIfAbsent);
+    if (!Objects.equals(token.get(EMAIL), userInfo.get(EMAIL))) {
+      Map<String, Object> source = token.get(EMAIL) == null ? userInfo : token;
+      claims.compute(VERIFIED, (name, merged) -> says(claims, false) ? merged : source.get(name));
+    }
+    return claims;
+  }
+
+  /** Some providers send the flag as text, and some never send it. */
+  private static boolean says(Map<String, Object> claims, boolean verified) {
+    return String.valueOf(claims.get(VERIFIED)).equals(Boolean.toString(verified));
   }
 
   String name(Map<String, Object> claims) {
@@ -39,8 +69,7 @@ final class UserClaims {
           "The provider's claim \"%s\" holds no name of 1 to %d printable characters. See %s."
               .formatted(String.join(".", namePath), MAX_NAME_CHARS, NAME_CLAIM.name()));
     }
-    if (namePath.equals(List.of("email"))
-        && String.valueOf(claims.get("email_verified")).equals("false")) {
+    if (namePath.equals(List.of(EMAIL)) && says(claims, false)) {
       throw new SignOnRefusedException("The provider has not verified the address " + name + ".");
     }
     return name;
@@ -50,13 +79,29 @@ final class UserClaims {
     Object claim = RolesClaim.find(claims, groupsPath);
     List<?> groups =
         claim instanceof List<?> list ? list : claim == null ? List.of() : List.of(claim);
+    List<?> proved = groups.stream().filter(group -> !isUnverifiedAddress(group, claims)).toList();
+    if (proved.isEmpty() && !groups.isEmpty()) {
+      throw new SignOnRefusedException(
+          name,
+          "The provider has not verified the address %s, so it does not count as a group."
+              .formatted(groups.get(0)));
+    }
     try {
-      return mapping.grant(groups).orElseThrow(() -> noAccess(name, groups));
+      return mapping.grant(proved).orElseThrow(() -> noAccess(name, proved));
     } catch (InvalidInputException e) {
       throw new SignOnRefusedException(
           name,
           "The groups of %s have too many rights together: %s".formatted(name, e.getMessage()));
     }
+  }
+
+  /** Users can often enter any address, and a provider may copy it into another claim. */
+  private boolean isUnverifiedAddress(Object group, Map<String, Object> claims) {
+    return groupsPath.equals(List.of(EMAIL))
+        ? !says(claims, true)
+        : says(claims, false)
+            && claims.get(EMAIL) instanceof String address
+            && address.equalsIgnoreCase(String.valueOf(group));
   }
 
   private SignOnRefusedException noAccess(String name, List<?> groups) {

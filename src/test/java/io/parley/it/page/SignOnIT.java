@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SignOnIT {
   private static final String BUTTON = "Log in with single sign-on";
   private static final String GROUPS =
-      "finance: parley-reader; york: parley-writer appendStreams=sales.york";
+      "/it: parley-admin; /finance: parley-reader; /york: parley-writer appendStreams=sales.york";
 
   @RegisterExtension final WebPage page = new WebPage();
   @ArquillianResource private ContainerController containers;

@@ -214,6 +214,51 @@ class SignOnTest {
     assertEquals("ann@example.org", signOn().name());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ann@x, true, , , true",
+    "ann@x, false, , , false",
+    "ann@x, , , , false",
+    "ann@x, , ann@x, true, true",
+    "ann@x, , bob@x, true, false",
+    ", , ann@x, true, true",
+    ", true, ann@x, false, false"
+  })
+  void onlyAVerifiedAddressIsAGroup(
+      String inToken, Boolean byToken, String inInfo, Boolean byInfo, boolean accepted)
+      throws Exception {
+    set("groups-claim", "email");
+    set("groups", "ann@x: parley-reader");
+    provider.claims.compute("email", (name, old) -> inToken);
+    provider.claims.compute("email_verified", (name, old) -> byToken);
+    provider.userInfo.compute("email", (name, old) -> inInfo);
+    provider.userInfo.compute("email_verified", (name, old) -> byInfo);
+    if (accepted) {
+      assertEquals(ANN, signOn());
+    } else {
+      assertRefused("not verified");
+    }
+  }
+
+  @Test
+  void anUnverifiedAddressGrantsNothingInAnotherClaim() throws Exception {
+    set("groups", "boss@x: parley-admin; staff: parley-reader");
+    provider.claims.putAll(
+        Map.of("email", "Boss@x", "email_verified", false, "groups", List.of("boss@x", "staff")));
+    assertEquals(ANN, signOn());
+  }
+
+  @Test
+  void aSubgroupMatchesOnlyByItsFullPath() throws Exception {
+    set("groups", "it: parley-admin; /it: parley-admin; /york/it: parley-reader");
+    provider.claims.put("groups", List.of("/york/it"));
+    assertEquals(ANN, signOn());
+    UserClaims users =
+        new UserClaims(Settings.read(name -> Optional.ofNullable(settings.get(name)), "host"));
+    assertEquals(List.of("it"), users.ambiguousGroups("https://id.example.org/realms/shops"));
+    assertEquals(List.of(), users.ambiguousGroups("https://id.example.org"));
+  }
+
   @Test
   void aNodeStartsWhileTheProviderIsDownAndRecoversWithIt() throws Exception {
     provider.replies.put(MockProvider.DISCOVERY, new Reply(502, ""));
