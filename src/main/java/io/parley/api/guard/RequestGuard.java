@@ -12,7 +12,6 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.route.Route;
 import io.parley.api.server.AnsweredListener;
 import io.parley.api.server.PayaraConnections;
-import io.parley.api.server.UndertowConnection;
 import io.parley.node.Service;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
@@ -174,9 +173,6 @@ public class RequestGuard extends HttpFilter {
       // A proxy that caches, compresses or buffers a stream holds its events back.
       response.setHeader("Cache-Control", "no-cache, no-transform");
       response.setHeader("X-Accel-Buffering", "no");
-    }
-    if (context.route().is(Route.Trait.UNLIMITED_BODY)) {
-      UndertowConnection.liftBodyLimit(request);
     }
     if (request.getMethod().equals("OPTIONS")) {
       answerHandshake(request, response, caller);

@@ -26,7 +26,7 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     CONDITIONAL,
     /** The resource streams and limits the body itself. Other bodies are held in memory. */
     STREAMED_BODY,
-    /** The body is a file of any type, to which the server's own limit does not apply. */
+    /** The body is a file of any type. */
     UNLIMITED_BODY,
     /** The body may have {@code Content-Encoding: gzip}. */
     GZIP_BODY,

@@ -36,32 +36,13 @@ public final class UndertowConnection {
     }
   }
 
-  /**
-   * Exempts a chunked request from {@code max-post-size}; Undertow has checked a {@code
-   * Content-Length} already. Call it before anything opens the body.
-   */
-  public static void liftBodyLimit(ServletRequest request) {
-    if (Payara.IS_SERVER) {
-      return;
-    }
-    try {
-      Object exchange = exchange(request);
-      exchange
-          .getClass()
-          .getMethod("setMaxEntitySize", long.class)
-          .invoke(exchange, Long.MAX_VALUE);
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      LOG.log(System.Logger.Level.DEBUG, "The server's limit on bodies applies", e);
-    }
-  }
-
   private static Object exchange(ServletRequest request) throws ReflectiveOperationException {
     return request instanceof ServletRequestWrapper wrapper
         ? exchange(wrapper.getRequest())
         : get(request, "getExchange");
   }
 
-  private static Object get(Object from, String getter) throws ReflectiveOperationException {
+  static Object get(Object from, String getter) throws ReflectiveOperationException {
     return from.getClass().getMethod(getter).invoke(from);
   }
 

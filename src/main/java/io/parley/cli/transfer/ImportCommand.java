@@ -78,7 +78,7 @@ public final class ImportCommand extends TransferCommand {
               api()
                   .request("/replica/import?foreign=" + foreign)
                   .header("Content-Type", "application/octet-stream")
-                  // Chunked: WildFly checks a length against max-post-size before Parley runs.
+                  // Chunked, because WildFly's max-post-size limits a length up to Parley 1.0.0.
                   .POST(BodyPublishers.ofInputStream(() -> counted)))
           .body();
     } catch (IOException e) {

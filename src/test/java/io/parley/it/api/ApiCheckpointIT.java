@@ -125,7 +125,8 @@ class ApiCheckpointIT extends ApiTest {
   @Test
   void statesOfAllSizesAndMediaTypesAreTakenAsTheyAre() {
     String node = checkpoints.peer();
-    for (int size : List.of(1, 65_536, 65_537, 5_000_000)) {
+    int beyondMaxPostSize = (10 << 20) + 1;
+    for (int size : List.of(1, 65_536, 65_537, beyondMaxPostSize)) {
       byte[] state = random(size);
       String id = checkpoints.completed(node, size, state);
       assertArrayEquals(state, api.get(CheckpointApi.state(id, node)).is(200).body());
@@ -133,14 +134,14 @@ class ApiCheckpointIT extends ApiTest {
     byte[] form = bytes("a=1&logicalTime=7");
     String id = checkpoints.opened(node);
     checkpoints
-        .submit(id, node, 6_000_000, form, "Content-Type", "application/x-www-form-urlencoded")
+        .submit(id, node, 16_000_000, form, "Content-Type", "application/x-www-form-urlencoded")
         .is(201);
     assertArrayEquals(form, api.get(CheckpointApi.state(id, node)).is(200).body());
     String unannounced = checkpoints.opened(node);
-    byte[] state = random(1_000_000);
+    byte[] state = random(beyondMaxPostSize);
     api.chunked(
             "PUT",
-            path(unannounced, node) + "?logicalTime=6000001",
+            path(unannounced, node) + "?logicalTime=16000001",
             new java.io.ByteArrayInputStream(state))
         .is(201);
     assertArrayEquals(state, api.get(CheckpointApi.state(unannounced, node)).is(200).body());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
+import io.parley.it.api.ApiClient;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
 import io.parley.it.api.OwnAnswers;
@@ -85,6 +86,18 @@ class ApiMisuseIT extends ApiTest {
       api.untilClosed(call + "Transfer-Encoding: chunked\n\n" + size + "\n\n" + hidden);
     }
     assertEquals(404, api.get("/counters/" + RUN + ".hidden").status());
+  }
+
+  @Test
+  void trailersAreBounded() throws Exception {
+    String path = "/registers/trailers-" + RUN;
+    String put =
+        "PUT BASE%s HTTP/1.1\nHost: x\nContent-Type: text/plain\nTransfer-Encoding: chunked\n\n1\na\n0\nNote: %s\n\n";
+    try (Socket socket = api.begin(put.formatted(path, "x".repeat(20_000)))) {
+      ApiClient.awaitClosed(socket);
+    }
+    api.get(path).is(404);
+    assertEquals(List.of(200), api.raw(put.formatted(path, "x".repeat(1_000))));
   }
 
   @Test
