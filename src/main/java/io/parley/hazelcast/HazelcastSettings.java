@@ -81,6 +81,12 @@ public record HazelcastSettings(
     }
   }
 
+  /** Whether the members stand for no node but this one. It resolves their names. */
+  public boolean isAlone() {
+    MemberAddresses addresses = new MemberAddresses(this);
+    return addresses.getMembers().isEmpty() ? members.isEmpty() : addresses.nodes() == 1;
+  }
+
   private static void requireText(String what, String text) {
     if (text.isBlank()) {
       throw new IllegalArgumentException(what + ": got \"" + text + "\", want some text");

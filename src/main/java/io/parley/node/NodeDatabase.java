@@ -2,6 +2,7 @@ package io.parley.node;
 
 import io.parley.node.admin.Backups;
 import io.parley.node.admin.H2BackupSource;
+import io.parley.node.config.Settings;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
@@ -47,19 +48,21 @@ record NodeDatabase(
     Optional<PostgresRestores> restores,
     Wipe wipe) {
 
-  /**
-   * Opens the database and migrates its schema.
-   *
-   * @param forced whether H2 must sync a write to disk before the write is answered
-   */
+  /** Opens the database and migrates its schema. */
   static NodeDatabase open(
       DataSource dataSource,
       EntityManagerFactory factory,
       UserTransaction transaction,
-      boolean forced) {
-    return open(dataSource, factory, new JtaTransactions(factory, transaction), forced);
+      Settings settings) {
+    Transactions plain = new JtaTransactions(factory, transaction);
+    NodeDatabase database = open(dataSource, factory, plain, settings.get(Settings.DB_SYNC));
+    database.warnIfAloneAndUnsynced(settings);
+    return database;
   }
 
+  /**
+   * @param forced whether H2 must sync a write to disk before the write is answered
+   */
   static NodeDatabase open(
       DataSource dataSource, EntityManagerFactory factory, Transactions plain, boolean forced) {
     DatabaseHealth health = new DatabaseHealth();
@@ -97,6 +100,21 @@ record NodeDatabase(
     Transactions beside = new ReportedTransactions(transactions, failure::failedBeside);
     Wipe wipe = new Wipe(store.reads(), store.origins(), transactions);
     return new NodeDatabase(factory, store, beside, transactions, failure, lease, restores, wipe);
+  }
+
+  /** A lone node has no peer that could return its last writes after a power cut. */
+  void warnIfAloneAndUnsynced(Settings settings) {
+    boolean postgres = lease.isPresent();
+    boolean syncs =
+        postgres ? PostgresDatabase.syncs(store.reads()) : settings.get(Settings.DB_SYNC);
+    if (!syncs && settings.hazelcast().isAlone()) {
+      String text =
+          "this node started without peers and does not sync each write to disk, so a power cut"
+              + " can lose acknowledged writes. Set %s, and restart it";
+      String remedy =
+          postgres ? "PostgreSQL's fsync and synchronous_commit to on" : "parley.db.sync=true";
+      store.health().warn("sync", text.formatted(remedy));
+    }
   }
 
   /**

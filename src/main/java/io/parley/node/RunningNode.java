@@ -140,8 +140,7 @@ final class RunningNode implements AutoCloseable {
             fault -> {
               throw new IllegalStateException(fault);
             });
-    NodeDatabase database =
-        NodeDatabase.open(dataSource, factory, transaction, settings.get(Settings.DB_SYNC));
+    NodeDatabase database = NodeDatabase.open(dataSource, factory, transaction, settings);
     return new RunningNode(settings, clock, database, executor, formats);
   }
 

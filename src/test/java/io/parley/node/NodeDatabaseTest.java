@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.node.config.Settings;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.Executors;
@@ -131,5 +133,31 @@ class NodeDatabaseTest {
     assertEquals(1.0, (double) (after.indexes() - before.indexes()) / incompressible.length, 0.1);
     assertTrue(after.database().orElseThrow() > after.indexes(), after::toString);
     assertTrue(after.database().orElseThrow() > before.database().orElseThrow(), after::toString);
+  }
+
+  @Test
+  void aLoneNodeOnH2WarnsUnlessItSyncs(@TempDir Path folder) {
+    NodeDatabase database = open(Address.h2(folder));
+    assertEquals("", warnings(database, Map.of("parley.db.sync", "true")));
+    assertEquals("", warnings(database, Map.of("parley.hazelcast.members", "127.0.0.1:5702")));
+    assertTrue(warnings(database, Map.of()).contains("parley.db.sync=true"));
+    assertEquals(List.of(), database.problems());
+    database.close();
+  }
+
+  @Test
+  void aLoneNodeOnPostgresWarnsUnlessItSyncs() throws SQLException {
+    String name = SharedPostgres.server().createDatabase();
+    NodeDatabase synced = open(address(name));
+    assertEquals("", warnings(synced, Map.of()));
+    synced.close();
+    SharedPostgres.server().execute("alter database " + name + " set synchronous_commit = off");
+    assertTrue(warnings(open(address(name)), Map.of()).contains("synchronous_commit"));
+  }
+
+  private static String warnings(NodeDatabase database, Map<String, String> settings) {
+    database.warnIfAloneAndUnsynced(
+        Settings.read(name -> Optional.ofNullable(settings.get(name)), "host"));
+    return String.join("; ", database.warnings());
   }
 }

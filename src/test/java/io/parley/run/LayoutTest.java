@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.parley.node.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -109,5 +111,21 @@ class LayoutTest {
         List.of("/secret", folder.resolve("sites/berlin/secret").toString()),
         values(nodes, "parley.cluster.secret-file"));
     assertNotEquals("/archive", values(nodes, "parley.archive.url").get(1));
+  }
+
+  @Test
+  void aShopSyncsUnlessTheUserSaysOtherwise() throws IOException {
+    assertEquals(
+        List.of(false, false, true),
+        syncs(Map.of("parley.run.nodes", "2", "parley.run.sites", "1")));
+    assertEquals(
+        List.of(false, false), syncs(Map.of("parley.db.sync", "false", "parley.run.sites", "1")));
+  }
+
+  private List<Boolean> syncs(Map<String, String> given) throws IOException {
+    return create(given).stream()
+        .map(node -> Settings.read(name -> Optional.ofNullable(node.settings().get(name)), "host"))
+        .map(settings -> settings.get(Settings.DB_SYNC))
+        .toList();
   }
 }

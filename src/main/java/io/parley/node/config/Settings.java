@@ -27,6 +27,14 @@ public final class Settings {
           "With H2: a write is answered once the disk has it, in case the power fails."
               + " PostgreSQL does so by itself.");
 
+  /** A setting of its own, so that an installer's choice never overrides the user's. */
+  private static final Setting<Boolean> DB_SYNC_ALONE =
+      Setting.flag(
+          "parley.db.sync-alone",
+          false,
+          "Makes true the default of parley.db.sync if parley.hazelcast.members names no other node"
+              + " at startup. The installers, the images and the local cluster set it.");
+
   /** Whether readiness waits for what the node has missed. */
   public static final Setting<Boolean> READY_CAUGHT_UP =
       Setting.flag(
@@ -42,7 +50,7 @@ public final class Settings {
               ProtocolSettings.ALL,
               QueueSettings.ALL,
               LimitSettings.ALL,
-              List.<Setting<?>>of(DB_SYNC, READY_CAUGHT_UP),
+              List.<Setting<?>>of(DB_SYNC, DB_SYNC_ALONE, READY_CAUGHT_UP),
               MemberCredentials.ALL,
               SigningSettings.ALL,
               WitnessSettings.ALL,
@@ -96,6 +104,9 @@ public final class Settings {
     }
     if (settings.get(MemberSettings.NODE_ID).isEmpty()) {
       values.put(MemberSettings.NODE_ID, MemberSettings.NODE_ID.value(hostName));
+    }
+    if (settings.get(DB_SYNC_ALONE) && source.apply(DB_SYNC.name()).isEmpty()) {
+      values.put(DB_SYNC, settings.hazelcast().isAlone());
     }
     return new Settings(values);
   }

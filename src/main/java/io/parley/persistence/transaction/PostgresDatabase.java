@@ -93,6 +93,15 @@ public record PostgresDatabase(
         });
   }
 
+  /** Whether a commit waits for the disk. */
+  public static boolean syncs(Reads reads) {
+    String sql =
+        "select 'off' not in (current_setting('fsync'), current_setting('synchronous_commit'))";
+    return reads
+        .withoutEntries()
+        .read("its settings", em -> Statements.query(em, sql, row -> row.getBoolean(1)).get(0));
+  }
+
   /** The size of Parley's tables with their indexes. The write-ahead log is the whole server's. */
   public static long tableBytes(Reads reads) {
     String sql =

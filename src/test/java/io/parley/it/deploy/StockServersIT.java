@@ -15,7 +15,6 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -105,7 +104,8 @@ class StockServersIT {
             "a ready node",
             () -> call(server, "GET", "/status", null).json(),
             json -> json.getBoolean("ready"));
-    assertEquals(List.of(), status.getJsonArray("warnings"));
+    assertEquals(1, status.getJsonArray("warnings").size(), status::toString);
+    assertTrue(status.getJsonArray("warnings").getString(0).contains("parley.db.sync=true"));
     origin = origin == null ? status.getString("origin") : origin;
     call(server, "POST", "/log/entries", Integer.toString(entries++)).expect(201);
     for (int i = 0; i < entries; i++) {
