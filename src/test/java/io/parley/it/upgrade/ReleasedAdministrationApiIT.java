@@ -31,10 +31,11 @@ class ReleasedAdministrationApiIT extends ApiTest {
     ResponseShapes shapes = new ResponseShapes(server, RUN + ".released-administration");
     rights(shapes);
     tokens(shapes);
-    sites(shapes);
     exports(shapes);
     backups(shapes);
     drain(shapes);
+    unfinishedErasure(shapes);
+    sites(shapes);
     shapes.assertCoverSince(Released.FORMAT_3, "responses-of-administration.txt");
   }
 
@@ -52,7 +53,26 @@ class ReleasedAdministrationApiIT extends ApiTest {
     shapes.get("/counters/b#restricted", Admin.HEADER, Tokens.restricted(RIGHTS));
     shapes.get("/status#anonymous", Admin.HEADER, "");
     shapes.get("/status#elsewhere", "Parley-Target", "other");
-    shapes.get("/status#here", "Parley-Target", "n1");
+  }
+
+  /**
+   * Some fields exist only while an erasure waits. This one waits for an absent peer, and
+   * afterwards for the site of {@link #sites}, which never confirms it.
+   */
+  private void unfinishedErasure(ResponseShapes shapes) {
+    String name = RUN + "-absent";
+    Calls.send(server.client(), "POST", "/log/erasures", "{'key':'" + name + "','reason':'asked'}")
+        .expect(200);
+    api.call("PUT", "/peers/" + name, null).is(200);
+    try {
+      eventually(
+          "the erasure waits for the peer",
+          () -> shapes.peek("/status").json().getJsonObject("erasures").toString(),
+          erasures -> erasures.contains(name));
+      shapes.get("/status#here", "Parley-Target", "n1");
+    } finally {
+      api.call("DELETE", "/peers/" + name, null).is(200);
+    }
   }
 
   private static void tokens(ResponseShapes shapes) {
@@ -94,6 +114,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
       shapes.getOwn("/site-templates", "{site}");
       shapes.getOwn("/sites", "{site}");
       shapes.metrics("parley_site");
+      setAside(shapes, login);
       shapes.call("POST", "/sites/{site}/resync", null, null).is(409);
       shapes.call("POST", "/sites/{site}/revoke", null, null).is(200);
       shapes.call("POST", "/sites/{site}/token", null, null).is(200);
@@ -102,6 +123,20 @@ class ReleasedAdministrationApiIT extends ApiTest {
       shapes.call("DELETE", "/sites/{site}", null, null);
       shapes.call("DELETE", "/site-templates/{site}", null, null);
     }
+  }
+
+  private static void setAside(ResponseShapes shapes, String[] login) {
+    Report.Builder report = Report.newBuilder();
+    report
+        .getFailureBuilder()
+        .setType("too-large")
+        .setMessage("Entry n1~0000000000000001/7 of stream \"s\" is refused: too large");
+    shapes
+        .send("POST", "/link/up", Wire.MEDIA_TYPE, SiteRequests.up(report.build()), login)
+        .is(200);
+    shapes
+        .json("POST", "/sites/{site}/set-aside", "{'origin':'n1~0000000000000001','sequence':7}")
+        .is(200);
   }
 
   private static void exports(ResponseShapes shapes) {
