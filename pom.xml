@@ -808,6 +808,7 @@
             <parley.sim.seeds>${parley.sim.seeds}</parley.sim.seeds>
             <parley.trials.percent>${parley.trials.percent}</parley.trials.percent>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
+            <it.maven.home>${maven.home}</it.maven.home>
           </systemPropertyVariables>
         </configuration>
       </plugin>

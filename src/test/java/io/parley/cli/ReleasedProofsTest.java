@@ -25,6 +25,10 @@ class ReleasedProofsTest {
         .expect(0, "final", "tokens = 6.5", "users = 2", "added up   yes");
     Run.of("verify", saved.customerFile(2), "--policy", saved.policy())
         .expect(0, "final", "tokens = 50", "users = 1", "added up   yes");
+    if (Released.withCorrections().contains(release)) {
+      Run.of("verify", saved.creditFile(), "--policy", saved.policy())
+          .expect(0, "final", "total = -72.00", "added up   yes");
+    }
   }
 
   @ParameterizedTest

@@ -2,11 +2,13 @@ package io.parley.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.persistence.query.LogReader;
 import io.parley.released.Folders;
+import io.parley.released.Released;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -18,6 +20,7 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
+import io.parley.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.apache.lucene.index.DirectoryReader;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the H2 folders of killed released nodes. One has its last entries only in the redo log. */
@@ -63,9 +68,9 @@ class ReleasedIndexTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1f7b2f73", "9c5ddad3"})
-  void everyIdAndKeyIsFound(String release, @TempDir Path folder) throws IOException {
-    Folders.unpack(Path.of("src/test/resources/released", release, "h2.zip"), folder);
+  @MethodSource("io.parley.released.Released#withCommandLine")
+  void everyIdAndKeyIsFound(Released release, @TempDir Path folder) throws IOException {
+    Folders.unpack(release.file("h2.zip"), folder);
     try (Database database =
         Database.at(new Address(Address.h2(folder.resolve("data")).url(), "sa", "sa"))) {
       JpaStore store = database.store();
@@ -91,6 +96,18 @@ class ReleasedIndexTest {
                       state,
                       new EntryFilter(List.of(), key, 0, Long.MAX_VALUE),
                       VersionVector.EMPTY)));
+      if (Released.withCorrections().contains(release)) {
+        assertSegmentsAreKept(store);
+      }
+    }
+  }
+
+  /** An index that the store had built again would have so few entries only in memory. */
+  private static void assertSegmentsAreKept(JpaStore store) throws IOException {
+    for (String name : List.of("log.identities", "log.keys", "view.bill", "view.trips")) {
+      try (SegmentIndex index = store.segments().open(name, options -> {})) {
+        assertTrue(index.read(DirectoryReader::numDocs) > 0, name + " has no released document");
+      }
     }
   }
 }

@@ -22,7 +22,9 @@ public enum Released {
   FORMAT_1("c6806ba", 1),
   FORMAT_2("71668e5", 7),
   FORMAT_3("1f7b2f73", 14),
-  FORMAT_4("9c5ddad3", 16);
+  FORMAT_4("9c5ddad3", 16),
+  /** Version 1.0.0. */
+  FORMAT_5("66f594f1", 17);
 
   private final String commit;
   private final int protocol;
@@ -50,6 +52,29 @@ public enum Released {
   /** The releases whose shops and headquarters must work with today's. */
   public static List<Released> withSites() {
     return since(FORMAT_4);
+  }
+
+  /** The releases that have formulas, corrections, loads, tokens, thresholds and Lucene indexes. */
+  public static List<Released> withCorrections() {
+    return since(FORMAT_5);
+  }
+
+  /** The releases whose data folders today's distribution must open. */
+  public static List<Released> withDistribution() {
+    return since(FORMAT_5);
+  }
+
+  /**
+   * The releases whose jars are built from their commits. That takes minutes, so only the full tier
+   * uses them.
+   */
+  public static List<Released> withBuiltJars() {
+    return since(FORMAT_5);
+  }
+
+  /** The releases whose jars are among their files. */
+  public static List<Released> withStoredJars() {
+    return withApi().stream().filter(release -> !withBuiltJars().contains(release)).toList();
   }
 
   public static Released newest() {

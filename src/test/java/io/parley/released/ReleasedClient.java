@@ -2,6 +2,7 @@ package io.parley.released;
 
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.parley.it.upgrade.ReleasedWar;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -24,7 +25,7 @@ public final class ReleasedClient implements AutoCloseable {
   public ReleasedClient(Released release, URI node, String user, String password) throws Exception {
     jar =
         new URLClassLoader(
-            new URL[] {release.file("parley-client.jar").toUri().toURL()},
+            new URL[] {ReleasedWar.jar(release, LibraryJar.CLIENT).toUri().toURL()},
             ClassLoader.getPlatformClassLoader());
     Object connection = call(jar.loadClass("io.parley.client.Parley"), "at", node, new URI[0]);
     parley = call(call(connection, "login", user, password), "connect");

@@ -1,5 +1,6 @@
 package io.parley.released;
 
+import io.parley.it.upgrade.ReleasedWar;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -10,11 +11,11 @@ import java.util.function.BiFunction;
 public final class ReleasedCode extends ClassLoader implements AutoCloseable {
   private final URLClassLoader jars;
 
-  public ReleasedCode(Released release) throws IOException {
+  public ReleasedCode(Released release) throws IOException, InterruptedException {
     super(ReleasedCode.class.getClassLoader());
     URL[] files = {
-      release.file(LibraryJar.TESTING.fileName()).toUri().toURL(),
-      release.file(LibraryJar.CLIENT.fileName()).toUri().toURL()
+      ReleasedWar.jar(release, LibraryJar.TESTING).toUri().toURL(),
+      ReleasedWar.jar(release, LibraryJar.CLIENT).toUri().toURL()
     };
     this.jars = new URLClassLoader(files, null);
   }

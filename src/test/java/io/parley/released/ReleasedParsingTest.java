@@ -125,10 +125,25 @@ class ReleasedParsingTest {
     }
   }
 
-  private static void compare(
+  List<Released> releases() {
+    return List.of(Released.FORMAT_4);
+  }
+
+  private void compare(
       BiFunction<String, byte[], String> today, String how, Function<RandomEvents, String> json)
       throws Exception {
-    try (ReleasedCode code = new ReleasedCode(Released.FORMAT_4)) {
+    for (Released release : releases()) {
+      compare(release, today, how, json);
+    }
+  }
+
+  private static void compare(
+      Released release,
+      BiFunction<String, byte[], String> today,
+      String how,
+      Function<RandomEvents, String> json)
+      throws Exception {
+    try (ReleasedCode code = new ReleasedCode(release)) {
       BiFunction<String, byte[], String> released = code.version(today);
       RandomEvents random = new RandomEvents(how.hashCode());
       int trials = Trials.of(5_000);

@@ -82,6 +82,16 @@ public record SavedFiles(Path folder) {
     return folder.resolve("acme-" + number + ".statement.json");
   }
 
+  /** A customer's part of a supplement that has a formula and a credit. */
+  public Path creditFile() {
+    return folder.resolve("acme-credit.statement.json");
+  }
+
+  /** The secret of an API token or a link. */
+  public Path token(String name) {
+    return folder.resolve(name + ".token");
+  }
+
   /** Asks for one witness. */
   public Path policy() {
     return folder.resolve("policy");

@@ -11,6 +11,7 @@ import io.parley.it.dist.Host.Job;
 import io.parley.it.guide.Tutorial;
 import io.parley.it.server.Ports;
 import io.parley.it.upgrade.ReleasedWar;
+import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,14 +27,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Uses the distribution as a shop does. {@code -Dit.distribution=FILE} skips its build. */
 @NullMarked
+@ExtendWith(OneRelease.class)
 @Tag(Tier.FULL)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class DistributionIT {
-  private static final Released OLD = Released.FORMAT_4;
+
   private static final Path CHECKOUT = Path.of("").toAbsolutePath();
   private static final String AT_HQ = "PARLEY_DATA=~/parley-tutorial parley ";
   private static final String BRIEF = "-XX:TieredStopAtLevel=1";
@@ -53,16 +58,21 @@ class DistributionIT {
     host.run("ln -s '../read only/bin/parley' '../read only/bin/parley-server' tools");
     hqPort = Ports.reserved(3);
     host.asUser("exec parley-server --data ~/parley-tutorial " + ports(hqPort)).ready();
+  }
+
+  /** Puts a release's launcher, scripts and WAR into the folder {@code old}, with a WildFly. */
+  private static void checkOut(Released release) throws Exception {
     host.run(
         """
+        rm -rf old
         mkdir old
         git -C "$1" archive "$2" src/run server-config | tar -C old -xf -
         cp -R "$3" 'read only/wildfly' old
         chmod -R u+w,go=rX old
         """,
         CHECKOUT,
-        OLD.commit(),
-        ReleasedWar.of(OLD));
+        release.commit(),
+        ReleasedWar.of(release));
   }
 
   @AfterAll
@@ -101,7 +111,7 @@ class DistributionIT {
         packed);
   }
 
-  private static String ports(int first) {
+  static String ports(int first) {
     return "-Dparley.run.http.port=%s -Dparley.run.management.port=%s -Dparley.run.hazelcast.port=%s"
         .formatted(first, first + 1, first + 2);
   }
@@ -205,6 +215,7 @@ class DistributionIT {
 
   @Test
   void aReleasedLocalClusterBecomesAShopThatOutlivesItsDistribution() throws Exception {
+    checkOut(Released.FORMAT_4);
     String ports = ports(Ports.reserved(3));
     Job released = startReleasedLauncher(ports);
     String command = "PARLEY_DATA=old/cluster tools/parley ";
@@ -259,10 +270,19 @@ class DistributionIT {
         .ready();
   }
 
-  @Test
-  void theInstallerUpgradesAReleasedNode() throws Exception {
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withDistribution")
+  void aReleasedDataFolderOpensWithEverythingInIt(Released release) throws Exception {
+    new SampleFolder(host, release).assertOpensWhole();
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withSites")
+  void theInstallerUpgradesAReleasedNode(Released release) throws Exception {
     Machine.assumeRootOnLinux();
     int port = Ports.reserved(3);
+    host.run("rm -rf opt node");
+    checkOut(release);
     unpack("opt");
     host.run(
         """

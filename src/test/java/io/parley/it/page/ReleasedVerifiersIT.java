@@ -27,10 +27,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A customer may check today's statements with the command or page of commit 9c5ddad3. Both prove a
- * statement that uses nothing new, and say of any other that it is from a later release.
+ * statement that uses nothing new, and say of any other that it is from a later release. Those of
+ * later releases prove them all.
  */
 @NullMarked
 @Tag(Tier.FULL)
@@ -123,9 +126,47 @@ class ReleasedVerifiersIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withCorrections")
+  void laterVerifiersProveFormulasAndCorrections(Released release)
+      throws IOException, InterruptedException {
+    Path policy = Files.writeString(folder.resolve("policy"), SampleLog.POLICY);
+    List<Path> corrected = correctedFiles();
+    List<Path> files = new ArrayList<>(List.of(corrected.get(0), corrected.get(2)));
+    assertRecomputes(release, folder.resolve("archive"), SampleCredit.PERIOD, policy);
+    for (SampleClosing closing : SampleClosing.values()) {
+      var sample = new SampleStatements(folder.resolve(closing.name()), closing, json -> json);
+      sample.publish();
+      files.add(sample.save(folder.resolve(closing + ".json")));
+      assertRecomputes(release, folder.resolve(closing.name()), closing.period, policy);
+    }
+    try (FileSystem war = FileSystems.newFileSystem(ReleasedWar.of(release));
+        StubNode node = new StubNode(war.getPath("/"))) {
+      VerifyFileDialog dialog = new VerifyFileDialog(page);
+      dialog.open(node, SampleLog.POLICY);
+      for (Path file : files) {
+        commandOf(release, "verify", file, "--policy", policy).expect(0, "added up   yes");
+        // A file without receipts clears the last verdict.
+        dialog.check(corrected.get(3), "not added up again");
+        dialog.check(file, "gives the same totals", "Verified with your trusted keys");
+      }
+    }
+  }
+
+  private void assertRecomputes(Released release, Path archive, String period, Path policy)
+      throws IOException, InterruptedException {
+    commandOf(release, "recompute", archive, "usage", period, "--policy", policy)
+        .expect(0, "every line and the summary match");
+  }
+
   private Run parley(Object... arguments) throws IOException, InterruptedException {
+    return commandOf(RELEASE, arguments);
+  }
+
+  private Run commandOf(Released release, Object... arguments)
+      throws IOException, InterruptedException {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    Path jar = ReleasedWar.file(RELEASE, "parley-cli.jar");
+    Path jar = ReleasedWar.file(release, "parley-cli.jar");
     Path output = folder.resolve("output");
     String[] command =
         Stream.concat(Stream.of(java, "-XX:TieredStopAtLevel=1", "-jar", jar), Stream.of(arguments))

@@ -111,7 +111,7 @@ class DataRecorder {
     awaitReady(n2);
 
     String url = "http://127.0.0.1:" + Ports.of("n1", "http").number();
-    SampleData data = new SampleData(release, n1, url, n2, saved().archive());
+    SampleData data = new SampleData(release, n1, url, n2, saved());
     SamplePrograms programs = new SamplePrograms(release, n1, url, saved());
     boolean hasPrograms = Released.withCommandLine().contains(release);
     data.writeAtBothNodes();

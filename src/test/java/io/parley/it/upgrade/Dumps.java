@@ -38,6 +38,25 @@ final class Dumps {
     }
   }
 
+  /**
+   * Restores a node's database as if it had never left its server, as in an upgrade. From 1.0.0 on,
+   * a node would otherwise notice the restore, and begin a new incarnation.
+   */
+  static void restoreInPlace(PostgresServer postgres, String database, Path dump)
+      throws IOException, SQLException {
+    restore(postgres, database, dump);
+    try (Connection connection = connect(postgres, database);
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          update parley_setting set content =
+            (select concat_ws(',', d.oid, s.tableoid, s.xmin) from parley_setting s, pg_database d
+             where s.name = 'postgres.anchor' and d.datname = current_database())
+          where name = 'postgres.identity'
+          """);
+    }
+  }
+
   /** Saves the H2 database of {@link SinkTargets}. */
   static void saveSinkTables(Path dump) throws IOException {
     Files.write(dump, SinkTargets.column("SCRIPT NOPASSWORDS NOSETTINGS"));

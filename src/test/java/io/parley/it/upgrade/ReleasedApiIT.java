@@ -46,8 +46,15 @@ class ReleasedApiIT extends ApiTest {
     shapes.assertCoverSince(Released.FORMAT_2, "responses-of-a-node.txt");
   }
 
+  @Tag(Tier.FULL)
   @ParameterizedTest
-  @MethodSource("io.parley.released.Released#withApi")
+  @MethodSource("io.parley.released.Released#withBuiltJars")
+  void aClientThatIsBuiltFromItsCommitWorks(Released release) throws Exception {
+    theReleasedClientAppendsCountsAndWatches(release);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withStoredJars")
   void theReleasedClientAppendsCountsAndWatches(Released release) throws Exception {
     String name = RUN + ".client-" + release;
     AtomicReference<BigInteger> watched = new AtomicReference<>();

@@ -68,6 +68,38 @@ class ReleasedCommandsIT extends ApiTest {
     seen.assertCover(Released.withCommandLine(), "commands-at-a-node.txt");
   }
 
+  @Test
+  @Tag(Tier.FULL)
+  void everyCommandForBillingEndsAndPrintsAsInTheRelease() throws IOException {
+    write("rows.csv", "id,who,n\n1,c,2\n2,c,3\n");
+    write("corrected.csv", "id,who,n\n1,c,4\n");
+    write("view", "{'streams':['@.b'],'period':'month','values':{'n':{'sum':'/n'}}}");
+    json("append @.b ./rows.csv --id-field id --key-field who --dry-run");
+    json("append @.b ./rows.csv --id-field id --key-field who");
+    json("append @.b ./corrected.csv --id-field id --key-field who --replace --reason typo");
+    json("append @.b --loads");
+    json("correct @.b --id 2 --set n=5 --reason typo");
+    json("correct @.b --id 2 --void --reason returned");
+    json("correct @.b --list");
+    run("correct @.b --id 9 --void --reason unknown");
+    try {
+      run("views define @.b ./view");
+      json("totals @.b --by key --filter n>0");
+      json("thresholds set @.b t --value n --at 1000 --key c");
+      json("thresholds list @.b");
+      json("thresholds usage @.b --key c");
+      json("thresholds delete @.b t");
+      json("tokens link --view @.b --key c");
+    } finally {
+      run("views delete @.b");
+    }
+    json("append @.b --undo ./rows.csv");
+    String id = json("tokens create released-command --role reader").getString("id");
+    json("tokens list", page -> ResponseShapes.only(id, page));
+    run("tokens revoke", admin(), id);
+    seen.assertCover(Released.withCorrections(), "commands-for-billing.txt");
+  }
+
   private void appendAndTail() throws IOException {
     Files.writeString(folder.resolve("lines"), "{\"customer\":\"c\"}\n".repeat(12));
     Files.writeString(folder.resolve("bad"), "{\n");
@@ -224,6 +256,7 @@ class ReleasedCommandsIT extends ApiTest {
   }
 
   private void statements() {
+    removeAbsentMembers();
     json("statement @ 2020-01 --unbilled");
     run("close @ 2200-01");
     json("close @ 2020-01");

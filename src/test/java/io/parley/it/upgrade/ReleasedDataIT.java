@@ -4,6 +4,7 @@ import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.gossip.HeadMessage;
 import io.parley.it.Tier;
@@ -16,6 +17,7 @@ import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
 import io.parley.postgres.PostgresServer;
+import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.replica.ArchiveCell;
@@ -45,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts today's WAR on the databases that {@link DataRecorder} took from released WARs. */
-@ExtendWith(ArquillianExtension.class)
+@ExtendWith({ArquillianExtension.class, OneRelease.class})
 @RunAsClient
 @Tag(Tier.DEFAULT)
 class ReleasedDataIT {
@@ -93,7 +95,7 @@ class ReleasedDataIT {
     try (PostgresServer postgres = PostgresServer.create()) {
       String database = postgres.createDatabase();
       String url = postgres.url(database);
-      Dumps.restore(postgres, database, saved.dump());
+      Dumps.restoreInPlace(postgres, database, saved.dump());
       ServerSetup setup =
           ServerSetup.of("wildfly").onPostgres(url, postgres.user(), postgres.password());
       assertOpensWhole(server(setup, saved), release, saved);
@@ -112,7 +114,7 @@ class ReleasedDataIT {
     settings.put("parley.gossip.max-protocol", Integer.toString(release.protocol()));
     Server server = server(new ServerSetup(setup.product(), setup.installation(), settings), saved);
     server.wipe();
-    recording.setClock(server);
+    setClock(server, release, recording);
     server.boot();
     try {
       server.deploy();
@@ -122,7 +124,7 @@ class ReleasedDataIT {
         SampleViews.awaitFilled(server.client());
       }
       List<String> differences = new ArrayList<>(recording.differences(server.client()));
-      differences.removeIf(NOT_EXPORTED.asPredicate());
+      differences.removeIf(NOT_EXPORTED.asPredicate().or(SampleTraces::needsTraces));
       assertEquals(List.of(), differences);
       programs.assertAppendAndTailContinue();
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, server.client().verify().get("mismatches"));
@@ -142,10 +144,17 @@ class ReleasedDataIT {
         "n1", new ServerSetup(setup.product(), setup.installation(), settings), containers);
   }
 
+  private static void setClock(Server server, Released release, Recording recording) {
+    recording.setClock(server);
+    assumeTrue(
+        server.clock().isPresent() || !Released.withCorrections().contains(release),
+        "the recorded links expire, so this needs Linux and a C compiler to set the node's clock back");
+  }
+
   private void assertOpensWhole(Server server, Released release, SavedFiles saved)
       throws Exception {
     Recording recording = Recording.read(saved.recording());
-    recording.setClock(server);
+    setClock(server, release, recording);
     server.boot();
     try {
       server.deploy();
@@ -185,9 +194,34 @@ class ReleasedDataIT {
         SampleViews.assertBillingContinues(node);
         new ContinuedPrograms(server, saved).assertEveryStatementIsProved();
       }
+      if (Released.withCorrections().contains(release)) {
+        assertCorrectedBillingContinues(server, saved);
+      }
     } finally {
       server.kill();
     }
+  }
+
+  private static void assertCorrectedBillingContinues(Server server, SavedFiles saved)
+      throws IOException {
+    NodeClient node = server.client();
+    SampleCustomers customers = new SampleCustomers(node, server.url(), saved);
+
+    assertAll(
+        customers::assertTokensKeepTheirRights,
+        customers::assertLinksKeepTheirScope,
+        customers::assertThresholdsContinue,
+        new SampleInvoices(node)::assertBillingContinues,
+        new SampleTraces(node)::assertBillingContinues);
+    ContinuedPrograms programs = new ContinuedPrograms(server, saved);
+    programs
+        .recompute("bill", "2020-01")
+        .expect(
+            0,
+            "recomputed 3 of its 3 entries",
+            "recomputed 1 of its 1 entry and 2 of its 2 credits",
+            "recomputed 2 of its 2 entries and 2 of its 2 credits");
+    programs.recompute("bill", "2020-02").expect(0, "recomputed 2 of its 2 entries");
   }
 
   private static void assertRetriesChangeNothing(

@@ -33,15 +33,26 @@ class ReleasedJarsIT {
   @ParameterizedTest
   @EnumSource
   void programsForAReleasedJarCompileAndLink(LibraryJar jar) throws Exception {
-    List<Released> releases =
-        Released.withApi().stream()
+    assertCompatible(
+        jar,
+        Released.withStoredJars().stream()
             .dropWhile(release -> !Files.exists(release.file(jar.fileName())))
-            .toList();
+            .toList());
+  }
+
+  @Tag(Tier.FULL)
+  @ParameterizedTest
+  @EnumSource
+  void programsForAJarThatIsBuiltFromItsCommitCompileAndLink(LibraryJar jar) throws Exception {
+    assertCompatible(jar, Released.withBuiltJars());
+  }
+
+  private static void assertCompatible(LibraryJar jar, List<Released> releases) throws Exception {
     assertFalse(releases.isEmpty(), "no release has " + jar.fileName());
     for (Released release : releases) {
       assertEquals(
           List.of(),
-          JarChanges.incompatible(jar, release.file(jar.fileName()), built(jar)),
+          JarChanges.incompatible(jar, ReleasedWar.jar(release, jar), built(jar)),
           "Programs for %s of %s need these as they were. Add a new member instead"
               .formatted(jar.fileName(), release));
     }

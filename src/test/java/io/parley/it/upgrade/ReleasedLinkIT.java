@@ -10,6 +10,7 @@ import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.JsonText;
 import io.parley.it.support.NodeClient;
+import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.released.SavedSites;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Links a released WAR with today's, because shops and headquarters upgrade at different times. As
  * {@link ReleasedApiIT} does, it also checks the responses of today's end, which need a real link.
  */
-@ExtendWith(ArquillianExtension.class)
+@ExtendWith({ArquillianExtension.class, OneRelease.class})
 @RunAsClient
 @Tag(Tier.FULL)
 class ReleasedLinkIT {
@@ -79,7 +80,10 @@ class ReleasedLinkIT {
     }
   }
 
-  /** The released node knows no scope, so it must refuse a token and not ignore its limits. */
+  /**
+   * A node before 1.0.0 knows no scope, so it must refuse a token and not ignore its limits. A
+   * later one refuses it as that of another cluster.
+   */
   private static void assertOnlyTodaysNodeTakesTokens(LinkedServers servers) {
     for (String request :
         List.of(

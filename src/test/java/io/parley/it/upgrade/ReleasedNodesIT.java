@@ -22,6 +22,7 @@ import io.parley.it.support.FeedConsumer;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
+import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.replica.Entry;
 import io.parley.replica.UserCell;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upgrades a cluster of each released WAR node by node under load, and uses it at each step. */
-@ExtendWith(ArquillianExtension.class)
+@ExtendWith({ArquillianExtension.class, OneRelease.class})
 @RunAsClient
 @Tag(Tier.FULL)
 class ReleasedNodesIT {

@@ -8,6 +8,7 @@ import io.parley.it.Tier;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.SinkTargets;
 import io.parley.postgres.PostgresServer;
+import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.released.SavedSites;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts today's WAR at both ends of the link that {@link SitesRecorder} saved with its sinks. */
-@ExtendWith(ArquillianExtension.class)
+@ExtendWith({ArquillianExtension.class, OneRelease.class})
 @RunAsClient
 @Tag(Tier.FULL)
 class ReleasedSitesDataIT {
@@ -44,7 +45,7 @@ class ReleasedSitesDataIT {
       String database = postgres.createDatabase();
       ServerSetup setup = LinkedServers.onPostgres(postgres, database);
       try (LinkedServers servers = new LinkedServers(containers, setup, saved, scratch)) {
-        Dumps.restore(postgres, database, saved.headquarters().dump());
+        Dumps.restoreInPlace(postgres, database, saved.headquarters().dump());
         Dumps.restore(postgres, "postgres", saved.tablesInPostgres());
         Dumps.restoreSinkTables(Files.readString(saved.tablesInH2()));
         SampleSales sales = openWhole(servers, saved);

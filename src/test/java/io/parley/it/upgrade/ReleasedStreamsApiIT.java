@@ -35,6 +35,7 @@ class ReleasedStreamsApiIT extends ApiTest {
     signedLogs(shapes);
     policies(shapes);
     views(shapes);
+    removeAbsentMembers();
     statements(shapes);
     sinks(shapes);
     erasures(shapes);

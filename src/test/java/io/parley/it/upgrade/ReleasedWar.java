@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.parley.it.server.Server;
 import io.parley.it.support.Eventually;
 import io.parley.released.Folders;
+import io.parley.released.LibraryJar;
 import io.parley.released.Released;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,16 @@ public final class ReleasedWar {
     return file(release, WAR);
   }
 
+  /**
+   * Returns a stored jar, or builds it if the release {@linkplain Released#withBuiltJars has none}.
+   */
+  public static Path jar(Released release, LibraryJar jar)
+      throws IOException, InterruptedException {
+    return Released.withBuiltJars().contains(release)
+        ? file(release, jar.fileName())
+        : release.file(jar.fileName());
+  }
+
   /** Returns the WAR, or the jar of the release's command line or client. */
   public static Path file(Released release, String name) throws IOException, InterruptedException {
     Path file = release.cache().resolve(name);
@@ -37,6 +48,11 @@ public final class ReleasedWar {
       if (Released.withCommandLine().contains(release)) {
         for (String jar : JARS) {
           keep(built.resolve(jar), release.cache());
+        }
+      }
+      if (Released.withBuiltJars().contains(release)) {
+        for (LibraryJar jar : List.of(LibraryJar.CORE, LibraryJar.TESTING)) {
+          keep(built.resolve(jar.fileName()), release.cache());
         }
       }
       Server.delete(folder);
@@ -66,7 +82,8 @@ public final class ReleasedWar {
       "-Dmaven.test.skip",
       "-Dcompiler.checks=-proc:none",
       "-Dcyclonedx.skip",
-      "-Dextras.skip",
+      // The testing jar is one of the extras.
+      "-Dextras.skip=" + !Released.withBuiltJars().contains(release),
       "package"
     };
     assertEquals(0, run(sources, log, build), "see " + log);

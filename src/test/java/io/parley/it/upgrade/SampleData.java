@@ -9,6 +9,7 @@ import io.parley.gossip.HeadMessage;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
 import io.parley.released.Released;
+import io.parley.released.SavedFiles;
 import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.MaxCell;
@@ -18,10 +19,11 @@ import io.parley.replica.internal.Owners;
 import io.parley.replica.internal.Provenance;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes every kind of data that a release stores, and records how n1 then shows it. */
 final class SampleData {
@@ -37,16 +39,18 @@ final class SampleData {
   private final Optional<SampleStreams> streams;
   private final Optional<SampleViews> views;
   private final Responses responses;
+  private final SavedFiles saved;
   private JsonObject keyed = JsonValue.EMPTY_JSON_OBJECT;
 
   /** The sequence at which n1's numbered entries in the default stream begin. */
   private int first;
 
-  SampleData(Released release, NodeClient n1, String url, NodeClient n2, Path archive) {
+  SampleData(Released release, NodeClient n1, String url, NodeClient n2, SavedFiles saved) {
     this.release = release;
     this.n1 = n1;
     this.url = url;
     this.n2 = n2;
+    this.saved = saved;
     this.responses = new Responses(n1);
     this.views =
         Released.withViews().contains(release)
@@ -54,12 +58,12 @@ final class SampleData {
             : Optional.empty();
     this.streams =
         release.has(ArchiveCell.KIND)
-            ? Optional.of(new SampleStreams(n1, n2, archive))
+            ? Optional.of(new SampleStreams(n1, n2, saved.archive()))
             : Optional.empty();
   }
 
   /** Writes at both nodes, and waits until n1 has everything. */
-  void writeAtBothNodes() {
+  void writeAtBothNodes() throws IOException {
     eventually("n2 is live", () -> assertEquals("live", n1.peer("n2").getString("state")));
     eventually("n1 is live", () -> assertEquals("live", n2.peer("n1").getString("state")));
 
@@ -106,6 +110,11 @@ final class SampleData {
     streams.ifPresent(SampleStreams::writeGroups);
     views.ifPresent(SampleViews::define);
     streams.ifPresent(SampleStreams::expireAndErase);
+    if (Released.withCorrections().contains(release)) {
+      new SampleTraces(n1).write();
+      new SampleInvoices(n1).write();
+      new SampleCustomers(n1, url, saved).write();
+    }
     views.ifPresent(SampleViews::writeAndClose);
     n1.call("PATCH", "/checkpoints/policy", JSON, "{\"retain\":7}").expect(200);
     n1.call("PATCH", "/gossip", JSON, "{\"fanout\":2}").expect(200);
@@ -232,6 +241,9 @@ final class SampleData {
 
   /** Reads everything. */
   Recording record() {
+    if (views.isPresent()) {
+      SampleViews.awaitFilled(n1);
+    }
     recordLog(n1.feed(null, 2 * ENTRIES).getString("next"));
     for (String name : List.of("visits", "large", "events", "activity", "metered", "reset")) {
       responses.record("/counters/" + name);
@@ -268,6 +280,12 @@ final class SampleData {
     }
     if (release.speaks(Provenance.SINCE)) {
       List.of("/sites", "/site-templates").forEach(responses::record);
+    }
+    if (Released.withCorrections().contains(release)) {
+      Stream.of(SampleTraces.PATHS, SampleInvoices.PATHS, SampleCustomers.PATHS)
+          .flatMap(List::stream)
+          .forEach(responses::record);
+      responses.record("/views/bill", "definition", "defined", "entries");
     }
     if (release.speaks(HeadMessage.SINCE)) {
       responses.record("/tlog/keys");

@@ -51,18 +51,26 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
     download(node, "/tlog/policy?quorum=none", saved.policyWithoutWitnesses());
     if (Released.withViews().contains(release)) {
       for (int number : List.of(1, 2)) {
-        parley(
-            "statement",
-            "usage",
-            SampleViews.MONTH,
-            number,
-            "--key=acme",
-            "--entries",
-            "--witnesses=1",
-            "--receipt=" + saved.customerFile(number),
-            "--url=" + url);
+        saveStatement("usage", number, saved.customerFile(number));
       }
     }
+    if (Released.withCorrections().contains(release)) {
+      saveStatement("bill", 2, saved.creditFile());
+    }
+  }
+
+  private void saveStatement(String view, int number, Path file)
+      throws IOException, InterruptedException {
+    parley(
+        "statement",
+        view,
+        SampleViews.MONTH,
+        number,
+        "--key=acme",
+        "--entries",
+        "--witnesses=1",
+        "--receipt=" + file,
+        "--url=" + url);
   }
 
   void exportAndAudit() throws IOException, InterruptedException {

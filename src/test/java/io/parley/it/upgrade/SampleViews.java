@@ -101,7 +101,8 @@ record SampleViews(NodeClient n1, NodeClient n2) {
 
   /** An upgraded node may have to build its views again. */
   static void awaitFilled(NodeClient node) {
-    for (String view : List.of("usage", "meter", "history", "sales")) {
+    for (JsonObject item : items(get(node, "/views"))) {
+      String view = item.getString("name");
       eventually(view + " is filled", () -> get(node, "/views/" + view + "/totals"));
     }
   }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** An OpenID Connect provider on loopback, whose responses a test can change. */
 @NullMarked
-final class MockProvider implements AutoCloseable {
+public final class MockProvider implements AutoCloseable {
   static final String DISCOVERY = "/.well-known/openid-configuration";
 
   interface Signer {
@@ -66,9 +66,9 @@ final class MockProvider implements AutoCloseable {
   private final Map<String, Authorized> codes = new ConcurrentHashMap<>();
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-  final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
+  public final String issuer = "http://127.0.0.1:" + server.getAddress().getPort();
 
-  MockProvider() throws IOException, JOSEException {
+  public MockProvider() throws IOException, JOSEException {
     metadata.put("issuer", issuer);
     metadata.put("subject_types_supported", List.of("public"));
     metadata.put("jwks_uri", issuer + "/keys");
@@ -94,7 +94,7 @@ final class MockProvider implements AutoCloseable {
   }
 
   /** Logs the user in, and returns the code that the browser would bring back. */
-  String authorize(URI url) throws ParseException, JOSEException {
+  public String authorize(URI url) throws ParseException, JOSEException {
     AuthenticationRequest request = AuthenticationRequest.parse(url);
     Map<String, Object> all = new HashMap<>(claims);
     all.putIfAbsent("nonce", request.getNonce().getValue());

@@ -10,6 +10,7 @@ import io.parley.archive.store.FolderStore;
 import io.parley.head.LogTiles;
 import io.parley.it.support.JsonText;
 import io.parley.it.upgrade.Recording;
+import io.parley.it.upgrade.SampleTraces;
 import io.parley.local.LocalNetwork;
 import io.parley.node.statement.Statements;
 import io.parley.persistence.Address;
@@ -36,7 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @NullMarked
 class ReleasedViewsTest {
-  private static final Pattern QUERY = Pattern.compile("/views/(\\w+)/([^?]+)\\??(.*)");
+  private static final Pattern QUERY =
+      Pattern.compile("/views/(\\w+)/(?!thresholds)([^?]+)\\??(.*)");
 
   @TempDir Path folder;
 
@@ -68,7 +70,9 @@ class ReleasedViewsTest {
         node.finishViews();
         node.write(node.views.defining(view.name(), view.definition()));
       }
-      assertEquals(List.of(), differences(recording, node, statements), "built again");
+      List<String> rebuilt = differences(recording, node, statements);
+      rebuilt.removeIf(SampleTraces::needsTraces);
+      assertEquals(List.of(), rebuilt, "built again");
     }
   }
 
