@@ -5,7 +5,7 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0-SNAPSHOT</version>
   <packaging>war</packaging>
 
   <name>Parley</name>
@@ -792,6 +792,7 @@
             <parley.sim.seeds>${parley.sim.seeds}</parley.sim.seeds>
             <parley.trials.percent>${parley.trials.percent}</parley.trials.percent>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
+            <it.maven.home>${maven.home}</it.maven.home>
           </systemPropertyVariables>
         </configuration>
       </plugin>
