@@ -1693,6 +1693,8 @@
                      annotations of third-party class files, and serialVersionUID (nothing here is ever serialized by Java). -->
                 <arg>-Xlint:all,-processing,-classfile,-serial</arg>
                 <arg>-Werror</arg>
+                <!-- With the checks, the compiler runs long enough for optimised code to pay off. -->
+                <arg>-J-XX:TieredStopAtLevel=4</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
