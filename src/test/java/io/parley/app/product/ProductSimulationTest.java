@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
  * Shops, headquarters, a view, its statements and its table run together. Totals, statements,
@@ -52,21 +52,13 @@ class ProductSimulationTest {
     }
   }
 
-  @ParameterizedTest(name = "{1}")
-  @CsvSource({
-    "480903447903, a void is corrected again while its credit is provisional",
-    "889417032403, a lost sale is repeated after a change of price",
-    "1018328934153, a correction from a shop crosses the erasure of its sale"
-  })
-  void theyAlsoAgreeInRareCases(long seed, String story) {
-    Setup setup = Setup.of(seed, Set.of(Step.Kind.HARD_LIMIT), Set.of());
-    assertNull(Run.of(setup, setup.steps()).failure(), story);
-  }
-
-  @Test
-  void theTableHasTheViewsPricesAfterTheZonesRulesHaveChanged() {
-    Setup setup = Setup.of(138301732172L, Set.of(), Set.of());
-    assertNull(Run.of(setup, setup.steps()).failure());
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(resources = "/product/cases.txt", delimiter = '|')
+  void theyAlsoAgreeInRareCases(String story, String text) {
+    Script script = Script.parse(text);
+    assertEquals(text, script.toString());
+    Run run = Run.of(script.setup(), script.steps());
+    assertNull(run.failure(), () -> story + ": " + run.report());
   }
 
   private static Set<Step.Kind> kinds(String property) {

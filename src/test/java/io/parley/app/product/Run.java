@@ -45,6 +45,12 @@ record Run(
   }
 
   String report() {
-    return "%s%n%s%n%s".formatted(setup, String.join(System.lineSeparator(), trace), failure);
+    return "%s%n%s%n%s%nTo keep it, add this to src/test/resources/product/cases.txt:%n%s | %s"
+        .formatted(
+            setup,
+            String.join(System.lineSeparator(), trace),
+            failure,
+            rule(),
+            new Script(setup, steps));
   }
 }
