@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.sink.service.SinkStatus;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
@@ -141,5 +142,38 @@ class UnheardWritesTest {
             "{\"sale\":%d,\"amount\":1}".formatted(number).getBytes(UTF_8),
             new EntryAttributes(key, null, null));
     node.change(batch -> batch.append(entry));
+  }
+
+  @Test
+  void aSinkThatWaitsForADeadNodeNamesItAtEveryOtherNode() throws Exception {
+    open(3, 0);
+    company.rest();
+    String sender = first.sinks.status(Company.SINK).node();
+    Server dying =
+        company.hq.nodes().stream().filter(one -> one.id.equals(sender)).findFirst().orElseThrow();
+    List<Server> others = company.hq.nodes().stream().filter(one -> !one.equals(dying)).toList();
+    company.hq.isolate(sender);
+    sell(dying, "hq", 1, "ann");
+    company.run(2);
+    assertEquals(1, company.table().size());
+    dying.crashAfter(0, true);
+    NewEntry sale =
+        new NewEntry(
+            "sales.hq",
+            "application/json",
+            "{\"sale\":2,\"amount\":1}".getBytes(UTF_8),
+            new EntryAttributes("bob", Identity.of("r2"), null));
+    others.get(0).change(batch -> batch.append(sale));
+    company.run(40);
+
+    for (Server node : others) {
+      assertEquals(SinkStatus.State.FAILING, node.sinks.status(Company.SINK).state());
+      String warnings = node.sinks.warnings().toString();
+      assertTrue(warnings.contains("waits for writes of " + sender), warnings);
+    }
+    company.hq.restart(dying);
+    company.rest();
+    assertEquals(2, company.table().size());
+    assertEquals(List.of(), others.get(0).sinks.warnings());
   }
 }

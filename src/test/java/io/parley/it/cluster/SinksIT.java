@@ -124,7 +124,10 @@ class SinksIT extends ClusterTest {
     eventually("more requests", () -> hook.requests().size(), now -> now > requests);
   }
 
-  /** A node can die with writes that only the table has. The next sender then waits (I15). */
+  /**
+   * A node can die with writes that only the table has. The next sender then waits (I15), and says
+   * so.
+   */
   private boolean waitsForDeadNode(PostgresServer postgres) throws SQLException {
     List<Server> alive = cluster.servers().stream().filter(Server::isAlive).toList();
     if (alive.size() == cluster.servers().size()) {
@@ -137,11 +140,13 @@ class SinksIT extends ClusterTest {
                 "select reached from parley_sinks where target = 'sunk' order by epoch desc")) {
       assertTrue(row.next(), "the table has a cursor");
       String feed = "/log/feed?limit=1&stream=" + STREAM + "&after=" + row.getString(1);
-      return alive.stream()
-          .map(one -> one.client().call("GET", feed, null, null))
-          .allMatch(
-              response ->
-                  response.status() == 503 && response.json().getString("type").endsWith("behind"));
+      return status(TABLE).toString().contains("It waits for writes of")
+          && alive.stream()
+              .map(one -> one.client().call("GET", feed, null, null))
+              .allMatch(
+                  response ->
+                      response.status() == 503
+                          && response.json().getString("type").endsWith("behind"));
     }
   }
 

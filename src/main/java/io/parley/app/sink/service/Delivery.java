@@ -64,6 +64,7 @@ final class Delivery {
   private boolean overrun;
   private boolean progressed;
   private int delivered;
+  private @Nullable String obstacle;
   private SinkStatus.@Nullable Blocker blocker;
 
   /**
@@ -95,6 +96,11 @@ final class Delivery {
     return delivered;
   }
 
+  /** Why the run could not go on, although the target works. */
+  Optional<String> obstacle() {
+    return Optional.ofNullable(obstacle);
+  }
+
   /** After a failure, the entry that was being sent alone. */
   SinkStatus.@Nullable Blocker blocker() {
     return blocker;
@@ -119,12 +125,24 @@ final class Delivery {
     VersionVector start = target.open(group.cell().began(), acknowledged, past);
     if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
       // The cursor may be of a side that this node has yet to take over.
+      obstacle = "It waits until a fork is resolved";
       return false;
     }
     Set<EntryRef> requested = refs(partition.toReplay());
     VersionVector passed = start.merge(acknowledged);
     List<EntryRef> replay = requested.stream().filter(ref -> ref.isCoveredBy(passed)).toList();
+    VersionVector known = parts.writer().state().version();
     PollService.Result page = read(start, replay);
+    if (page.behind()) {
+      obstacle =
+          "It waits for writes of %s that its target has and this node lacks. Start or remove that node"
+              .formatted(
+                  start.above(known).keySet().stream()
+                      .map(Origin::node)
+                      .distinct()
+                      .sorted()
+                      .collect(Collectors.joining(", ")));
+    }
     if (page.items().isEmpty() && !page.more() && storeIdle) {
       target.caughtUp();
     }

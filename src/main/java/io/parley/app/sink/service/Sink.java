@@ -42,6 +42,9 @@ final class Sink {
 
   private static final long HEAD_START = 3 * SECOND;
 
+  /** A shorter wait for peers, the view or the log is normal, and is not reported. */
+  private static final long MAX_STALL = 30 * SECOND;
+
   private final Sinks.Parts parts;
   private final String name;
   private final SerialTask task;
@@ -67,6 +70,11 @@ final class Sink {
   // For the task alone.
   private long nextIdle;
   private long nextErasure;
+
+  /** The first and the latest of the runs in a row that could not go on; 0 without any. */
+  private long stalledSince;
+
+  private long stalledAt;
 
   /** The log's entries and the group when nothing was left to deliver. */
   private List<?> idleAt = List.of();
@@ -246,6 +254,11 @@ final class Sink {
     try {
       boolean more = delivery.run(storeIdle);
       idleAt = more ? List.of() : seen;
+      if (delivery.obstacle().isPresent() && delivery.delivered() == 0) {
+        stalled(delivery.obstacle().get(), outage);
+        return false;
+      }
+      stalledSince = 0;
       // Unless it was stopped before its first request.
       if (!more || delivery.delivered() > 0) {
         outage.ifPresent(this::recovered);
@@ -260,12 +273,16 @@ final class Sink {
             e.retryAfter(),
             outage.filter(one -> delivery.delivered() == 0),
             delivery.blocker());
+      } else {
+        stalled(e.getMessage() + ", or has writes that this node lacks", outage);
       }
     } catch (ViewBehindException e) {
-      // A table waits for its view, whose own status says how far it is.
-      return false;
-    } catch (GroupRefusedException | ReplicationException | StoreException e) {
-      // The group has changed meanwhile, or readiness reports the cause.
+      stalled("It waits for its view, whose status says why", outage);
+    } catch (GroupRefusedException e) {
+      // The group has changed meanwhile.
+      throw e;
+    } catch (ReplicationException | StoreException e) {
+      stalled("It cannot read or write at its node: " + e.getMessage(), outage);
       throw e;
     } catch (RuntimeException e) {
       if (outage.isEmpty()) {
@@ -277,6 +294,9 @@ final class Sink {
           outage,
           delivery.blocker());
     } finally {
+      if (delivery.delivered() > 0) {
+        stalledSince = 0;
+      }
       delivered.addAndGet(delivery.delivered());
       recordLoss(target);
     }
@@ -300,6 +320,25 @@ final class Sink {
             TimeUnit.MICROSECONDS.convert(retryAfter));
     long since = before.map(SinkStatus.Failure::since).orElse(now);
     record(new SinkStatus.Failure(message, parts.self(), now, since, tries, now + wait, entry));
+  }
+
+  /**
+   * Reports a lasting wait as a failure. It needs no backoff, because the target is not at fault.
+   */
+  private void stalled(String cause, Optional<SinkStatus.Failure> reported) {
+    long now = parts.time().getAsLong();
+    if (stalledSince == 0 || now - stalledAt > MAX_STALL) {
+      stalledSince = now;
+    }
+    stalledAt = now;
+    if (!retired
+        && now - stalledSince >= MAX_STALL
+        && reported
+            .filter(one -> one.message().equals(cause) || now - one.time() < MAX_STALL)
+            .isEmpty()) {
+      failures.incrementAndGet();
+      record(new SinkStatus.Failure(cause, parts.self(), now, stalledSince, 1, now, null));
+    }
   }
 
   private void recovered(SinkStatus.Failure last) {

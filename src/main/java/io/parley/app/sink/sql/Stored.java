@@ -134,6 +134,12 @@ record Stored(Map<String, @Nullable Object> values) {
       Function<String, String> bare = text -> text.replaceAll("\\s", "");
       return bare.apply(one.text()).equals(bare.apply(other));
     }
-    return Objects.deepEquals(stored, wanted);
+    return Objects.deepEquals(stored, wanted)
+        || (wanted instanceof String text && withoutNul(text).equals(stored));
+  }
+
+  /** PostgreSQL's text cannot hold U+0000, so its tables have U+FFFD instead. */
+  static String withoutNul(String text) {
+    return text.replace('\0', '\uFFFD');
   }
 }

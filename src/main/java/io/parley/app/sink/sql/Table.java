@@ -114,16 +114,14 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
       throw new SQLDataException(
           "column %s takes only %d characters".formatted(quoted(to.name()), to.size()), "22001");
     }
-    if (session.postgres && value instanceof String text && text.indexOf('\0') >= 0) {
-      throw new SQLDataException(
-          "column %s cannot hold the character U+0000".formatted(quoted(to.name())), "22021");
-    }
+    Object storable =
+        session.postgres && value instanceof String text ? Stored.withoutNul(text) : value;
     if (to.isJson()) {
-      insert.setObject(at, value, Types.OTHER);
+      insert.setObject(at, storable, Types.OTHER);
     } else if (value == null) {
       insert.setNull(at, type.jdbc);
     } else {
-      insert.setObject(at, value);
+      insert.setObject(at, storable);
     }
   }
 

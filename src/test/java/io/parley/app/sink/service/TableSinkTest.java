@@ -109,6 +109,22 @@ class TableSinkTest {
     }
 
     @Test
+    void aNulIsReplacedAndStopsNobody() {
+      a.node.define("v", VIEW);
+      a.put(SINK, ROWS);
+      for (int i = 0; i < 257; i++) {
+        use("id" + i, "'x\\u0000'", "1");
+      }
+      use(null, "'y'", "1");
+      run(5);
+      assertEquals(List.of(), a.parked(SINK));
+      assertEquals(List.of("258"), database.sql("SELECT count(*) FROM t"));
+      assertEquals(
+          List.of("257"), database.sql("SELECT count(*) FROM t WHERE t::text LIKE '%x\uFFFD%'"));
+      assertTrue(a.sinks.check(SINK).join().agrees());
+    }
+
+    @Test
     void aNegativeScaleRoundsNothing() {
       a.node.define("v", VIEW);
       a.put(SINK, ROWS);
