@@ -10,11 +10,14 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Partitions;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Corrections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ final class Holds {
   private final Step step;
   private final Map<String, Long> overrun = new TreeMap<>();
   private @Nullable List<Reader> readers;
+  private @Nullable Set<String> corrected;
 
   Holds(Step step) {
     this.step = step;
@@ -44,7 +48,7 @@ final class Holds {
 
   List<Hold> on(Entry entry) {
     List<Hold> holds = ofPeers(entry.stream(), entry.stamp());
-    for (String view : step.statements().views(entry)) {
+    for (String view : step.statements().views(entry, corrected())) {
       holds.add(new Hold(entry.stream(), Hold.Kind.STATEMENT, view, entry.timestamp()));
     }
     for (Reader reader : readers()) {
@@ -62,7 +66,7 @@ final class Holds {
   /** Takes note of an entry that expires whoever needs it. */
   void force(Entry entry) {
     step.statements()
-        .views(entry)
+        .views(entry, corrected())
         .forEach(view -> overrun.merge(view, entry.timestamp(), Math::max));
   }
 
@@ -70,6 +74,17 @@ final class Holds {
   void recordOverruns() {
     overrun.forEach((view, timestamp) -> step.statements().overrun(step.batch(), view, timestamp));
     overrun.clear();
+  }
+
+  private Set<String> corrected() {
+    if (corrected == null) {
+      corrected =
+          step.batch().changes().entries().stream()
+              .filter(one -> Corrections.isCorrection(one.mediaType(), null))
+              .map(Entry::stream)
+              .collect(Collectors.toSet());
+    }
+    return corrected;
   }
 
   /** Includes the groups that this batch creates or rewinds. */

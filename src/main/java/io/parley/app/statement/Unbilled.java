@@ -29,6 +29,9 @@ public final class Unbilled {
 
     /** Gets each row that the statement is the first to see voided. */
     default void voided(ViewRow row) {}
+
+    /** Gets each row that the statement records as rejected or as a conflict. */
+    default void leftOut(ViewRow row) {}
   }
 
   /**
@@ -172,6 +175,8 @@ public final class Unbilled {
           }
           if (verdict.status() == Status.VOIDED) {
             observer.voided(row);
+          } else if (verdict.status().isListed()) {
+            observer.leftOut(row);
           }
           repeats += verdict.elsewhere() ? 1 : 0;
           if (verdict.status() == Status.COUNTED) {
@@ -228,6 +233,11 @@ public final class Unbilled {
               @Override
               public void voided(ViewRow row) {
                 observer.voided(row);
+              }
+
+              @Override
+              public void leftOut(ViewRow row) {
+                observer.leftOut(row);
               }
             },
             tally::credit);

@@ -3,13 +3,14 @@ package io.parley.retention.internal;
 import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
 import java.util.List;
+import java.util.Set;
 
 /** Port: tells retention which entries are in no final statement yet. The writer calls it. */
 public interface StatementHolds {
   StatementHolds NONE =
       new StatementHolds() {
         @Override
-        public List<String> views(Entry entry) {
+        public List<String> views(Entry entry, Set<String> corrected) {
           return List.of();
         }
 
@@ -19,8 +20,12 @@ public interface StatementHolds {
         }
       };
 
-  /** The views that may still need an entry. It may lack its body. */
-  List<String> views(Entry entry);
+  /**
+   * The views that may still need an entry. It may lack its body.
+   *
+   * @param corrected the streams that get corrections in the same commit
+   */
+  List<String> views(Entry entry, Set<String> corrected);
 
   /** Records that a hard limit has expired entries up to a timestamp, which a view needed. */
   void overrun(WriteBatch batch, String view, long timestamp);

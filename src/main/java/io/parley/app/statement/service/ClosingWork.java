@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,10 @@ final class ClosingWork {
   }
 
   /** Returns whether more is due at once. */
-  boolean advance(Map<String, Ledger> ledgers) {
+  boolean advance(Supplier<Map<String, Ledger>> current) {
+    // A request that comes later may be for a newer definition than these ledgers have.
+    List<Closer> requested = List.copyOf(orders);
+    Map<String, Ledger> ledgers = current.get();
     problems.keySet().retainAll(ledgers.keySet());
     nextTry.keySet().retainAll(ledgers.keySet());
     nextReview.keySet().retainAll(ledgers.values());
@@ -118,6 +122,9 @@ final class ClosingWork {
       review(ledger, chains.getOrDefault(ledger.view.name(), Chain.EMPTY), reports);
     }
     for (Closer closer : new ArrayList<>(orders)) {
+      if (closer.order.by() != null && !requested.contains(closer)) {
+        return true;
+      }
       // After a new statement, the chains must be read again.
       if (step(closer, ledgers.get(closer.order.view()), chains, reports)) {
         return true;

@@ -66,7 +66,7 @@ final class Ledger {
   /**
    * The entries of a period that no statement has read, and what they were found from.
    *
-   * @param earliest the least timestamp of an unbilled one
+   * @param earliest the least timestamp of a needed one
    */
   private record Late(
       String statement,
@@ -291,10 +291,12 @@ final class Ledger {
 
                   @Override
                   public void voided(ViewRow row) {
-                    // Unless a statement lists it, a retry counts once its corrections expire.
-                    if (row.identity() != null) {
-                      holdVoided.accept(row);
-                    }
+                    holdVoided.accept(row);
+                  }
+
+                  @Override
+                  public void leftOut(ViewRow row) {
+                    hold.accept(row, row.stamp().timestamp());
                   }
                 },
                 holdVoided);

@@ -1,6 +1,5 @@
 package io.parley.app.statement.service;
 
-import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.index.PeriodRows.Span;
 import io.parley.crdt.Origin;
@@ -25,13 +24,12 @@ final class Needed {
     other.first.forEach((place, version) -> first.merge(place, version, Math::min));
   }
 
-  /** Those beyond a cursor. No statement needs a rejected entry, because its trace is enough. */
+  /** Those beyond a cursor. */
   static Needed beyond(VersionVector cursor, List<Span> spans) {
     Needed needed = new Needed();
     for (Span span : spans) {
       long after = cursor.get(span.origin());
-      if (span.last() > after
-          && !span.present().equals(Fates.of(Fate.REJECTED, span.present().count(Fate.REJECTED)))) {
+      if (span.last() > after && !span.present().equals(Fates.NONE)) {
         needed.add(span.origin(), span.stream(), Math.max(span.first(), after + 1));
       }
     }

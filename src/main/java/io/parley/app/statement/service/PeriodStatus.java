@@ -6,6 +6,7 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Where a period stands at this node.
@@ -46,6 +47,12 @@ public record PeriodStatus(
   /** The counted entries that are in no statement, and the {@link #credits}. */
   public long unbilled() {
     return pending.total().count(Fate.UNBILLED) + credits();
+  }
+
+  /** Whether retention waits for its next statement. */
+  boolean holdsEntries() {
+    return Stream.of(Fate.UNBILLED, Fate.REJECTED, Fate.CONFLICT, Fate.VOIDED)
+        .anyMatch(fate -> pending.total().count(fate) > 0);
   }
 
   /** The billed entries that corrections have voided, and that no statement has credited. */

@@ -30,6 +30,7 @@ public final class StatementTask {
     StatementTask task = new StatementTask(statements, node.executor());
     return new Component("statements")
         .metrics(all -> register(all, views, statements))
+        .committed(statements::committed)
         .tick(task::tick)
         .work(statements::advance)
         .holds(statements)

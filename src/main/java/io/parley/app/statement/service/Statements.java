@@ -14,12 +14,14 @@ import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
 import io.parley.head.LogTiles;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Writes;
+import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.Store;
 import io.parley.replica.StreamPattern;
@@ -31,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +84,11 @@ public final class Statements implements BilledPeriods, StatementHolds {
   private final StatementReader reader;
   private final Restores restores;
   private final ClosingWork work;
+  private final UnreviewedCorrections unreviewed = new UnreviewedCorrections();
+
+  /** That of the store when the ledgers were last listed. Guarded by this. */
+  private long generation = -1;
+
   private volatile Map<String, Ledger> ledgers = Map.of();
   private volatile Runnable onOrder = () -> {};
 
@@ -96,6 +104,11 @@ public final class Statements implements BilledPeriods, StatementHolds {
 
   /** It waits for nothing but the store, so the writer may call it. */
   private synchronized Map<String, Ledger> ledgers() {
+    long current = parts.log().local().generation();
+    if (generation != current) {
+      generation = current;
+      unreviewed.restart(this::version);
+    }
     Map<String, Ledger> next = new TreeMap<>();
     for (View view : parts.views().all()) {
       if (view.hasPeriods()) {
@@ -104,7 +117,7 @@ public final class Statements implements BilledPeriods, StatementHolds {
             known != null && known.view.equals(view)
                 ? known
                 : new Ledger(view, parts.views(), reader, parts::sites);
-        ledger.reloaded(parts.log().local().generation());
+        ledger.reloaded(current);
         next.put(view.name(), ledger);
       }
     }
@@ -259,7 +272,18 @@ public final class Statements implements BilledPeriods, StatementHolds {
    * @return whether more is due at once
    */
   public boolean advance() {
-    return work.advance(ledgers());
+    boolean more = work.advance(this::ledgers);
+    unreviewed.reviewed(
+        ledgers.values().stream().map(one -> one.reviewed.read()).toList(), this::version);
+    return more;
+  }
+
+  private VersionVector version() {
+    return parts.writer().state().version();
+  }
+
+  void committed(Changes changes) {
+    unreviewed.committed(changes);
   }
 
   /** Whether a closing is under way, which may need time to pass. */
@@ -272,13 +296,16 @@ public final class Statements implements BilledPeriods, StatementHolds {
   }
 
   @Override
-  public List<String> views(Entry entry) {
+  public List<String> views(Entry entry, Set<String> corrected) {
     List<String> holding = new ArrayList<>();
     if (!StatementStreams.includes(entry.stream())) {
       ledgers()
           .forEach(
               (name, ledger) -> {
-                if (ledger.reviewed.needs(entry) && ledger.definition().reads(entry.stream())) {
+                Ledger.Review review = ledger.reviewed;
+                if (ledger.definition().reads(entry.stream())
+                    && (review.needs(entry)
+                        || unreviewed.mayConcern(entry, review.read(), corrected))) {
                   holding.add(name);
                 }
               });
@@ -308,7 +335,7 @@ public final class Statements implements BilledPeriods, StatementHolds {
       reviewed(view).stream()
           .filter(
               one ->
-                  one.unbilled() > 0 && one.period().start() - FAR_AHEAD > parts.time().getAsLong())
+                  one.holdsEntries() && one.period().start() - FAR_AHEAD > parts.time().getAsLong())
           .findFirst()
           .ifPresent(
               one ->

@@ -87,7 +87,7 @@ public record ViewRow(
       };
     }
 
-    boolean isListed() {
+    public boolean isListed() {
       return this == CONFLICT || this == REJECTED;
     }
   }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,7 +207,8 @@ class AgreementTest extends SalesFixture {
     a.advance();
     a.node.erase("gone");
     a.limit("use.limited", NONE, A_SECOND);
-    expire("use.rejected");
+    a.limit("use.rejected", NONE, A_SECOND);
+    pass(Duration.ofMinutes(2));
     assertEquals(List.of(0L, 0L), List.of(stored("use.rejected"), stored("use.limited")));
     a.restart();
 
@@ -319,5 +321,25 @@ class AgreementTest extends SalesFixture {
     expire(StatementStreams.of(VIEW));
     a.limit(StatementStreams.of(VIEW), NONE, NONE);
     assertEquals("2", billed(JANUARY));
+  }
+
+  @Test
+  void aViewCanBeDefinedAndClosedWhileTheBackgroundWorkIsUnderWay() {
+    a.node.define("other", UNDATED.replace("'period'", "'grace':'1h','period'"));
+    sale("1", "2027-01-05", 10);
+    a.node.restored = network.time();
+    a.restart();
+    List<CompletableFuture<Statements.Closed>> closing = new ArrayList<>();
+    a.node.meanwhile =
+        () -> {
+          a.node.meanwhile = () -> {};
+          a.node.define(StatementNode.VIEW, DATED);
+          closing.add(a.order(JANUARY, false));
+        };
+    // After a restore, the work writes a record between listing the views and reading the orders.
+    a.statements.advance();
+    assertEquals(1, closing.size());
+    pass(Duration.ZERO);
+    assertEquals(1, closing.get(0).join().statement().summary().figures().entries());
   }
 }

@@ -301,8 +301,10 @@ class CreditsTest extends SalesFixture {
     assertEquals(1, omittedConflicts());
     assertEquals("billed 1, conflicts 1", account(JANUARY));
     pass(Duration.ofMinutes(2));
-    assertEquals(0, stored("use.a"));
+    assertEquals(1, stored("use.a"), "it waits for the supplement");
     assertEquals("conflicts 1", close(JANUARY).account().total().toString());
+    pass(Duration.ofMinutes(2));
+    assertEquals(0, stored("use.a"));
     assertEquals("7", total(a));
   }
 

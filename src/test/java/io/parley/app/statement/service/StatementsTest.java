@@ -258,7 +258,7 @@ class StatementsTest {
   }
 
   @Test
-  void aRejectedEntryCountsInThePeriodOfItsTimeAndHoldsNothing() {
+  void aRejectedEntryCountsInThePeriodOfItsTimeAndWaitsForItsStatement() {
     define("");
     a.limit("use", ONE, NONE);
     a.node.append("use", "acme", null, "{'t':'2027-01-05T10:00:00Z','n':'1,5'}");
@@ -266,6 +266,9 @@ class StatementsTest {
     use(a, "acme", null, 1, "ann");
     assertEquals(1, a.status("2027-02").rejected());
     assertEquals(1, a.close(JANUARY, false).statement().summary().figures().rejected());
+    pass(Duration.ZERO);
+    assertEquals(2, a.node.data.wholeLog().local().streams().get("use").entries());
+    assertEquals(1, a.close("2027-02", true).statement().summary().figures().rejected());
     pass(Duration.ZERO);
     assertEquals(1, a.node.data.wholeLog().local().streams().get("use").entries());
   }
