@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The statements that a headquarters of commit 9c5ddad3 has signed and archived. */
+/** The statements that a released headquarters has signed and archived. */
 @NullMarked
 final class ReleasedCase {
   private final Path log;
@@ -46,9 +46,8 @@ final class ReleasedCase {
     }
   }
 
-  static SiteCase in(Path folder) throws IOException {
-    SavedFiles saved =
-        SavedSites.unpack(Released.FORMAT_4, Files.createDirectories(folder)).headquarters();
+  static SiteCase in(Released release, Path folder) throws IOException {
+    SavedFiles saved = SavedSites.unpack(release, Files.createDirectories(folder)).headquarters();
     String single = "1 entry signed by site berlin";
     SiteCase one =
         new SiteCase(

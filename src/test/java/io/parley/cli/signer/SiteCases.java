@@ -17,6 +17,7 @@ import io.parley.cli.SampleStatements;
 import io.parley.cli.signer.SiteCase.Outcome;
 import io.parley.node.site.SampleShops;
 import io.parley.node.site.SampleShops.Closed;
+import io.parley.released.Released;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -65,7 +66,9 @@ public final class SiteCases {
     cases.alterations();
     cases.doublings();
     cases.reassignments();
-    cases.all.add(ReleasedCase.in(folder.resolve("released")));
+    for (Released release : Released.withSites()) {
+      cases.all.add(ReleasedCase.in(release, folder.resolve("released-" + release)));
+    }
     return cases.all;
   }
 
