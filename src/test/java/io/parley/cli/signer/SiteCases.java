@@ -20,6 +20,7 @@ import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
 import io.parley.cli.signer.SiteCase.Outcome;
 import io.parley.entry.Original;
+import io.parley.released.Released;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -66,7 +67,9 @@ public final class SiteCases {
     cases.alterations();
     cases.doublings();
     cases.reassignments();
-    cases.all.add(ReleasedCase.in(folder.resolve("released")));
+    for (Released release : Released.withSites()) {
+      cases.all.add(ReleasedCase.in(release, folder.resolve("released-" + release)));
+    }
     return cases.all;
   }
 
