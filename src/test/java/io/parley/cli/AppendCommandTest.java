@@ -76,6 +76,18 @@ class AppendCommandTest extends CommandFixture {
   }
 
   @Test
+  void aPipeThatWaitsForNodesGoesOnAfterABatchOfRepeats() {
+    String command = "append s --id-field id --batch 1 --nodes all";
+    String first = "{\"id\":1}\n";
+    String both = first + "{\"id\":2}\n";
+    piped(first, command).expect(0);
+    piped(both, command).expect(0, "Appended 1", "skipped 1");
+    piped(both, command).expect(7, "has all entries", "--source");
+    piped(both, command + " --source till").expect(0, "skipped 2");
+    assertEquals(both, payloads());
+  }
+
+  @Test
   void copiesOnBothSidesOfASplitAreDeliveredOnce() throws IOException {
     cluster.split();
     parley("append s --nodes all", file("1\n2\n")).expect(7, "not confirmed");

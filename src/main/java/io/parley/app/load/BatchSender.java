@@ -48,6 +48,9 @@ final class BatchSender {
   private long maxLines;
   private int chars;
 
+  /** Whether rows were skipped since the last write. A later write confirms those too. */
+  private boolean unawaited;
+
   /** Without {@code resumption} or ids of their own, entries get ids that only this run repeats. */
   BatchSender(
       Target target,
@@ -153,6 +156,9 @@ final class BatchSender {
     if (end < batch.size()) {
       throw LoadException.refusal(changed(batch.get(end)));
     }
+    if (last && unawaited) {
+      target.endedWithoutWrite();
+    }
   }
 
   private boolean isUnwanted(Row row) {
@@ -246,7 +252,10 @@ final class BatchSender {
     List<Row> fresh = batch.stream().filter(Row::needsAppending).toList();
     Row end = batch.get(batch.size() - 1);
     if (!end.wasAppended()) {
-      append(fresh, end.end, last);
+      unawaited = fresh.isEmpty() && resumption == null;
+      if (!unawaited) {
+        append(fresh, end.end, last);
+      }
       report.reached(end.line.place());
     }
     batch.forEach(this::count);

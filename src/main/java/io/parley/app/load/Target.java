@@ -83,4 +83,7 @@ public interface Target {
 
   /** Fails if the last write is stored, but fewer nodes have it than the user asked for. */
   default void requireReplicated() {}
+
+  /** Fails if it {@link #awaitsReplication}, because only a write can confirm the skipped rows. */
+  default void endedWithoutWrite() {}
 }

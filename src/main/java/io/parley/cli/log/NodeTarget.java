@@ -161,4 +161,14 @@ final class NodeTarget implements Target {
           "the node has stored the entries, but --nodes " + nodes + " is not confirmed");
     }
   }
+
+  @Override
+  public void endedWithoutWrite() {
+    if (nodes != null) {
+      throw new CommandException(
+          Exit.NOT_READY,
+          "the node has all entries, but --nodes %s is not confirmed, because the last ones needed no append. To confirm it, add --source NAME"
+              .formatted(nodes));
+    }
+  }
 }
