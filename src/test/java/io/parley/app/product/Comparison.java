@@ -37,6 +37,7 @@ final class Comparison {
   /** The rare cases that a comparison has met. */
   final Set<String> reached = new TreeSet<>();
 
+  final Excuses excuses = new Excuses();
   final TableCheck table;
 
   private final Company company;

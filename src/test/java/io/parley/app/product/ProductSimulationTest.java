@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.parley.Seeds;
 import io.parley.Trials;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
  */
 class ProductSimulationTest {
   private final Set<String> reached = new ConcurrentSkipListSet<>();
+  private final Map<String, Integer> excused = new ConcurrentSkipListMap<>();
 
   @Test
   void totalsStatementsAndTheTableAgreeWithTheModelOrReportTheDifference(TestInfo test) {
@@ -37,6 +40,8 @@ class ProductSimulationTest {
     Set<Step.Kind> without = kinds("parley.sim.without");
     Seeds seeds = Seeds.of(test, Trials.of(100));
     seeds.runInParallel(seed -> simulate(Setup.of(seed, with, without)));
+    excused.forEach(
+        (reason, events) -> System.out.printf("Excused %d times: %s%n", events, reason));
     if (seeds.areFixed() && with.isEmpty() && without.isEmpty()) {
       assertEquals(
           Set.of(
@@ -71,6 +76,7 @@ class ProductSimulationTest {
   private void simulate(Setup setup) {
     Run run = Run.of(setup, setup.steps());
     reached.addAll(run.reached());
+    run.excuses().addTo(excused);
     if (run.failure() != null) {
       Run shortest = run.shrunk(Integer.getInteger("parley.sim.shrink", 80));
       throw new AssertionError(shortest.report(), shortest.failure());

@@ -11,13 +11,18 @@ import java.util.Set;
  * @param failure null if the product has agreed with the model
  */
 record Run(
-    Setup setup, List<Step> steps, List<String> trace, Set<String> reached, Throwable failure) {
+    Setup setup,
+    List<Step> steps,
+    List<String> trace,
+    Set<String> reached,
+    Excuses excuses,
+    Throwable failure) {
   static Run of(Setup setup, List<Step> steps) {
     List<String> trace = new ArrayList<>();
     try (World world = new World(setup, trace)) {
-      return new Run(setup, steps, trace, world.run(steps), null);
+      return new Run(setup, steps, trace, world.run(steps), world.excuses(), null);
     } catch (SQLException | RuntimeException | AssertionError e) {
-      return new Run(setup, steps, trace, Set.of(), e);
+      return new Run(setup, steps, trace, Set.of(), new Excuses(), e);
     }
   }
 

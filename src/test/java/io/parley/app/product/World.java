@@ -95,6 +95,10 @@ final class World implements AutoCloseable {
     }
   }
 
+  Excuses excuses() {
+    return comparison.excuses;
+  }
+
   /** Returns the rare cases that it has met. */
   Set<String> run(List<Step> steps) {
     for (Step step : steps) {
