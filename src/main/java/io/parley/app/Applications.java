@@ -72,7 +72,7 @@ public final class Applications {
     WholeLog log = data.wholeLog();
 
     corrections = new CorrectionService(writer, store, log, data.log(), Sites.KIND);
-    data.retention().findCorrectionsWith(corrections);
+    data.retention().targets().findVersionsWith(corrections);
     views =
         new Views(node.definitions(), writer, store, log, storage.segments(), storage.rewrites());
     transfers = linkPorts == null ? null : new Transfers(node, views, corrections, linkPorts);

@@ -2,46 +2,68 @@ package io.parley.node.retention;
 
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what the erasure of an entry must take with it. Thread-safe. */
 public final class ErasureTargets {
+  private static final int AT_ONCE = 1000;
+
   private final Writes writer;
+  private final Store store;
   private final WholeLog whole;
   private final StoredHeaders headers;
   private final EqualCopies copies;
-  private final EventCorrections corrections;
+
   private final Function<Entry, Consumer<WriteBatch>> describer;
+  private volatile EventVersions.Finder finder =
+      (entries, thorough) -> Collections.nCopies(entries.size(), EventVersions.UNCORRECTED);
 
   ErasureTargets(
       Writes writer,
+      Store store,
       WholeLog whole,
       StoredHeaders headers,
       EqualCopies copies,
-      EventCorrections corrections,
       Function<Entry, Consumer<WriteBatch>> describer) {
     this.writer = writer;
     this.whole = whole;
     this.headers = headers;
     this.copies = copies;
-    this.corrections = corrections;
+    this.store = store;
     this.describer = describer;
   }
 
-  /** An entry, its equal copies and its corrections, as they were read before their erasure. */
+  /** Sets what finds the versions of corrected events. */
+  public void findVersionsWith(EventVersions.Finder search) {
+    finder = search;
+  }
+
+  /** An entry, its equal copies and its other versions, as they were read before their erasure. */
   public static final class Target {
     private final List<Found> found;
     private final Supplier<Found> missing;
@@ -69,41 +91,181 @@ public final class ErasureTargets {
   /**
    * @param notes the further writes for the commit that erases it
    */
-  record Found(Entry header, Consumer<WriteBatch> notes) {}
+  record Found(Entry header, Consumer<WriteBatch> notes) {
+    Found reaching(ErasureReach reach) {
+      return new Found(header, notes.andThen(batch -> reach.stage(batch, header)));
+    }
+  }
+
+  /**
+   * The earlier versions of the events that were moved to a key.
+   *
+   * @param headers all that were found
+   * @param now those that go in the erasure's own commit
+   * @param deferred the replacements whose earlier versions are left to {@link KeyMoves}
+   */
+  public record Moved(List<Entry> headers, List<Target> now, List<Entry> deferred) {}
 
   private static boolean mayHaveBody(Entry header) {
     return header.absence() == null || header.isArchived();
   }
 
   /**
-   * Finds an entry, its equal copies and its corrections. This call may read the archive.
+   * Finds an entry, its equal copies and all versions of its event. This call may read the archive.
    *
    * @param absent the refusal if the log does not have the entry
    */
   public Target target(
       Origin origin, long sequence, Function<ReplicaState, RuntimeException> absent) {
-    return target(origin, sequence, absent, this::withCorrections);
+    return target(origin, sequence, absent, header -> withVersions(header, ErasureReach.EVENT));
   }
 
   /** The same, for an entry that this node has had. */
   public Target target(EntryRef entry) {
-    return target(entry, this::withCorrections);
+    return target(entry, header -> withVersions(header, ErasureReach.EVENT));
   }
 
   /**
-   * The same, for an entry that mentions an erased key. Its replacements stay, because they may be
-   * events of somebody else. Those that mention the key too are found by themselves.
+   * The same, for an entry that mentions an erased key.
    *
-   * @param voided whether a correction has voided it
+   * @param corrected false if its event is known to have no correction, which saves a search
    */
-  public Target mention(EntryRef entry, boolean voided) {
-    return target(entry, voided ? this::withVoids : this::withCopies);
+  public Target mention(EntryRef entry, boolean corrected) {
+    return target(
+        entry,
+        header ->
+            corrected
+                ? withVersions(header, ErasureReach.VERSION)
+                : withCopies(header).stream()
+                    .map(one -> one.reaching(ErasureReach.VERSION))
+                    .toList());
+  }
+
+  /**
+   * The versions under other keys that go with a key, each with its equal copies.
+   *
+   * @param erased the headers of the key's entries that are about to be erased
+   */
+  public Moved earlierVersions(String key, List<Entry> erased) {
+    List<Entry> corrections = erased.stream().filter(EventVersions::isCorrection).toList();
+    try {
+      Map<EventVersions.Version, Entry> moved = movedBy(corrections, probe(key));
+      return new Moved(
+          moved.keySet().stream().map(EventVersions.Version::header).toList(),
+          moved.keySet().stream()
+              .limit(AT_ONCE)
+              .map(
+                  one ->
+                      target(
+                          EntryRef.of(one.header()),
+                          header -> following(one, ErasureReach.VERSION).toList()))
+              .toList(),
+          moved.values().stream().skip(AT_ONCE).toList());
+    } catch (ArchiveException e) {
+      // The erasure of a key does not wait for the archive.
+      return new Moved(List.of(), List.of(), corrections);
+    }
+  }
+
+  /** An erasure of a key at all times and in all streams, for a search. */
+  ErasureCell probe(String key) {
+    Stamp last = new Stamp(writer.state().current(), 1, Long.MAX_VALUE);
+    return new ErasureCell(last, "search", null, ErasureCell.hashOf(key), null, List.of(), null);
+  }
+
+  /**
+   * The versions that go with these corrections of a key and have another key, each with its
+   * correction.
+   */
+  private Map<EventVersions.Version, Entry> movedBy(List<Entry> corrections, ErasureCell key) {
+    Map<EventVersions.Version, Entry> moved = new LinkedHashMap<>();
+    for (List<Entry> stream :
+        corrections.stream().collect(Collectors.groupingBy(Entry::stream)).values()) {
+      for (int from = 0; from < stream.size(); from += AT_ONCE) {
+        List<Entry> some = stream.subList(from, Math.min(stream.size(), from + AT_ONCE));
+        Iterator<EventVersions> events = finder.versionsOf(some, false).iterator();
+        for (Entry correction : some) {
+          events.next().takenWith(correction, ErasureReach.VERSION).stream()
+              .filter(one -> !one.isCoveredBy(key))
+              .forEach(one -> moved.put(one, correction));
+        }
+      }
+    }
+    return moved;
+  }
+
+  /** The versions from before an erasure that its own commit has not taken. */
+  List<Found> lateVersions(ErasureCell erasure) {
+    EntryRef entry = erasure.entry();
+    if (entry == null) {
+      List<Entry> corrections = KeyMoves.coveredBy(erasure, store, whole, writer.state());
+      return before(erasure, movedBy(corrections, erasure).keySet(), ErasureReach.VERSION);
+    }
+    Entry header =
+        entry.isCoveredBy(writer.state().version())
+            ? header(entry).filter(erasure::coversHeader).orElse(null)
+            : null;
+    if (header == null) {
+      return List.of();
+    }
+    ErasureReach reach = reachOf(header);
+    return before(
+        erasure, finder.versionsOf(List.of(header), false).get(0).takenWith(header, reach), reach);
+  }
+
+  /**
+   * An expired copy that only a table has found gets no record, and goes as its equal copies did.
+   */
+  private ErasureReach reachOf(Entry erased) {
+    ErasureReach reach = ErasureReach.stored(store, EntryRef.of(erased));
+    Hash identity = erased.header().identity();
+    if (reach != ErasureReach.UNRECORDED
+        || identity == null
+        || EventVersions.isCorrection(erased)) {
+      return reach;
+    }
+    return whole.local().locate(Set.of(identity)).getOrDefault(identity, List.of()).stream()
+        .map(copy -> ErasureReach.stored(store, new EntryRef(copy.origin(), copy.version())))
+        .filter(ErasureReach.VERSION::equals)
+        .findFirst()
+        .orElse(reach);
+  }
+
+  private List<Found> before(
+      ErasureCell erasure, Collection<EventVersions.Version> versions, ErasureReach reach) {
+    return versions.stream()
+        .filter(one -> one.header().timestamp() < erasure.absence().time())
+        .flatMap(one -> following(one, reach))
+        .toList();
+  }
+
+  private List<Found> withVersions(Entry header, ErasureReach reach) {
+    EventVersions event = finder.versionsOf(List.of(header), true).get(0);
+    Set<Stamp> seen = new HashSet<>();
+    return Stream.concat(
+            withCopies(header).stream().map(one -> one.reaching(reach)),
+            event.takenWith(header, reach).stream().flatMap(one -> following(one, reach)))
+        .filter(one -> seen.add(one.header().stamp()))
+        .toList();
+  }
+
+  /**
+   * A version that goes with another one. A correction that goes by a key takes nothing in turn.
+   */
+  private Stream<Found> following(EventVersions.Version version, ErasureReach reach) {
+    Entry header = version.header();
+    return EventVersions.isCorrection(header)
+        ? Stream.of(reach == ErasureReach.EVENT ? alone(header).reaching(reach) : alone(header))
+        : withCopies(header).stream().map(one -> one.reaching(reach));
   }
 
   /** Finds only the entry itself. */
   Target withoutCopies(
-      Origin origin, long sequence, Function<ReplicaState, RuntimeException> absent) {
-    return target(origin, sequence, absent, header -> List.of(alone(header)));
+      Origin origin,
+      long sequence,
+      ErasureReach reach,
+      Function<ReplicaState, RuntimeException> absent) {
+    return target(origin, sequence, absent, header -> List.of(alone(header).reaching(reach)));
   }
 
   private Target target(EntryRef entry, Function<Entry, List<Found>> read) {
@@ -132,7 +294,7 @@ public final class ErasureTargets {
         });
   }
 
-  Optional<Entry> header(EntryRef entry) {
+  public Optional<Entry> header(EntryRef entry) {
     return whole
         .index()
         .headers(EntryFilter.ALL, entry.origin(), entry.version() - 1, entry.version(), 1)
@@ -140,27 +302,8 @@ public final class ErasureTargets {
         .findFirst();
   }
 
-  Found alone(Entry header) {
+  private Found alone(Entry header) {
     return new Found(header, describer.apply(header));
-  }
-
-  private List<Found> withCorrections(Entry header) {
-    return Stream.concat(
-            withCopies(header).stream(), corrections.of(header, true).stream().map(this::alone))
-        .toList();
-  }
-
-  private List<Found> withVoids(Entry header) {
-    Stream<Found> events =
-        withCopies(header).stream()
-            .map(
-                one ->
-                    new Found(
-                        one.header(),
-                        one.notes()
-                            .andThen(
-                                batch -> EventCorrections.keepReplacements(batch, one.header()))));
-    return Stream.concat(events, corrections.of(header, false).stream().map(this::alone)).toList();
   }
 
   private List<Found> withCopies(Entry header) {

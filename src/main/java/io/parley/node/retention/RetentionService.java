@@ -18,11 +18,11 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
 public final class RetentionService {
   private static final System.Logger LOG = System.getLogger(RetentionService.class.getName());
   private static final int WEIGHT = 2000;
+  private static final int IN_A_COMMIT = 1000;
+
+  /** The entries of a key that are listed before its erasure. */
+  private static final int MAX_LISTED = 100_000;
+
   private static final String STATEMENTS = StatementStreams.of("**");
 
   private final Writes writer;
@@ -55,14 +60,13 @@ public final class RetentionService {
   private final EqualCopies copies;
   private final ExpiredRows rows;
   private final ErasureTargets targets;
-  private final EventCorrections corrections;
+
   private final DroppedBodies dropped = new DroppedBodies();
   private volatile Function<Entry, Consumer<WriteBatch>> describer = entry -> batch -> {};
 
   /** {@code time} gives the node's time in microseconds. */
   public RetentionService(Writes writer, Store store, WholeLog whole, LongSupplier time) {
 
-    this.corrections = new EventCorrections(store);
     this.writer = writer;
     this.store = store;
     this.whole = whole;
@@ -72,8 +76,7 @@ public final class RetentionService {
     this.copies = new EqualCopies(writer, store, whole);
     this.rows = new ExpiredRows(writer, whole, entry -> describer.apply(entry));
     this.targets =
-        new ErasureTargets(
-            writer, whole, headers, copies, corrections, entry -> describer.apply(entry));
+        new ErasureTargets(writer, store, whole, headers, copies, entry -> describer.apply(entry));
   }
 
   public ErasureTargets targets() {
@@ -91,11 +94,6 @@ public final class RetentionService {
   /** Sets what reads an entry before its erasure, and gives a further write for that commit. */
   public void describeWith(Function<Entry, Consumer<WriteBatch>> reader) {
     describer = reader;
-  }
-
-  /** Sets what finds the corrections that are erased together with an entry. */
-  public void findCorrectionsWith(EventCorrections.Finder finder) {
-    corrections.findWith(finder);
   }
 
   public PolicyService policies() {
@@ -116,10 +114,11 @@ public final class RetentionService {
   public Write<Erasures.Result> erasingAlone(
       Origin origin,
       long sequence,
+      ErasureReach reach,
       String reason,
       @Nullable String by,
       Function<ReplicaState, RuntimeException> absent) {
-    return erasing(targets.withoutCopies(origin, sequence, absent), reason, by);
+    return erasing(targets.withoutCopies(origin, sequence, reach, absent), reason, by);
   }
 
   public Write<Erasures.Result> erasing(Target target, String reason, @Nullable String by) {
@@ -165,8 +164,8 @@ public final class RetentionService {
 
   /**
    * Erases the equal copies that have arrived since an entry's erasure, and those that had expired
-   * before it, and likewise its corrections. It may read the archive and the tables, and waits for
-   * its commit.
+   * before it, and likewise the other versions of its events. It may read the archive and the
+   * tables, and waits for its commit.
    *
    * @param stable the writes that were stable before this call
    * @return whether no such copy is left, nor can come
@@ -174,18 +173,20 @@ public final class RetentionService {
   public boolean eraseLateCopies(ErasureCell erasure, VersionVector stable) {
     EntryRef entry = erasure.entry();
     EqualCopies.Trace trace = entry == null ? null : copies.stored(entry).orElse(null);
-    if (entry == null || erasure.scope() != null) {
+    if (erasure.scope() != null) {
       return true;
     }
     boolean allArrived = erasure.version() <= stable.get(erasure.origin());
-    if (allArrived && !eraseLateCorrections(erasure, entry)) {
+    if (allArrived && !eraseLateVersions(erasure)) {
       return false;
     }
-    if (trace == null) {
+    if (entry == null || trace == null) {
       return allArrived;
     }
     long time = erasure.absence().time();
-    List<Found> late = copies.of(trace, time).stream().map(targets::traced).toList();
+    ErasureReach reach = ErasureReach.stored(store, entry);
+    List<Found> late =
+        copies.of(trace, time).stream().map(copy -> targets.traced(copy).reaching(reach)).toList();
     // The tables come second, because a copy may expire meanwhile.
     boolean last =
         allArrived && rows.erase(List.of(trace.query(time)), erasure.reason(), erasure.by(), time);
@@ -207,24 +208,23 @@ public final class RetentionService {
   }
 
   /** Returns whether none is left. */
-  private boolean eraseLateCorrections(ErasureCell erasure, EntryRef entry) {
-    List<Found> late =
-        Stream.of(entry)
-            .filter(ref -> ref.isCoveredBy(writer.state().version()))
-            .flatMap(ref -> targets.header(ref).stream())
-            .filter(erasure::coversHeader)
-            .flatMap(header -> corrections.late(header, erasure.absence().time()).stream())
-            .map(targets::alone)
-            .toList();
-    return late.isEmpty()
-        || submit(
-            writing(
-                batch -> {
-                  late.forEach(
-                      one -> EqualCopies.eraseLate(batch, one.header(), one.notes(), erasure));
-                  errors.removeErased(batch);
-                  return true;
-                }));
+  private boolean eraseLateVersions(ErasureCell erasure) {
+    List<Found> all = targets.lateVersions(erasure);
+    for (int from = 0; from < all.size(); from += IN_A_COMMIT) {
+      List<Found> late = all.subList(from, Math.min(all.size(), from + IN_A_COMMIT));
+      Write<Boolean> write =
+          writing(
+              batch -> {
+                late.forEach(
+                    one -> EqualCopies.eraseLate(batch, one.header(), one.notes(), erasure));
+                errors.removeErased(batch);
+                return true;
+              });
+      if (!submit(write)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean submit(Write<Boolean> write) {
@@ -246,18 +246,26 @@ public final class RetentionService {
   /** See {@link Erasures#key}. */
   public Write<Erasures.Result> erasingKey(
       String key, @Nullable String stream, String reason, @Nullable String by) {
-    return erasingKey(key, stream, List.of(), reason, by);
+    Policies<?, ?> locks = policies.all();
+    List<Entry> erased =
+        stored(key).stream()
+            .filter(
+                one ->
+                    stream == null ? locks.lock(one.stream()) == null : stream.equals(one.stream()))
+            .toList();
+    return erasingKey(key, stream, targets.earlierVersions(key, erased), List.of(), reason, by);
   }
 
   /** Erases a key and some further entries, all in one commit. */
   public Write<Erasures.Result> erasingKey(
       String key,
       @Nullable String stream,
+      ErasureTargets.Moved moved,
       List<Target> further,
       String reason,
       @Nullable String by) {
     Write<Erasures.Result> ofKey = erasingKeyAlone(key, stream, reason, by);
-    return further.isEmpty()
+    return further.isEmpty() && moved.now().isEmpty() && moved.deferred().isEmpty()
         ? ofKey
         : writing(
             batch -> {
@@ -265,7 +273,9 @@ public final class RetentionService {
               // The key goes last, because its entries may use up what one commit can drop.
               batch.together(
                   () -> {
-                    further.forEach(target -> results.add(erase(batch, target, reason, by)));
+                    moved.deferred().forEach(replacement -> KeyMoves.stage(batch, replacement));
+                    Stream.concat(moved.now().stream(), further.stream())
+                        .forEach(target -> results.add(erase(batch, target, reason, by)));
                     results.add(0, ofKey.operation().stage(batch));
                   });
               return results.stream().reduce(RetentionService::plus).orElseThrow();
@@ -310,12 +320,11 @@ public final class RetentionService {
     return !store.all(CellKinds.definitions().kind()).isEmpty();
   }
 
-  /** The headers of up to {@code max} entries that have a key and a body in the database. */
-  public List<Entry> stored(String key, int max) {
-    Stamp last = new Stamp(writer.state().current(), 1, Long.MAX_VALUE);
-    ErasureCell probe =
-        new ErasureCell(last, "search", null, ErasureCell.hashOf(key), null, List.of(), null);
-    return store.erasable(probe, max).stream().map(EntrySummary::entry).toList();
+  /** The headers of the first entries that have a key and a body in the database. */
+  public List<Entry> stored(String key) {
+    return store.erasable(targets.probe(key), MAX_LISTED).stream()
+        .map(EntrySummary::entry)
+        .toList();
   }
 
   /** All records of erasures, in no order. */

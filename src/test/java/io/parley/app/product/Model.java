@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What was acknowledged, and which of it is one event. It uses no code of the product. */
@@ -225,19 +226,65 @@ final class Model {
     copies.stream().filter(one -> covered.test(one.sale)).forEach(one -> one.state = State.ERASED);
   }
 
-  /** The erasure of an event's entry takes its corrections too. */
-  void eraseCorrectionsOf(int number) {
-    for (Copy event : copies) {
-      if (event.corrects == null && event.sale.number() == number) {
-        event.takesCorrections = true;
-        for (Copy one : versionsOf(event)) {
-          if (one.corrects != null && one.state != State.ERASED) {
-            // A correction of a rival belongs to the same event only if both were in the log.
-            one.state = one.corrects.sale.equals(event.sale) ? State.ERASED : State.EITHER;
-          }
+  /**
+   * The erasure of an entry takes all versions of its event.
+   *
+   * @param seen the copies whose bodies the erasing node had
+   */
+  void eraseEventOf(int number, Set<Copy> seen) {
+    for (Copy named : copies.stream().filter(one -> one.sale.number() == number).toList()) {
+      Copy original = named.original();
+      original.takesCorrections = true;
+      List<Copy> versions = versionsOf(named);
+      if (versions.stream().anyMatch(one -> one.corrects != null)) {
+        // Only the original's body leads to its equal copies, and to the other end of a link.
+        boolean traceable = named.corrects == null || seen.contains(original);
+        // A rival belongs to the same event only if both were in the log.
+        versions.forEach(
+            one ->
+                take(
+                    one,
+                    one.original().sale.equals(original.sale)
+                        && (traceable || seen.contains(one))));
+      }
+    }
+  }
+
+  /**
+   * The erasure of a key takes the earlier versions of an event that was moved to that key. It
+   * never takes a replacement that has moved an event away.
+   */
+  void eraseEarlierVersions(Predicate<Sale> covered, Set<Copy> seen) {
+    for (Copy named : copies.stream().filter(one -> covered.test(one.sale)).toList()) {
+      List<Copy> versions = versionsOf(named);
+      boolean isLast =
+          !named.isVoid
+              && versions.stream()
+                  .filter(one -> !one.equals(named))
+                  .allMatch(one -> one.isVoid || precedes(one, named));
+      for (Copy one : versions) {
+        if (one.isVoid) {
+          take(one, false);
+        } else if (named.corrects != null && !precedes(named, one)) {
+          take(
+              one,
+              isLast
+                  && seen.contains(named)
+                  && seen.contains(one)
+                  && one.original().sale.equals(named.corrects.sale));
         }
       }
     }
+  }
+
+  /** The corrections of two clusters have no order until they meet. */
+  private static boolean precedes(Copy one, Copy other) {
+    return other.corrects != null
+        && (one.corrects == null || (one.site.equals(other.site) && one.appended < other.appended));
+  }
+
+  private static void take(Copy copy, boolean certainly) {
+    copy.state = certainly || copy.state == State.ERASED ? State.ERASED : State.EITHER;
   }
 
   /**

@@ -228,10 +228,11 @@ final class World implements AutoCloseable {
   private void eraseKey(Cluster cluster, Server node) {
     String key = "k" + random.nextInt(3);
     say("erase the key %s at %s of %s", key, node.id, cluster.name);
-    erase(
-        node,
-        node.data.retention().erasingKey(key, null, "asked", null),
-        sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name)));
+    Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
+    Predicate<Sale> covered =
+        sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name));
+    erase(node, node.data.retention().erasingKey(key, null, "asked", null), covered);
+    model.eraseEarlierVersions(covered, seen);
   }
 
   /** A view waits for an entry that has arrived without its body, until its erasure has too. */
@@ -246,7 +247,8 @@ final class World implements AutoCloseable {
       JsonObject entry = any(found);
       int number = Integer.parseInt(entry.getJsonObject("fields").getString("sale"));
       say("erase the entry of sale %d that a search at %s shows", number, node.id);
-      eraseEntry(node, Origin.parse(entry.getString("origin")), entry.getInt("sequence"), number);
+      eraseEntry(
+          hq, node, Origin.parse(entry.getString("origin")), entry.getInt("sequence"), number);
     }
   }
 
@@ -257,18 +259,19 @@ final class World implements AutoCloseable {
       Copy copy = any(own);
       Appended place = tills.places.get(copy);
       say("erase an entry of sale %d at %s", copy.sale.number(), shop.name);
-      eraseEntry(shop.first(), place.origin(), place.sequence(), copy.sale.number());
+      eraseEntry(shop, shop.first(), place.origin(), place.sequence(), copy.sale.number());
     }
   }
 
-  private void eraseEntry(Server node, Origin origin, long sequence, int number) {
+  private void eraseEntry(Cluster cluster, Server node, Origin origin, long sequence, int number) {
+    Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
     erase(
         node,
         node.data
             .retention()
             .erasing(origin, sequence, "asked", null, state -> new IllegalStateException("absent")),
         sale -> sale.number() == number);
-    model.eraseCorrectionsOf(number);
+    model.eraseEventOf(number, seen);
   }
 
   private void limit(Cluster cluster, Step.Kind kind) {

@@ -1,13 +1,12 @@
 package io.parley.app.correction.service;
 
 import io.parley.access.ForbiddenException;
-import io.parley.app.correction.service.Outcome.State;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveException;
 import io.parley.merkle.Hash;
 import io.parley.node.retention.CorrectionLocks;
-import io.parley.node.retention.EventCorrections;
+import io.parley.node.retention.EventVersions;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Write;
@@ -19,12 +18,14 @@ import io.parley.replica.Store;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
-public final class CorrectionService implements EventCorrections.Finder {
+public final class CorrectionService implements EventVersions.Finder {
   private static final int LINE_BYTES = 2000;
 
   private final Writes writer;
@@ -84,19 +85,20 @@ public final class CorrectionService implements EventCorrections.Finder {
   }
 
   @Override
-  public List<EventCorrections.Found> correctionsOf(Entry header, boolean thorough) {
-    KnownEntries known = new KnownEntries(whole, header.stream(), entry -> {});
+  public List<EventVersions> versionsOf(List<Entry> headers, boolean thorough) {
+    String stream = headers.get(0).stream();
+    KnownEntries known = new KnownEntries(whole, stream, entry -> {});
     try {
-      return new EventFinder(store, whole, writer.state(), header.stream(), known)
-          .correctionsOf(header, thorough).stream()
-              .filter(one -> one.state() == State.REPLACED || one.state() == State.VOIDED)
-              .map(one -> new EventCorrections.Found(one.header(), one.state() == State.REPLACED))
-              .toList();
+      return new EventFinder(store, whole, writer.state(), stream, known)
+          .versionsOf(headers, thorough);
     } catch (ArchiveException e) {
       // The erasure of an entry that has no known correction need not wait for the archive.
-      Hash identity = Version.correctionsOf(Originals.subject(header), header.stream());
-      if (thorough && whole.local().locate(Set.of(identity)).isEmpty()) {
-        return List.of();
+      Set<Hash> identities =
+          headers.stream()
+              .map(one -> Version.correctionsOf(Originals.subject(one), stream))
+              .collect(Collectors.toSet());
+      if (thorough && whole.local().locate(identities).isEmpty()) {
+        return Collections.nCopies(headers.size(), EventVersions.UNCORRECTED);
       }
       throw e;
     }

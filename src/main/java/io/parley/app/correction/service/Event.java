@@ -2,11 +2,14 @@ package io.parley.app.correction.service;
 
 import io.parley.app.view.Correction;
 import io.parley.merkle.Hash;
+import io.parley.node.retention.EventVersions;
+import io.parley.replica.EntryRef;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,40 @@ record Event(List<Version> copies, List<Version> corrections) {
               (version.isCorrection() ? event.corrections : event.copies).add(version);
             });
     return events;
+  }
+
+  /** The versions of an entry's event, among the entries that share its id. */
+  static EventVersions versionsOf(Version named, List<Version> related) {
+    // Originals without bodies look alike, and would join the events that have reused an id.
+    Predicate<Version> comparable =
+        one -> one.isCorrection() || one.content() != null || one.equals(named);
+    Event event =
+        among(related.stream().filter(comparable).toList()).stream()
+            .filter(one -> one.all().anyMatch(named::equals))
+            .findFirst()
+            .orElse(null);
+    if (event == null || event.corrections.isEmpty()) {
+      return EventVersions.UNCORRECTED;
+    }
+    Stream<Version> originals =
+        related.stream()
+            .filter(one -> !one.isCorrection() && (one.equals(named) || event.hasSettled(one)));
+    return new EventVersions(
+        Stream.concat(originals, event.corrections.stream()).map(Version::forErasure).toList());
+  }
+
+  /**
+   * A copy with other content that follows the last correction is still a conflict, and no version.
+   */
+  private boolean hasSettled(Version original) {
+    EntryRef place = EntryRef.of(original.header());
+    return corrections.stream()
+        .anyMatch(
+            one ->
+                place.equals(one.event().original())
+                    || (copies.contains(original)
+                        && (one.event().content() == original.event().content()
+                            || Version.LOG_ORDER.compare(original, one) < 0)));
   }
 
   boolean has(Version version) {

@@ -1,6 +1,7 @@
 package io.parley.app.correction.service;
 
 import io.parley.merkle.Hash;
+import io.parley.node.retention.EventVersions;
 import io.parley.node.retention.StoredHeaders;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -77,14 +79,6 @@ final class EventFinder {
     }
     readRelated(found.stream().flatMap(List::stream).toList(), true);
     return found.stream().map(this::events).toList();
-  }
-
-  /** The corrections of an event's entry; none for an entry that is a correction. */
-  List<Version> correctionsOf(Entry header, boolean thorough) {
-    List<Version> named =
-        Stream.ofNullable(known.read(header)).filter(one -> !one.isCorrection()).toList();
-    readRelated(named, thorough);
-    return events(named).stream().flatMap(event -> event.corrections().stream()).toList();
   }
 
   /** Finding a place takes several queries, so only the first one of each run is searched for. */
@@ -184,14 +178,26 @@ final class EventFinder {
         .ifPresent(from -> complete &= known.scan(corrections, from, state.cuts()));
   }
 
+  /** The versions of each entry's event, for an erasure. */
+  List<EventVersions> versionsOf(List<Entry> headers, boolean thorough) {
+    List<Version> named =
+        headers.stream().map(header -> Objects.requireNonNull(known.read(header))).toList();
+    readRelated(named, thorough);
+    return named.stream().map(one -> Event.versionsOf(one, related(List.of(one)))).toList();
+  }
+
   private List<Event> events(List<Version> named) {
+    return Event.among(related(named)).stream()
+        .filter(event -> event.all().anyMatch(named::contains))
+        .toList();
+  }
+
+  private List<Version> related(List<Version> named) {
     Set<Hash> identities = new HashSet<>();
     named.forEach(one -> identities.add(one.event().subject()));
     Stream.concat(named.stream(), known.with(identities).stream())
         .toList()
         .forEach(one -> identities.addAll(one.corrections()));
-    return Event.among(known.with(identities)).stream()
-        .filter(event -> event.all().anyMatch(named::contains))
-        .toList();
+    return known.with(identities);
   }
 }

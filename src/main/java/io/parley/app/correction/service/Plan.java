@@ -8,6 +8,7 @@ import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.TooLargeException;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.retention.KeyMoves;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.PartRefusedException;
 import io.parley.node.state.Value;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -66,7 +68,12 @@ record Plan(
         () -> {
           for (int i = 0; i < changes.size(); i++) {
             Outcome outcome =
-                apply(i, recent, permission, entry -> log.stageCorrection(batch, entry));
+                apply(
+                    i,
+                    recent,
+                    permission,
+                    entry -> log.stageCorrection(batch, entry),
+                    moved -> KeyMoves.stage(batch, moved));
             if (outcome.refusal() != null) {
               throw new PartRefusedException(i, outcome.refusal());
             }
@@ -82,7 +89,12 @@ record Plan(
     for (int i = 0; i < changes.size(); i++) {
       Stamp last = new Stamp(NOWHERE, 1, Long.MAX_VALUE - changes.size() + i);
       outcomes.add(
-          apply(i, recent, permission, entry -> entry.at(last, 0, new byte[Entry.SALT_BYTES])));
+          apply(
+              i,
+              recent,
+              permission,
+              entry -> entry.at(last, 0, new byte[Entry.SALT_BYTES]),
+              moved -> {}));
     }
     return outcomes;
   }
@@ -94,7 +106,8 @@ record Plan(
       int index,
       Map<Hash, List<Version>> recent,
       Runnable permission,
-      Function<NewEntry, Entry> append) {
+      Function<NewEntry, Entry> append,
+      Consumer<Entry> onMove) {
     List<Event> found = events.get(index);
     if (found.size() != 1) {
       return found.isEmpty()
@@ -127,6 +140,11 @@ record Plan(
     if (entry != null) {
       note(recent, now);
       kind = now.state() == State.VOIDED ? Kind.VOIDED : Kind.REPLACED;
+      if (kind == Kind.REPLACED
+          && now.key() != null
+          && event.all().anyMatch(one -> !Objects.equals(one.key(), now.key()))) {
+        onMove.accept(now.header());
+      }
     }
     Entry header = isStored(now) ? now.header() : null;
     return new Outcome(kind, current.state(), current.reason(), original, before, header, null);

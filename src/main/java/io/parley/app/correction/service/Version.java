@@ -6,6 +6,7 @@ import io.parley.entry.CorrectionBody;
 import io.parley.entry.CorrectionBody.Place;
 import io.parley.entry.FirstWrite;
 import io.parley.merkle.Hash;
+import io.parley.node.retention.EventVersions;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.Stamp;
@@ -120,5 +121,17 @@ record Version(
     return Objects.equals(key, itsKey)
         && Objects.equals(mediaType, itsType)
         && Objects.equals(content, payload);
+  }
+
+  EventVersions.Version forErasure() {
+    return new EventVersions.Version(
+        header,
+        key,
+        switch (state) {
+          case ORIGINAL, REPLACED -> EventVersions.Content.PAYLOAD;
+          case VOIDED -> EventVersions.Content.VOID;
+          case EXPIRED -> EventVersions.Content.EXPIRED;
+          case ERASED -> EventVersions.Content.ERASED;
+        });
   }
 }

@@ -86,12 +86,7 @@ public record AssessedErasures(
     Search search = new Search(request.mentions() ? TO_ERASE : TO_REPORT);
     Mentions mentions = new Mentions(request, retention.policies().all(), log, search);
     Map<View, UnbilledRows> billing = findInViews(request, mentions, search);
-    List<Entry> withKey =
-        billing.isEmpty()
-                && log.local().streams().keySet().stream()
-                    .noneMatch(StatementStreams::holdsStatements)
-            ? List.of()
-            : retention.stored(request.key(), MAX_LISTED);
+    List<Entry> withKey = retention.stored(request.key());
     findInStatements(billing.keySet(), withKey, mentions, search);
     List<Target> targets =
         mentions.chosen.stream()
@@ -123,7 +118,17 @@ public record AssessedErasures(
                       rows.count(statements.books(view).chain(), entries, lastArchived(unseen))));
         });
     Write<Erasures.Result> write =
-        retention.erasingKey(request.key(), request.stream(), targets, reason, by);
+        retention.erasingKey(
+            request.key(),
+            request.stream(),
+            retention
+                .targets()
+                .earlierVersions(
+                    request.key(),
+                    withKey.stream().filter(one -> mentions.reaches(one.stream())).toList()),
+            targets,
+            reason,
+            by);
     List<Write<Erasures.Result>> later =
         mentions.afterKey.stream()
             .map(line -> retention.erasing(retention.targets().mention(line, false), reason, by))

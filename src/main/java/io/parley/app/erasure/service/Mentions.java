@@ -134,7 +134,7 @@ final class Mentions {
 
   private void found(View view, ViewRow row, @Nullable String field) {
     if (!(request.key().equals(row.entryKey()) && reaches(row.stream()))) {
-      if (!row.voidedBy().isEmpty()) {
+      if (!row.voidedBy().isEmpty() || row.correction() != null) {
         voided.add(row.ref());
       }
       Place place = new Place(view.name(), Holder.ENTRIES, field, isErasable(row.stream()));

@@ -190,7 +190,7 @@ public final class ErasedContents {
 
   private static String name(ErasureCell erasure) {
     Provenance.Scope scope = erasure.scope();
-    return PREFIX + (scope == null ? erasure.name() : RelaySender.name(erasure, scope));
+    return PREFIX + (scope == null ? erasure.name() : RelaySender.requestName(erasure, scope));
   }
 
   /** Takes note of a commit, without blocking. */

@@ -35,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public record ErasureReceiver(ExchangeHost host) {
     // The sender keeps the hashes that find the rows until the batch counts as done.
     if (begun
         && !keepsCopies
-        && !host.eraseRows(Remains.queries(source, erasures), reason(source), by)) {
+        && !host.eraseRows(ExpiredCopyErasure.queries(source, erasures), reason(source), by)) {
       return;
     }
     // A batch that was made before a repeat was asked for would skip the earlier erasures.
@@ -99,7 +100,7 @@ public record ErasureReceiver(ExchangeHost host) {
       Source source, ErasureBatch erasures, Set<String> patterns, boolean keepsCopies) {
     Search search = new Search(host);
     String reason = reason(source);
-    List<Entry> found =
+    List<ErasedEntry> found =
         new ArrayList<>(
             copiesOf(sentBy(source.name()), erasures.getEntriesList(), patterns, search));
     int spared = 0;
@@ -107,17 +108,22 @@ public record ErasureReceiver(ExchangeHost host) {
       found.addAll(copiesWithKeys(sentBy(source.name()), erasures.getKeysList(), patterns, search));
       found.addAll(correctionsWithKeys(source, erasures.getKeysList(), patterns, search));
     } else {
-      erasures.getEntriesList().forEach(one -> original(one, search).ifPresent(found::add));
+      erasures
+          .getEntriesList()
+          .forEach(
+              one ->
+                  original(one, search)
+                      .ifPresent(entry -> found.add(ErasedEntry.namedBy(one, entry))));
       found.addAll(equalToOriginals(source, erasures.getEntriesList(), search));
       found.addAll(relayed(erasures.getRelayedList(), search));
       spared = eraseKeys(source, erasures.getKeysList(), reason, search);
     }
-    Remains remains = new Remains(host, source, reason, erasures, patterns);
-    found.addAll(remains.headers());
+    ExpiredCopyErasure expired = new ExpiredCopyErasure(host, source, reason, erasures, patterns);
+    found.addAll(expired.headers());
     if (keepsCopies) {
-      return (int) found.stream().map(EntryRef::of).distinct().count();
+      return (int) found.stream().map(ErasedEntry::ref).distinct().count();
     }
-    remains.record();
+    expired.commit();
     return spared + search.erase(found, reason, Original.writer(source.name()));
   }
 
@@ -131,7 +137,7 @@ public record ErasureReceiver(ExchangeHost host) {
   }
 
   /** Headquarters cannot name those that this site has yet to send. */
-  private static List<Entry> equalToOriginals(
+  private static List<ErasedEntry> equalToOriginals(
       Source source, List<EntryErasure> erasures, Search search) {
     List<EntryErasure> described = erasures.stream().filter(EntryErasure::hasContent).toList();
     List<ErasedContent> contents = described.stream().map(EntryErasure::getContent).toList();
@@ -141,7 +147,14 @@ public record ErasureReceiver(ExchangeHost host) {
             described.stream().map(EntryErasure::getStream).collect(Collectors.toSet()))
         .stream()
         .flatMap(ref -> search.withBody(ref).stream())
-        .filter(ErasedContents.covering(contents, -source.skew()))
+        .flatMap(
+            entry ->
+                described.stream()
+                    .filter(
+                        one ->
+                            ErasedContents.covering(List.of(one.getContent()), -source.skew())
+                                .test(entry))
+                    .map(one -> ErasedEntry.namedBy(one, entry)))
         .toList();
   }
 
@@ -170,8 +183,8 @@ public record ErasureReceiver(ExchangeHost host) {
   }
 
   /** The copies here of what other sites have erased. Each search may read the archive. */
-  private List<Entry> relayed(List<Relayed> all, Search search) {
-    List<Entry> found = new ArrayList<>();
+  private List<ErasedEntry> relayed(List<Relayed> all, Search search) {
+    List<ErasedEntry> found = new ArrayList<>();
     all.stream()
         .collect(Collectors.groupingBy(Relayed::getSite))
         .forEach(
@@ -188,26 +201,27 @@ public record ErasureReceiver(ExchangeHost host) {
     return found;
   }
 
-  private static List<Entry> copiesOf(
+  private static List<ErasedEntry> copiesOf(
       FirstCopy firstCopy, List<EntryErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<EntryErasure>> byIdentity =
         erasures.stream().collect(Collectors.groupingBy(one -> Wire.hash(one.getSubject())));
     return search.withIdentities(byIdentity.keySet(), patterns).stream()
         .flatMap(ref -> search.withBody(ref).stream())
-        .filter(
+        .flatMap(
             copy -> {
               Entry first = firstCopy.of(copy).orElse(null);
               if (first == null) {
-                return false;
+                return Stream.empty();
               }
               // Other content may have the same id.
               ByteString digest = Wire.bytes(Original.of(first).orElseThrow().entry().digest());
               return byIdentity.getOrDefault(copy.header().identity(), List.of()).stream()
-                  .anyMatch(
+                  .filter(
                       one ->
                           !one.getHasIdentity()
                               || one.getDigest().equals(digest)
-                              || isRepeat(first, one.getCopies()));
+                              || isRepeat(first, one.getCopies()))
+                  .map(one -> ErasedEntry.namedBy(one, copy));
             })
         .toList();
   }
@@ -243,13 +257,13 @@ public record ErasureReceiver(ExchangeHost host) {
   }
 
   /** A site's erasure reaches only that site's own copies. */
-  private List<Entry> copiesWithKeys(
+  private List<ErasedEntry> copiesWithKeys(
       FirstCopy firstCopy, List<KeyErasure> erasures, Set<String> patterns, Search search) {
     Map<Hash, List<ErasureCell>> byKey =
         erasures.stream()
             .map(one -> probe(one, one.getTime()))
             .collect(Collectors.groupingBy(ErasureCell::target));
-    List<Entry> found = new ArrayList<>();
+    List<ErasedEntry> found = new ArrayList<>();
     for (EntryRef ref : search.withKeys(byKey.keySet(), patterns)) {
       Entry copy = search.withBody(ref).orElse(null);
       Entry sent = copy == null ? null : firstCopy.of(copy).orElse(null);
@@ -258,7 +272,7 @@ public record ErasureReceiver(ExchangeHost host) {
         Entry first = FirstWrite.at(copy, Objects.requireNonNull(sent.attributes().from()).time());
         if (byKey.getOrDefault(ErasureCell.hashOf(key), List.of()).stream()
             .anyMatch(one -> one.covers(first))) {
-          found.add(copy);
+          found.add(ErasedEntry.byKey(copy));
         }
       }
     }
@@ -266,7 +280,7 @@ public record ErasureReceiver(ExchangeHost host) {
   }
 
   /** What this cluster has written in place of a site's entries belongs to that site too. */
-  private List<Entry> correctionsWithKeys(
+  private List<ErasedEntry> correctionsWithKeys(
       Source source, List<KeyErasure> erasures, Set<String> patterns, Search search) {
     List<ErasureCell> probes =
         erasures.stream().map(one -> probe(one, one.getTime() - source.skew())).toList();
@@ -276,6 +290,7 @@ public record ErasureReceiver(ExchangeHost host) {
             entry ->
                 entry.attributes().from() == null && source.name().equals(FirstWrite.site(entry)))
         .filter(entry -> probes.stream().anyMatch(one -> one.covers(entry)))
+        .map(ErasedEntry::byKey)
         .toList();
   }
 

@@ -26,7 +26,7 @@ public record ErasureRepeat(ExchangeHost host) {
     Stream<String> senders;
     if (host.state().cuts().size() > 0 && !host.archivedStreams().isEmpty()) {
       senders = Stream.concat(Stream.of(Provenance.HQ), sites.get().stream());
-    } else if (!sites.get().isEmpty() && Remains.hasExpiries(host)) {
+    } else if (!sites.get().isEmpty() && ExpiredCopyErasure.hasExpiries(host)) {
       senders = sites.get().stream();
     } else {
       return;

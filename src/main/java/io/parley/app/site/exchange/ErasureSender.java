@@ -8,11 +8,13 @@ import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.ErasureMark;
 import io.parley.app.site.proto.KeyErasure;
 import io.parley.app.site.proto.Progress;
+import io.parley.app.site.proto.Reach;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
+import io.parley.node.retention.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
@@ -148,7 +150,8 @@ public final class ErasureSender {
     RelaySender relay = new RelaySender(host);
     return Stream.concat(
             unconfirmed.stream(),
-            sorted().scoped().stream().filter(one -> !relay.streams(one, site, received).isEmpty()))
+            sorted().scoped().stream()
+                .filter(one -> !relay.affectedStreams(one, site, received).isEmpty()))
         .distinct()
         .sorted(ORDER)
         .toList();
@@ -182,7 +185,7 @@ public final class ErasureSender {
       String stream = one.stream();
       EntryRef entry = one.entry();
       if (sender.equals(Provenance.HQ)) {
-        new RelaySender(host).relay(one, receiver, received).ifPresent(batch::addRelayed);
+        new RelaySender(host).forward(one, receiver, received).ifPresent(batch::addRelayed);
       }
       if (one.scope() != null
           || isKnownTo(receiver, one)
@@ -237,7 +240,11 @@ public final class ErasureSender {
       EntryRef entry, EntryErasure notice, String sender, String receiver, Set<String> received) {
     Hash identity =
         Originals.identity(sender, Wire.hash(notice.getSubject())).hash(notice.getStream());
-    EntryErasure.Builder sent = notice.toBuilder().clearSite().setSubject(Wire.bytes(identity));
+    EntryErasure.Builder sent =
+        notice.toBuilder()
+            .clearSite()
+            .setSubject(Wire.bytes(identity))
+            .setReach(Reach.valueOf(ErasureReach.stored(host.store(), entry).name()));
     Optional<ErasedContent> content = ErasedContents.stored(host.records(), entry.toString());
     if (!notice.getSite().equals(receiver)) {
       content

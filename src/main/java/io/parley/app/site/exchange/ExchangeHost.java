@@ -5,6 +5,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
+import io.parley.node.retention.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -88,7 +89,7 @@ public interface ExchangeHost {
   void copyRegister(WriteBatch batch, String name, String mediaType, byte[] value, long expires);
 
   /** Erases one entry, but not its equal copies. */
-  CompletableFuture<?> erase(Entry entry, String reason, @Nullable String by);
+  CompletableFuture<?> erase(Entry entry, ErasureReach reach, String reason, @Nullable String by);
 
   /** Erases the expired entries whose rows are selected. Returns false if it must be repeated. */
   boolean eraseRows(List<RowQuery> queries, String reason, String by);

@@ -33,7 +33,7 @@ public record LateCopies(ExchangeHost host) {
     long time = erasure.absence().time();
     EntryFilter later =
         new EntryFilter(Position.filter(patterns).streams(), null, time, Long.MAX_VALUE);
-    List<Entry> late = new ArrayList<>();
+    List<ErasedEntry> late = new ArrayList<>();
     for (Origin origin : host.state().origins().keySet()) {
       // A registered peer checks its own logs, so a new node need not read the whole log.
       if (!host.isPeer(origin.node())) {
@@ -47,6 +47,7 @@ public record LateCopies(ExchangeHost host) {
                 search
                     .withBody(EntryRef.of(header))
                     .filter(one -> isLate(one, erasure))
+                    .map(ErasedEntry::byKey)
                     .ifPresent(late::add);
               }
             });

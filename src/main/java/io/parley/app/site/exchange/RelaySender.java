@@ -18,21 +18,38 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Passes a site's erasure on to other sites when headquarters has no copy left that it could erase
- * and name. The record that has a scope then stands for it.
+ * Forwards one site's erasure requests from headquarters to the other sites that get its streams.
+ *
+ * <p>Normally headquarters erases its own copy, and {@link ErasureSender} sends that erasure like
+ * any other. If the copy has expired, nothing here names the copies at other sites, so the request
+ * itself is forwarded:
+ *
+ * <ol>
+ *   <li>{@link ExpiredCopyErasure} commits a scoped erasure. For a key, that holds the whole
+ *       request. For an entry, {@link #storeRequest} adds a record.
+ *   <li>When a site's next batch reaches the scoped erasure, {@link #forward} rebuilds the request.
+ *       It is limited to the streams that the erasing site has sent, that the receiver gets, and in
+ *       which entries have expired here.
+ *   <li>The receiver erases the copies whose proofs name the erasing site.
+ * </ol>
+ *
+ * <p>Each link gives a copy a new id, so the id is translated. Times and digests stay those of the
+ * erasing site.
  */
 record RelaySender(ExchangeHost host) {
   private static final String PREFIX = "relayed/";
 
-  /** Is the same each time that one erasure is applied. */
-  static String name(ErasureCell erasure, Provenance.Scope scope) {
+  /** Identifies a site's request, however often it is applied. */
+  static String requestName(ErasureCell erasure, Provenance.Scope scope) {
     String request = "%s %s %s".formatted(scope.site(), scope.time(), erasure.target().hex());
     return Hash.sha256(request.getBytes(UTF_8)).hex();
   }
 
-  /** Stages what will find an entry's copies at other sites, in the commit of its record. */
-  static void describe(WriteBatch batch, ErasureCell record, EntryErasure entry) {
-    String name = name(record, Objects.requireNonNull(record.scope()));
+  /**
+   * Stages what will find an entry's copies at other sites, in the commit of the scoped erasure.
+   */
+  static void storeRequest(WriteBatch batch, ErasureCell scoped, EntryErasure entry) {
+    String name = requestName(scoped, Objects.requireNonNull(scoped.scope()));
     SharedRecords.write(
         batch,
         PREFIX + name,
@@ -41,6 +58,7 @@ record RelaySender(ExchangeHost host) {
             .setDigest(Wire.bytes(Wire.hash(entry.getDigest())))
             .setSubject(entry.getSubject())
             .setHasIdentity(entry.getHasIdentity())
+            .setReachValue(entry.getReachValue())
             .build());
     if (entry.hasCopies()) {
       ErasedContents.keep(batch, name, entry);
@@ -48,29 +66,30 @@ record RelaySender(ExchangeHost host) {
   }
 
   /**
-   * The streams in which an erasure must be passed on to a site; mostly none.
+   * The streams in which an erasure must be forwarded to a site.
    *
    * @param received the streams that the site gets
    */
-  List<String> streams(ErasureCell erasure, String receiver, Collection<String> received) {
+  List<String> affectedStreams(ErasureCell erasure, String receiver, Collection<String> received) {
     Provenance.Scope scope = erasure.scope();
     if (scope == null || scope.site().equals(receiver) || received.isEmpty()) {
       return List.of();
     }
-    String named = Objects.requireNonNullElse(erasure.stream(), "**");
+    String erasedStreams = Objects.requireNonNullElse(erasure.stream(), "**");
     return Received.from(host.records(), scope.site()).position().patterns().stream()
-        .flatMap(sent -> Patterns.intersection(sent, named).stream())
+        .flatMap(sent -> Patterns.intersection(sent, erasedStreams).stream())
         .flatMap(
-            sent -> received.stream().flatMap(one -> Patterns.intersection(sent, one).stream()))
-        .filter(one -> Remains.hasExpiries(host, List.of(one)))
+            sent ->
+                received.stream().flatMap(pattern -> Patterns.intersection(sent, pattern).stream()))
+        .filter(pattern -> ExpiredCopyErasure.hasExpiries(host, List.of(pattern)))
         .distinct()
         .sorted()
         .toList();
   }
 
   /** Empty if the erasure does not concern the site. */
-  Optional<Relayed> relay(ErasureCell erasure, String receiver, Collection<String> received) {
-    List<String> streams = streams(erasure, receiver, received);
+  Optional<Relayed> forward(ErasureCell erasure, String receiver, Collection<String> received) {
+    List<String> streams = affectedStreams(erasure, receiver, received);
     if (streams.isEmpty()) {
       return Optional.empty();
     }
@@ -80,18 +99,18 @@ record RelaySender(ExchangeHost host) {
       return Optional.of(
           relayed.setKey(ErasureSender.ofKey(erasure, streams, scope.time())).build());
     }
-    String name = name(erasure, scope);
+    String name = requestName(erasure, scope);
     return host.records()
         .read(PREFIX + name, EntryErasure.parser())
         .latest()
-        .filter(notice -> !Patterns.anyCovers(erasure.except(), notice.getStream()))
-        .map(notice -> relayed.setEntry(forReceiver(name, notice)).build());
+        .filter(request -> !Patterns.anyCovers(erasure.except(), request.getStream()))
+        .map(request -> relayed.setEntry(withReceiversId(name, request)).build());
   }
 
-  private EntryErasure forReceiver(String name, EntryErasure notice) {
-    Identity copy = Originals.identity(Provenance.HQ, Wire.hash(notice.getSubject()));
+  private EntryErasure withReceiversId(String name, EntryErasure request) {
+    Identity copy = Originals.identity(Provenance.HQ, Wire.hash(request.getSubject()));
     EntryErasure.Builder sent =
-        notice.toBuilder().setSubject(Wire.bytes(copy.hash(notice.getStream())));
+        request.toBuilder().setSubject(Wire.bytes(copy.hash(request.getStream())));
     ErasedContents.stored(host.records(), name)
         .map(ErasedContents::forCopies)
         .ifPresent(sent::setCopies);

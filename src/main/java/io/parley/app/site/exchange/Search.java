@@ -3,6 +3,7 @@ package io.parley.app.site.exchange;
 import io.parley.app.site.Position;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.node.retention.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -14,6 +15,7 @@ import io.parley.replica.internal.Patterns;
 import io.parley.retention.ErasureForbiddenException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -100,14 +102,19 @@ record Search(ExchangeHost host) {
   }
 
   /** Erases entries, and returns how many of them a lock has kept. */
-  int erase(Collection<Entry> entries, String reason, @Nullable String by) {
+  int erase(Collection<ErasedEntry> entries, String reason, @Nullable String by) {
     Set<EntryRef> seen = new HashSet<>();
-    List<Entry> all = entries.stream().filter(one -> seen.add(EntryRef.of(one))).toList();
+    // If two erasures take one entry, the wider reach comes first.
+    List<ErasedEntry> all =
+        entries.stream()
+            .sorted(Comparator.comparing(one -> one.reach() == ErasureReach.VERSION))
+            .filter(one -> seen.add(one.ref()))
+            .toList();
     int spared = 0;
     for (int from = 0; from < all.size(); from += PAGE) {
       List<CompletableFuture<?>> writes = new ArrayList<>();
-      for (Entry entry : all.subList(from, Math.min(all.size(), from + PAGE))) {
-        writes.add(host.erase(entry, reason, by));
+      for (ErasedEntry one : all.subList(from, Math.min(all.size(), from + PAGE))) {
+        writes.add(host.erase(one.entry(), one.reach(), reason, by));
       }
       for (CompletableFuture<?> write : writes) {
         try {

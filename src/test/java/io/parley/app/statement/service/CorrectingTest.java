@@ -185,13 +185,22 @@ class CorrectingTest extends SalesFixture {
   }
 
   @Test
-  void theErasureOfAReplacementLeavesTheEventVoidedAndCorrectable() {
+  void anErasureOfTheLastReleaseTakesNoMoreWhenItIsRepeated() {
+    sale("1", "2027-01-05", 7);
+    correct("'id':'1'" + payload("acme", 8));
+    correct("'id':'1'" + payload("bob", 9));
+    a.node.eraseAlone(corrections().get(0));
+    eraseLateCopies();
+    assertEquals("10", total(a));
+  }
+
+  @Test
+  void theErasureOfAReplacementTakesAllVersionsAndLeavesTheEventCorrectable() {
     sale("1", "2027-01-05", 7);
     correct("'id':'1'" + payload("acme", 8));
     correct("'id':'1'" + payload("acme", 9));
     assertEquals(List.of(1L), unbilledOfErasing(corrections().get(1)));
-    eraseLateCopies();
-    assertEquals(List.of(true, false), bodies());
+    assertEquals(List.of(false, false), bodies());
     assertEquals("1", total(a));
     assertEquals("replaced erased", correct("'id':'1'" + payload("acme", 2)));
     assertEquals("3", total(a));

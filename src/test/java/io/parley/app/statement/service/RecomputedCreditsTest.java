@@ -224,7 +224,10 @@ class RecomputedCreditsTest extends SalesFixture {
     define(DATED);
     Entry wrong = sale("1", "2027-01-05", 7);
     close(JANUARY);
-    erase(replace(wrong, 8));
+    Entry replacement = replace(wrong, 8);
+    a.advance();
+    a.node.eraseAlone(replacement);
+    pass(Duration.ZERO);
     assertEquals("-7", billed(JANUARY));
     expect(JANUARY, "PARTLY CHECKED statement 2", "1 of its 1 credit");
   }

@@ -22,6 +22,7 @@ import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.config.Settings;
+import io.parley.node.retention.ErasureReach;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -365,5 +366,13 @@ public final class ViewNode implements Writes {
         .filter(index -> index.startsWith("view."))
         .anyMatch(
             index -> StoredTexts.of(segments, index).stream().anyMatch(one -> one.contains(text)));
+  }
+
+  /** Erases a correction as release 1.0.0 does, which leaves the other versions of its event. */
+  public void eraseAlone(Entry entry) {
+    write(
+        data.retention()
+            .erasingAlone(
+                entry.origin(), entry.sequence(), ErasureReach.UNRECORDED, "asked", null, null));
   }
 }

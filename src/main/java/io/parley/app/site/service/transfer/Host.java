@@ -12,6 +12,7 @@ import io.parley.head.LogTiles;
 import io.parley.node.DataServices;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.CorrectionLocks;
+import io.parley.node.retention.ErasureReach;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Reports;
 import io.parley.node.writer.Write;
@@ -192,12 +193,14 @@ public record Host(
   }
 
   @Override
-  public CompletableFuture<?> erase(Entry entry, String reason, @Nullable String by) {
+  public CompletableFuture<?> erase(
+      Entry entry, ErasureReach reach, String reason, @Nullable String by) {
     return submit(
         data.retention()
             .erasingAlone(
                 entry.origin(),
                 entry.sequence(),
+                reach,
                 reason,
                 by,
                 state -> new ReplicationException("An entry was cut during its erasure")));

@@ -227,11 +227,11 @@ class SiteCorrectionsTest {
     Entry copied = correct(berlin, sent, "ann", 30);
     company.run(8);
     company.offline.add("berlin");
-    berlin.erase(correct(berlin, unsent, "ann", 10));
+    berlin.node.eraseAlone(correct(berlin, unsent, "ann", 10));
     Entry replaced = correct(berlin, again, "ann", 40);
     correct(berlin, again, "ann", 41);
-    berlin.erase(replaced);
-    berlin.erase(copied);
+    berlin.node.eraseAlone(replaced);
+    berlin.node.eraseAlone(copied);
     correct(berlin, covered, "bob", 20);
     company.run(2);
     hq.node.erase("bob");

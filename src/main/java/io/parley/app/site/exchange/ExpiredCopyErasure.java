@@ -33,31 +33,49 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the other end's erasures to what has outlived an entry's body here: the rows of tables, and
- * the totals of closed periods. For one batch.
+ * Applies one batch of the other end's erasures to what outlives a body here: the rows of tables,
+ * the totals of closed periods, and the copies at other sites.
+ *
+ * <p>A <b>scoped erasure</b> is a record that names a site and a span of time. It drops no body
+ * from the log. Tables and closed totals apply it to that site's rows, and {@link RelaySender}
+ * forwards it to other sites.
+ *
+ * <ul>
+ *   <li>A site's erasure of a key always becomes a scoped erasure of that key. An ordinary one
+ *       would also take the entries of other sites.
+ *   <li>If an erased entry has an expired copy or original here, that header gets an ordinary
+ *       erasure. {@link ExpiredCopies} picks it among those with one id.
+ *   <li>If the copy's header is cut, a scoped erasure names its id and the span in which it
+ *       arrived. A cut original is named by its place and digest.
+ *   <li>A scoped erasure with an empty span takes no row. At headquarters, it holds a request that
+ *       must be forwarded. At a site, it makes sinks and totals warn of rows that cannot be
+ *       identified.
+ * </ul>
+ *
+ * <p>Each batch is applied at least twice, so a record is written only if its request has none yet.
  */
-final class Remains {
+final class ExpiredCopyErasure {
   /** An erasure's record, given the streams that forbid erasure. */
-  private interface Maker {
+  private interface CellFactory {
     ErasureCell at(Stamp stamp, List<String> locks);
   }
 
   /**
    * @param relayed the erasure of a site's entry, which other sites must get with the record
    */
-  private record Draft(Maker maker, @Nullable EntryErasure relayed) {}
+  private record PendingErasure(CellFactory factory, @Nullable EntryErasure relayed) {}
 
   private final ExchangeHost host;
   private final Source source;
   private final String reason;
   private final String by;
-  private final List<Entry> headers = new ArrayList<>();
-  private final List<Draft> drafts = new ArrayList<>();
+  private final List<ErasedEntry> headers = new ArrayList<>();
+  private final List<PendingErasure> pendingErasures = new ArrayList<>();
 
   /**
    * @param patterns the streams that the sender has sent
    */
-  Remains(
+  ExpiredCopyErasure(
       ExchangeHost host,
       Source source,
       String reason,
@@ -67,28 +85,31 @@ final class Remains {
     this.source = source;
     this.reason = reason;
     this.by = Original.writer(source.name());
-    if (!mayExist(host)) {
+    if (source.isSite()) {
+      erasures.getKeysList().forEach(this::addKey);
+    }
+    if (!mayHaveRowsWithoutBodies(host)) {
       return;
     }
     findCopies(erasures.getEntriesList(), patterns);
     if (source.isSite()) {
-      erasures.getKeysList().forEach(this::addKey);
+
       // An older release does not say what finds a header.
       erasures.getEntriesList().stream()
           .filter(one -> !one.hasWritten() && Patterns.anyCovers(patterns, one.getStream()))
-          .forEach(this::addRelay);
+          .forEach(this::addForForwarding);
     } else {
       erasures.getEntriesList().stream()
           .filter(EntryErasure::hasOriginal)
           .forEach(this::findOriginal);
       erasures.getRelayedList().stream()
           .filter(one -> hasExpiries(host, one.getStreamsList()))
-          .forEach(this::addUnreached);
+          .forEach(this::addWarning);
     }
   }
 
   /** A table also keeps the rows of entries that a restore has taken from the log. */
-  private static boolean mayExist(ExchangeHost host) {
+  private static boolean mayHaveRowsWithoutBodies(ExchangeHost host) {
     return host.hasSinks() || hasExpiries(host);
   }
 
@@ -127,16 +148,16 @@ final class Remains {
   }
 
   /** The entries without a body that are to be erased all the same. */
-  List<Entry> headers() {
+  List<ErasedEntry> headers() {
     return headers;
   }
 
-  /** Returns whether it is one of those. */
-  private boolean add(Entry header) {
+  /** Adds a header whose body has expired or is lost, and returns false for any other. */
+  private boolean addIfExpired(Entry header, EntryErasure erasure) {
     Absence absence = header.absence();
     return !header.hasBody()
         && (absence == null || absence.cause() != Absence.Cause.ERASED)
-        && headers.add(header);
+        && headers.add(ErasedEntry.namedBy(erasure, header));
   }
 
   private void findCopies(List<EntryErasure> erasures, Set<String> patterns) {
@@ -144,7 +165,7 @@ final class Remains {
         erasures.stream().filter(one -> ExpiredCopies.canFind(source, one)).toList();
     Set<Hash> identities =
         named.stream().map(one -> Wire.hash(one.getSubject())).collect(Collectors.toSet());
-    Map<Optional<Hash>, List<Entry>> here =
+    Map<Optional<Hash>, List<Entry>> copiesByIdentity =
         new Search(host)
             .withIdentities(identities, patterns).stream()
                 .flatMap(ref -> host.entry(ref, EntryFilter.ALL).stream())
@@ -153,7 +174,8 @@ final class Remains {
     for (EntryErasure one : named) {
       Hash identity = Wire.hash(one.getSubject());
       ExpiredCopies copies =
-          new ExpiredCopies(source, one, here.getOrDefault(Optional.of(identity), List.of()));
+          new ExpiredCopies(
+              source, one, copiesByIdentity.getOrDefault(Optional.of(identity), List.of()));
       if (copies.hasBody()) {
         continue;
       }
@@ -165,18 +187,18 @@ final class Remains {
             List.of(),
             copies.scope(host.now()),
             source.isSite() ? one : null);
-      } else if (add(header) && one.hasCopies() && source.isSite()) {
+      } else if (addIfExpired(header, one) && one.hasCopies() && source.isSite()) {
         // The erasure of a header names its copies, but not the entries that equal them.
-        addRelay(one);
+        addForForwarding(one);
       }
     }
   }
 
   /** Adds a record that takes nothing here, and only carries an erasure to the other sites. */
-  private void addRelay(EntryErasure erasure) {
+  private void addForForwarding(EntryErasure erasure) {
     if (hasExpiries(host, List.of(erasure.getStream()))) {
-      Provenance.Scope nothing = new Provenance.Scope(source.name(), true, 0, 0, 0);
-      addScoped(Wire.hash(erasure.getDigest()), erasure.getStream(), List.of(), nothing, erasure);
+      Provenance.Scope emptySpan = new Provenance.Scope(source.name(), true, 0, 0, 0);
+      addScoped(Wire.hash(erasure.getDigest()), erasure.getStream(), List.of(), emptySpan, erasure);
     }
   }
 
@@ -184,14 +206,14 @@ final class Remains {
    * A row here says only that its entry came from headquarters, so another site's erasure cannot
    * find it. This record takes no row, but lets the sinks warn of that.
    */
-  private void addUnreached(Relayed erasure) {
+  private void addWarning(Relayed erasure) {
     if (erasure.hasKey()) {
       KeyErasure key = erasure.getKey();
       addKey(key, new Provenance.Scope(erasure.getSite(), false, key.getTime(), 0, host.now()));
     } else if (erasure.hasEntry()) {
       EntryErasure entry = erasure.getEntry();
-      Provenance.Scope nothing = new Provenance.Scope(erasure.getSite(), true, 0, 0, 0);
-      addScoped(Wire.hash(entry.getDigest()), entry.getStream(), List.of(), nothing, null);
+      Provenance.Scope emptySpan = new Provenance.Scope(erasure.getSite(), true, 0, 0, 0);
+      addScoped(Wire.hash(entry.getDigest()), entry.getStream(), List.of(), emptySpan, null);
     }
   }
 
@@ -217,8 +239,8 @@ final class Remains {
       List<String> except,
       Provenance.Scope scope,
       @Nullable EntryErasure relayed) {
-    drafts.add(
-        new Draft(
+    pendingErasures.add(
+        new PendingErasure(
             (stamp, locks) ->
                 new ErasureCell(
                     stamp, reason, by, target, stream, union(except, locks), null, 0, false, scope),
@@ -234,18 +256,20 @@ final class Remains {
     EntryRef ref = new EntryRef(origin, erasure.getOriginal().getVersion());
     Hash digest = Wire.hash(erasure.getOriginalDigest());
     Optional<Entry> header = host.entry(ref, EntryFilter.ALL);
-    header.filter(one -> one.digest().equals(digest)).ifPresent(this::add);
+    header
+        .filter(one -> one.digest().equals(digest))
+        .ifPresent(original -> addIfExpired(original, erasure));
     if (header.isEmpty() && ref.isCoveredBy(host.state().cuts())) {
-      drafts.add(
-          new Draft(
+      pendingErasures.add(
+          new PendingErasure(
               (stamp, locks) -> new ErasureCell(stamp, reason, by, digest, null, locks, ref),
               null));
     }
   }
 
   /** Writes the erasures for which the log has no entry to name, and waits for that. */
-  void record() {
-    if (!drafts.isEmpty()) {
+  void commit() {
+    if (!pendingErasures.isEmpty()) {
       host.commit(this::stage);
     }
   }
@@ -259,19 +283,19 @@ final class Remains {
     }
     List<String> locks =
         union(CellKinds.locks(host.store(), batch.changes().put()).locks(), List.of());
-    for (Draft draft : drafts) {
-      ErasureCell next = draft.maker().at(new Stamp(batch.current(), 1, 0), locks);
+    for (PendingErasure pending : pendingErasures) {
+      ErasureCell next = pending.factory().at(new Stamp(batch.current(), 1, 0), locks);
       if (batch.named(ErasureCell.KIND, next.name()).stream()
           .noneMatch(one -> request(one).equals(request(next)))) {
-        batch.write(stamp -> draft.maker().at(stamp, locks));
-        Optional.ofNullable(draft.relayed())
-            .ifPresent(entry -> RelaySender.describe(batch, next, entry));
+        batch.write(stamp -> pending.factory().at(stamp, locks));
+        Optional.ofNullable(pending.relayed())
+            .ifPresent(entry -> RelaySender.storeRequest(batch, next, entry));
       }
     }
     return true;
   }
 
-  /** Is the same each time that one erasure is applied. */
+  /** Identifies the sender's request, however often it is applied. */
   private static List<?> request(ErasureCell erasure) {
     Provenance.Scope scope = erasure.scope();
     return List.of(

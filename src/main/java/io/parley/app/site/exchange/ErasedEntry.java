@@ -1,0 +1,27 @@
+package io.parley.app.site.exchange;
+
+import io.parley.app.site.proto.EntryErasure;
+import io.parley.node.retention.ErasureReach;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+
+/** An entry of this cluster that the other end's erasure takes. */
+record ErasedEntry(Entry entry, ErasureReach reach) {
+  static ErasedEntry byKey(Entry entry) {
+    return new ErasedEntry(entry, ErasureReach.byKey(entry));
+  }
+
+  static ErasedEntry namedBy(EntryErasure erasure, Entry entry) {
+    return new ErasedEntry(
+        entry,
+        switch (erasure.getReach()) {
+          case EVENT -> ErasureReach.EVENT;
+          case VERSION -> ErasureReach.VERSION;
+          case UNRECORDED, UNRECOGNIZED -> ErasureReach.UNRECORDED;
+        });
+  }
+
+  EntryRef ref() {
+    return EntryRef.of(entry);
+  }
+}

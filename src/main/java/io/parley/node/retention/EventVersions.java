@@ -1,0 +1,102 @@
+package io.parley.node.retention;
+
+import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Corrections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which versions of a corrected event go with an erased one.
+ *
+ * <p>The <b>versions</b> of an event are its originals, of which retries make several, and its
+ * corrections. A replacement can <b>move</b> the event to another key, so the event belongs to its
+ * last version with a payload.
+ *
+ * <ul>
+ *   <li>The erasure of a named entry takes all versions.
+ *   <li>The erasure of a key takes all versions of the events that belong to that key, because the
+ *       earlier ones hold the same person's data under a wrong key.
+ *   <li>Of an event that was moved away, it takes only the key's version and the voids of that
+ *       version.
+ * </ul>
+ *
+ * <p>The erasing node applies these rules at once. It may lack versions, so every node applies them
+ * again when the erasure is stable, and so does each cluster that the erasure reaches by a link.
+ * The erased body is gone by then. The rules therefore need only its header, its {@link
+ * ErasureReach} and, for a key, {@link KeyMoves}.
+ *
+ * @param all the originals and then the corrections, each in the log's order
+ */
+public record EventVersions(List<Version> all) {
+  public static final EventVersions UNCORRECTED = new EventVersions(List.of());
+
+  /** What a version holds. */
+  public enum Content {
+    PAYLOAD,
+    VOID,
+    EXPIRED,
+    ERASED
+  }
+
+  /** {@code key} is null if it has none, or has lost its body. */
+  public record Version(Entry header, @Nullable String key, Content content) {
+    /** Whether a key's erasure takes it anyway. An expired entry has only its key's partition. */
+    boolean isCoveredBy(ErasureCell erasure) {
+      return erasure.coversHeader(header)
+          && (key == null || ErasureCell.hashOf(key).equals(erasure.target()));
+    }
+  }
+
+  /** Port: finds events, and may read the archive. */
+  @FunctionalInterface
+  public interface Finder {
+    /**
+     * Finds the event of each of these entries, which are in one stream.
+     *
+     * @param thorough whether to search the archive for corrections that the node has forgotten
+     */
+    List<EventVersions> versionsOf(List<Entry> headers, boolean thorough);
+  }
+
+  static boolean isCorrection(Entry entry) {
+    return Corrections.isCorrection(entry.mediaType(), entry.attributes().writer());
+  }
+
+  /**
+   * The other versions that go with an entry. Those that have expired may still have rows in
+   * tables.
+   */
+  List<Version> takenWith(Entry erased, ErasureReach reach) {
+    int at = all.stream().map(one -> one.header().stamp()).toList().indexOf(erased.stamp());
+    if (at < 0) {
+      return List.of();
+    }
+    List<Version> later =
+        all.stream().skip(at + 1L).filter(one -> isCorrection(one.header())).toList();
+    List<Version> taken =
+        switch (reach) {
+          case EVENT -> all;
+          case VERSION -> takenByKey(all.get(at), later);
+          // A new node repeats old erasures, which must not take more than they once did.
+          case UNRECORDED ->
+              isCorrection(erased)
+                  ? List.of()
+                  : later.stream().filter(one -> one.content() != Content.EXPIRED).toList();
+        };
+    return taken.stream()
+        .filter(one -> one.content() != Content.ERASED && !one.equals(all.get(at)))
+        .toList();
+  }
+
+  private List<Version> takenByKey(Version erased, List<Version> later) {
+    if (erased.content() == Content.VOID) {
+      return List.of();
+    }
+    List<Version> voids =
+        later.stream()
+            .takeWhile(one -> one.content() == Content.VOID || one.content() == Content.ERASED)
+            .toList();
+    return isCorrection(erased.header()) && voids.size() == later.size() ? all : voids;
+  }
+}
