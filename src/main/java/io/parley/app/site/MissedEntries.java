@@ -4,6 +4,7 @@ import io.parley.app.site.proto.Missed;
 import io.parley.app.site.proto.MissedList;
 import io.parley.app.site.proto.Progress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The entries of one site that never arrived. A stream's entries of one origin are passed in the
@@ -23,11 +25,15 @@ import java.util.function.Function;
 public record MissedEntries(List<Missed> all) {
   static final int MAX = 256;
 
+  /** A range of more entries does not list their timestamps. */
+  private static final int MAX_TIMES = 32;
+
   /** Entries are counted by the hour, so that a count can be assigned to a period. */
   private static final long HOUR = TimeUnit.HOURS.toMicros(1);
 
   private static final Comparator<List<Missed>> FURTHER =
-      Comparator.<List<Missed>>comparingLong(one -> one.get(one.size() - 1).getTo())
+      Comparator.<List<Missed>>comparingLong(
+              one -> one.stream().mapToLong(Missed::getTo).max().orElse(0))
           .thenComparingLong(one -> one.stream().mapToLong(Missed::getCount).sum());
 
   public MissedEntries {
@@ -36,7 +42,8 @@ public record MissedEntries(List<Missed> all) {
 
   /**
    * Merges a record's concurrent values. Each is a whole account up to its own position, so the one
-   * that reaches further includes the other.
+   * that reaches further has every entry of that log that neither has stored, whether as erased or
+   * as lost.
    */
   public static MissedEntries of(List<MissedList> values) {
     if (values.size() < 2) {
@@ -50,12 +57,11 @@ public record MissedEntries(List<Missed> all) {
         if (one.getCount() == 0) {
           addUncounted(all, one);
         } else {
-          own.computeIfAbsent(series(one), first -> new ArrayList<>()).add(one);
+          own.computeIfAbsent(log(one), first -> new ArrayList<>()).add(one);
         }
       }
       own.forEach(
-          (series, list) ->
-              furthest.merge(series, list, (a, b) -> FURTHER.compare(a, b) >= 0 ? a : b));
+          (log, list) -> furthest.merge(log, list, (a, b) -> FURTHER.compare(a, b) >= 0 ? a : b));
     }
     furthest.values().forEach(all::addAll);
     all.sort(Comparator.comparingLong(Missed::getReported));
@@ -112,12 +118,15 @@ public record MissedEntries(List<Missed> all) {
     Map<List<?>, Missed> byHour = new LinkedHashMap<>();
     List<Missed> next = new ArrayList<>(all);
     for (Missed given : news.stream().sorted(Comparator.comparingLong(Missed::getTo)).toList()) {
-      Missed one = given.toBuilder().setReported(now).build();
+      Missed one = given.toBuilder().clearTimes().setReported(now).build();
       if (one.getCount() == 0) {
         addUncounted(next, one);
       } else if (one.getTo() > counted.getOrDefault(log(one), 0L)
           && one.getTo() > before.computeIfAbsent(log(one), first -> passed.apply(one))) {
-        byHour.merge(List.of(series(one), one.getTo() / HOUR), one, MissedEntries::joined);
+        byHour.merge(
+            List.of(series(one), one.getTo() / HOUR),
+            one.toBuilder().addTimes(one.getTo()).build(),
+            MissedEntries::joined);
       }
     }
     next.addAll(byHour.values());
@@ -156,6 +165,35 @@ public record MissedEntries(List<Missed> all) {
     return new MissedEntries(next);
   }
 
+  /** Takes back the entries that another node has stored. */
+  public MissedEntries withoutStored(StoredSpans spans) {
+    List<Missed> next = new ArrayList<>();
+    for (Missed range : all) {
+      Predicate<Long> stored = time -> spans.cover(range, time, time);
+      if (range.getCount() == 0) {
+        next.add(range);
+      } else if (range.getTimesCount() == range.getCount()) {
+        List<Long> left = range.getTimesList().stream().filter(stored.negate()).toList();
+        if (!left.isEmpty()) {
+          next.add(
+              range.toBuilder()
+                  .clearTimes()
+                  .addAllTimes(left)
+                  .setCount(left.size())
+                  .setFrom(Collections.min(left))
+                  .setTo(Collections.max(left))
+                  .build());
+        }
+      } else if (!spans.cover(range, range.getFrom(), range.getTo())) {
+        next.add(
+            stored.test(range.getFrom()) || stored.test(range.getTo())
+                ? range.toBuilder().clearCount().build()
+                : range);
+      }
+    }
+    return new MissedEntries(next);
+  }
+
   /** Joins the first two that are of one group, and returns false if there are none. */
   private static boolean joinOldest(
       List<Missed> all, Function<Missed, List<?>> group, BiFunction<Missed, Missed, Missed> join) {
@@ -172,8 +210,11 @@ public record MissedEntries(List<Missed> all) {
   }
 
   private static Missed joined(Missed one, Missed other) {
-    return one.toBuilder()
-        .setCount(one.getCount() + other.getCount())
+    Missed.Builder both = one.toBuilder().addAllTimes(other.getTimesList());
+    if (one.getCount() + other.getCount() > MAX_TIMES) {
+      both.clearTimes();
+    }
+    return both.setCount(one.getCount() + other.getCount())
         .setFrom(Math.min(one.getFrom(), other.getFrom()))
         .setTo(Math.max(one.getTo(), other.getTo()))
         .setReported(Math.max(one.getReported(), other.getReported()))

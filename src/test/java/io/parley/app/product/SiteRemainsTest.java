@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.site.LinkException;
 import io.parley.app.site.Wire;
 import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.UpRequest;
@@ -23,6 +24,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -395,5 +397,41 @@ class SiteRemainsTest {
 
   private static List<Integer> sales(List<Answers.Item> items) {
     return items.stream().map(Answers.Item::sale).sorted().toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2,0,0", "2,3,3", "40,0,0", "40,3,null"})
+  void anEntryThatOneSideOfASplitHasStoredIsNotLost(int stored, int unsent, String lost)
+      throws Exception {
+    ChangingZone.set(0, true);
+    company = new Company(new Setup(1, 2, 1, false, false, Set.of()), one -> {});
+    hq = company.hq.first();
+    berlin = company.shops.get(0).first();
+    company.rest();
+    company.hq.isolate(hq.id);
+    connectBerlin(hq::serve);
+    IntStream.range(0, stored).forEach(i -> sell(berlin, "berlin", i, "ann", null));
+    company.run(6);
+    connectBerlin(
+        (route, secret, body) -> {
+          throw new LinkException(LinkException.UNREACHABLE, "The line is down");
+        });
+    IntStream.range(0, unsent).forEach(i -> sell(berlin, "berlin", i, "bob", null));
+    expireAtShop();
+    Server other = company.hq.nodes().get(1);
+    connectBerlin(other::serve);
+    sell(berlin, "berlin", 99, "cy", null);
+    company.run(8);
+    assertEquals(stored + unsent, other.transfers.sites().status("berlin").missed().count(false));
+    company.rest();
+    for (Server node : company.hq.nodes()) {
+      assertEquals(
+          lost,
+          new Answers(node)
+              .period(company.clock.today())
+              .getJsonObject("account")
+              .get("lost")
+              .toString());
+    }
   }
 }

@@ -55,4 +55,12 @@ class MissedEntriesTest {
     assertTrue(
         all.all().stream().anyMatch(one -> one.getStream().equals("**") && one.getCount() == 0));
   }
+
+  @Test
+  void anEntryThatIsLostAtOneNodeAndErasedAtAnotherCountsOnce() {
+    MissedEntries erased =
+        NONE.with(List.of(lost("s", 1).toBuilder().setErased(true).build()), one -> 0L, 20);
+    MissedEntries both = MissedEntries.of(List.of(with(NONE, 1, 1, 10).stored(), erased.stored()));
+    assertEquals(1, both.count(false) + both.count(true));
+  }
 }

@@ -1,6 +1,7 @@
 package io.parley.app.site.exchange;
 
 import io.parley.app.site.Position;
+import io.parley.app.site.StoredSpans;
 import io.parley.app.site.proto.Lane;
 import io.parley.app.site.proto.Progress;
 import io.parley.crdt.VersionVector;
@@ -59,6 +60,11 @@ public record Received(Progress progress, VersionVector writes) {
           .setSpared(Math.max(merged.getSpared(), one.getSpared()));
     }
     merged
+        .clearStored()
+        .addAllStored(
+            StoredSpans.union(
+                    values.all().stream().flatMap(one -> one.getStoredList().stream()).toList())
+                .all())
         .clearAside()
         .addAllAside(
             values.all().stream().flatMap(one -> one.getAsideList().stream()).distinct().toList());

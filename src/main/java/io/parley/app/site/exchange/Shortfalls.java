@@ -2,6 +2,7 @@ package io.parley.app.site.exchange;
 
 import io.parley.app.site.MissedEntries;
 import io.parley.app.site.Position;
+import io.parley.app.site.StoredSpans;
 import io.parley.app.site.proto.Missed;
 import io.parley.app.site.proto.MissedList;
 import io.parley.app.site.proto.Page;
@@ -25,6 +26,7 @@ public final class Shortfalls {
     // A page can move an older release's gap into the record, so the gap is read first.
     Received received = Received.from(records, site);
     return MissedEntries.of(records.get(record(site), MissedList.parser()).all())
+        .withoutStored(new StoredSpans(received.progress().getStoredList()))
         .withGapOf(received.progress());
   }
 
@@ -70,7 +72,8 @@ public final class Shortfalls {
     List<Missed> news = new ArrayList<>(dropped);
     news.addAll(page.getMissedList());
     boolean older = before.progress().hasGap() && !before.progress().getGap().getCounted();
-    if (news.isEmpty() && late.isEmpty() && page.getGap() == 0 && !older) {
+    StoredSpans spans = new StoredSpans(before.progress().getStoredList());
+    if (news.isEmpty() && !spans.isFull() && late.isEmpty() && page.getGap() == 0 && !older) {
       return;
     }
     Position position = before.position();
@@ -89,6 +92,7 @@ public final class Shortfalls {
         MissedEntries.of(SharedRecords.read(batch, record(site), MissedList.parser()).all());
     MissedEntries next =
         stored
+            .withoutStored(spans)
             .without(late.stream().map(one -> single(one, false)).toList())
             .withGapOf(before.progress())
             .with(

@@ -4,6 +4,7 @@ import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
 import io.parley.app.site.Proofs;
 import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.StoredSpans;
 import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.Shortfalls;
 import io.parley.app.site.exchange.Source;
@@ -208,6 +209,17 @@ public final class Receiver {
     if (source.isSite()) {
       List<Entry> late = kept.stream().filter(one -> !one.first()).map(Arrival::original).toList();
       Shortfalls.stage(batch, source.name(), present, page, dropped, late);
+      if (page.getListsMissed()) {
+        dropped.addAll(page.getMissedList());
+        StoredSpans spans =
+            new StoredSpans(present.progress().getStoredList())
+                .with(
+                    present.progress(),
+                    page.getPatternsList(),
+                    kept.stream().map(Arrival::original).toList(),
+                    dropped);
+        next.clearStored().addAllStored(spans.all());
+      }
       if (next.hasGap()) {
         next.getGapBuilder().setCounted(true);
       }
