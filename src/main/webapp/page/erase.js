@@ -8,8 +8,9 @@ import {button, checkbox, facts, field, input, originName} from './ui.js';
 /** @import {Absence, Row} from './entry.js' */
 /** @import {View} from './view.js' */
 /** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]} & Impact} Result */
-/** @typedef {{unbilled: {view: string, period: string, entries: number}[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean}} Impact */
-/** @typedef {{view: string, in: string, field?: string, count: number, erasable: boolean}} Place */
+/** @typedef {{view: string, period: string, entries: number}} InPeriod */
+/** @typedef {{unbilled: InPeriod[], uncredited?: InPeriod[], staysInTotals?: InPeriod[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean}} Impact */
+/** @typedef {{view: string, in: string, field?: string, count: number, erasable: boolean, summaries?: boolean}} Place */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
 const confirmation = () => [
@@ -19,18 +20,39 @@ const confirmation = () => [
 
 /** @type {(place: Place) => string} */
 function stillHeld(place) {
+  if (place.summaries) {
+    return `View ${place.view} keeps the key’s text as the value ${place.field} in ${count(place.count, 'statement summary', 'statement summaries')} of an earlier release, which cannot be erased.`;
+  }
   const holders = place.in === 'statements' ? count(place.count, 'statement line', 'statement lines') : count(place.count, 'entry', 'entries');
   const role = place.field === undefined ? 'its key' : `the field ${place.field}`;
   return `View ${place.view} still has the name as ${role} in ${holders}${place.erasable ? '' : ', where erasure is forbidden'}.`;
+}
+
+/** @type {(impact: Pick<Impact, 'uncredited' | 'staysInTotals'>) => string[]} */
+const figureWarnings = ({uncredited = [], staysInTotals = []}) => [
+  ...uncredited.map(one => `Period ${one.period} of view ${one.view} owes a credit for ${count(one.entries, 'entry', 'entries')}, which no statement can give after the erasure.`),
+  ...staysInTotals.map(one => `Once period ${one.period} of view ${one.view} expires, its totals include ${count(one.entries, 'entry', 'entries')} of this erasure again.`),
+];
+
+/**
+ * Asks again if a dry run shows that a figure will be too high.
+ * @type {(view: View, preview: Impact) => Promise<void>}
+ */
+async function confirmFigures(view, preview) {
+  const notes = figureWarnings(preview);
+  if (notes.length > 0) {
+    await view.confirm('Erase anyway', notes.map(note => el('p', {}, note)));
+  }
 }
 
 /**
  * What an erasure has taken from views and statements, and what it has left there.
  * @type {(impact: Impact) => string[]}
  */
-const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown}) => [
-  ...(copiesUnknown ? ['It had no body any more, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body.'] : []),
+const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown, ...figures}) => [
+  ...(copiesUnknown ? ['It had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body.'] : []),
   ...unbilled.map(one => `This takes ${count(one.entries, 'entry', 'entries')} from period ${one.period} of view ${one.view} that no statement has billed.`),
+  ...figureWarnings(figures),
   ...remaining.map(stillHeld),
   ...(remaining.some(place => place.erasable) ? ['To erase those too, repeat this for all streams and with mentions.'] : []),
   ...(incompleteViews.length > 0 ? [`These views could not be searched completely: ${incompleteViews.join(', ')}.`] : []),
@@ -40,17 +62,19 @@ const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown}) =>
 export function eraseEntryButton(view, row, onErased) {
   function open() {
     const content = [
-      el('p', {}, 'All nodes will erase this entry’s payload, key and writer, and those of its equal copies. Its header stays in the signed log. Backups are not changed.'),
+      el('p', {}, 'All nodes will erase this entry’s payload, key and writer, and those of its equal copies and of all versions of its event. Its header stays in the signed log. Backups are not changed.'),
       facts({Stream: row.stream, Key: row.key, Origin: originName(row.origin), Sequence: number(row.sequence)}),
       confirmation(),
     ];
     view.dialog({title: 'Erase entry', verb: 'Erase', danger: true, content}, async form => {
       const reason = encodeURIComponent(String(form.get('reason')).trim());
+      const target = `${path('log', 'entries', row.origin, row.sequence, 'payload')}?reason=${reason}`;
+      await confirmFigures(view, await send('DELETE', `${target}&dryRun=true`));
       /** @type {Result} */
-      const result = await send('DELETE', `${path('log', 'entries', row.origin, row.sequence, 'payload')}?reason=${reason}`);
+      const result = await send('DELETE', target);
       onErased(other => other.path === row.path, result);
       const notes = warnings(result);
-      const erased = result.entries > 1 ? `Entry erased, with ${count(result.entries - 1, 'equal copy', 'equal copies')}.` : 'Entry erased.';
+      const erased = result.entries > 1 ? `Entry erased, with ${count(result.entries - 1, 'equal copy or version', 'equal copies or versions')}.` : 'Entry erased.';
       view.toast(notes.length > 0 ? 'warning' : 'good', [erased, ...notes].join(' '));
     });
   }
@@ -70,8 +94,10 @@ export function eraseKeyButton(view, initial, onErased) {
     view.dialog({title: 'Erase by key', verb: 'Erase', danger: true, content}, async form => {
       const key = String(form.get('key'));
       const stream = String(form.get('stream')).trim() || undefined;
+      const request = {key, stream, mentions: form.has('mentions'), reason: String(form.get('reason')).trim()};
+      await confirmFigures(view, await send('POST', 'log/erasures?dryRun=true', request));
       /** @type {Result} */
-      const result = await send('POST', 'log/erasures', {key, stream, mentions: form.has('mentions'), reason: String(form.get('reason')).trim()});
+      const result = await send('POST', 'log/erasures', request);
       const {entries, more, skippedStreams, skippedPatterns = []} = result;
       const skipped = [...skippedPatterns, ...skippedStreams.filter(name => !name.startsWith('_statements.'))];
       const notes = warnings(result);

@@ -99,7 +99,9 @@ public final class Erasures {
       String reason,
       @Nullable String by,
       Collection<String> spared) {
-    EntryAttributes.check("key", key);
+    // A view's key can have control characters. No entry has such a key, but totals and thresholds
+    // do.
+    EntryAttributes.check("key", key.replaceAll("\\p{Cc}", "?"));
     if (stream != null) {
       requireErasable(batch, stream);
     }

@@ -159,4 +159,28 @@ class EraseCommandTest extends CommandFixture {
     parley("status")
         .expect(0, "2 unfinished since 1999-01-01T00:00:00Z, overdue", "n3: Unreachable.");
   }
+
+  @Test
+  void aDryRunAndATerminalWarnBeforeATotalIsLeftTooHigh() {
+    piped(
+            "{\"streams\":[\"a\"],\"key\":\"/payer\",\"time\":\"/t\",\"period\":\"month\"}",
+            "views define v")
+        .expect(0);
+    for (String key : List.of("ann", "bob")) {
+      piped("{\"payer\":\"acme\",\"t\":\"2020-01-05\"}\n", "append a --key " + key).expect(0);
+    }
+    parley("close v 2020-01").expect(0);
+    String warning = "once period 2020-01 of view v expires, its totals include 1 entry";
+    parley("erase --key ann --reason r --dry-run").expect(0, "nothing was erased", warning);
+    typed("n\n", "erase --key ann --reason r").expect(6, warning, "--yes");
+    typed("y\n", "erase --key ann --reason r").expect(0, "Erased 1 entry", warning);
+  }
+
+  @Test
+  void aCheckNamesWhatASitesErasureHasLeft() {
+    cluster.next(
+        "/status",
+        json(200, "{'erasures':{'finished':true},'warnings':['erasure at site berlin: notices']}"));
+    parley("erase --check").expect(0, "warning: erasure at site berlin: notices");
+  }
 }

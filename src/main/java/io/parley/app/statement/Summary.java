@@ -9,7 +9,12 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +55,15 @@ public record Summary(
    * @param opened the opening's timestamp
    * @param linesAfter the version of the last entry before the lines
    * @param hash the SHA-256 of the digests of the identities' entries and the lines, in their order
+   * @param latestIn for each {@code latest} value, the version of the line that has its text, or 0.
+   *     A summary cannot be erased, so it does not store that text itself
    */
-  public record Place(EntryRef opening, long opened, long linesAfter, Hash hash) {}
+  public record Place(
+      EntryRef opening, long opened, long linesAfter, Hash hash, Map<String, Long> latestIn) {
+    public Place(EntryRef opening, long opened, long linesAfter, Hash hash) {
+      this(opening, opened, linesAfter, hash, Map.of());
+    }
+  }
 
   /**
    * What all lines add up to.
@@ -94,7 +106,41 @@ public record Summary(
     return VersionVector.of(logs.stream().collect(Collectors.toMap(Log::origin, Log::version)));
   }
 
+  /**
+   * The same, with each text of {@link Place#latestIn} looked up by its line and the value's
+   * position.
+   */
+  public Summary withTexts(BiFunction<EntryRef, Integer, Optional<String>> lookUp) {
+    if (place.latestIn().isEmpty()) {
+      return this;
+    }
+    List<@Nullable String> values = new ArrayList<>(figures.values());
+    for (int i = 0; i < values.size(); i++) {
+      Long line = place.latestIn().get(heading.definition().values().get(i).name());
+      if (line != null) {
+        values.set(
+            i,
+            line == 0
+                ? null
+                : lookUp.apply(new EntryRef(place.opening().origin(), line), i).orElse(null));
+      }
+    }
+    Figures shown =
+        new Figures(
+            figures.entries(),
+            figures.keys(),
+            figures.rejected(),
+            figures.repeats(),
+            figures.earliest(),
+            values,
+            figures.credited());
+    return new Summary(
+        heading, place, serial, previous, logs, erasers, shown, account, forced, missing, partial,
+        by);
+  }
+
   public JsonObjectBuilder json() {
+    Figures stored = withTexts((line, value) -> Optional.empty()).figures;
     JsonArrayBuilder all = Records.array();
     for (Log log : logs) {
       all.add(
@@ -121,7 +167,7 @@ public record Summary(
             .add("repeats", figures.repeats())
             .add("account", account.json())
             .add("earliest", EventTime.instant(figures.earliest()).toString())
-            .add("values", Records.values(heading.definition().values(), figures.values()))
+            .add("values", Records.values(heading.definition().values(), stored.values()))
             .add("opened", EventTime.instant(place.opened()).toString())
             .add("linesAfter", place.linesAfter())
             .add("hash", place.hash().hex())
@@ -129,6 +175,11 @@ public record Summary(
             .add("missing", Records.strings(missing))
             .add("partial", partial)
             .add("by", Records.value(by));
+    if (!place.latestIn().isEmpty()) {
+      JsonObjectBuilder lines = Records.object();
+      new TreeMap<>(place.latestIn()).forEach((name, line) -> lines.add(name, line.longValue()));
+      json.add("latestIn", lines);
+    }
     return figures.credited() == 0 ? json : json.add("credited", figures.credited());
   }
 
@@ -142,7 +193,11 @@ public record Summary(
             EntryRef.parse(Records.name(json, "statement")),
             time(json, "opened"),
             Records.number(json, "linesAfter"),
-            Hash.parse(Records.name(json, "hash"))),
+            Hash.parse(Records.name(json, "hash")),
+            json.get("latestIn") instanceof JsonObject lines
+                ? lines.keySet().stream()
+                    .collect(Collectors.toMap(name -> name, name -> Records.number(lines, name)))
+                : Map.of()),
         Records.number(json, "serial"),
         previous == null ? null : EntryRef.parse(previous),
         Records.member(json, "logs").asJsonArray().getValuesAs(Summary::log),

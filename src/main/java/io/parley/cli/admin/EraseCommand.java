@@ -1,6 +1,7 @@
 package io.parley.cli.admin;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Backoff;
@@ -50,7 +51,7 @@ public final class EraseCommand extends NodeCommand {
   @Option(
       names = "--entry",
       paramLabel = "ORIGIN/SEQUENCE",
-      description = "Erase one entry and its equal copies.")
+      description = "Erase one entry, its equal copies and all versions of its event.")
   @Nullable String entry;
 
   @Option(
@@ -63,12 +64,25 @@ public final class EraseCommand extends NodeCommand {
   boolean check;
 
   @Option(
+      names = "--dry-run",
+      description = "Only show what it would do to bills, totals and statements.")
+  boolean dryRun;
+
+  @Option(
+      names = "--yes",
+      description = "Do not ask at a terminal if a credit is lost or a total will rise again.")
+  boolean yes;
+
+  @Option(
       names = "--wait",
       arity = "0..1",
       fallbackValue = "1h",
       paramLabel = "DURATION",
       description = "Wait until it is finished everywhere, at most this long (default: 1h).")
   @Nullable Duration limit;
+
+  /** What the last status has said about the keys that sites have erased. */
+  private List<String> keptFromSites = List.of();
 
   @Override
   protected Exit run() {
@@ -77,6 +91,19 @@ public final class EraseCommand extends NodeCommand {
       Fields progress = await(Instant.MAX);
       print(progress, () -> show(progress, progress.flag("finished")));
       return progress.flag("finished") ? Exit.OK : Exit.NOT_READY;
+    }
+    if (dryRun) {
+      Fields preview = preview();
+      print(
+          preview,
+          () -> {
+            terminal().print("Dry run: nothing was erased");
+            ErasureImpact.warnings(preview, mentions, stream != null).forEach(terminal()::error);
+          });
+      return Exit.OK;
+    }
+    if (terminal().interactive() && !yes) {
+      confirmFigures();
     }
     if (limit != null) {
       // An older node must refuse before the erasure, not after it.
@@ -102,7 +129,33 @@ public final class EraseCommand extends NodeCommand {
     return finished ? Exit.OK : Exit.NOT_READY;
   }
 
+  private Fields preview() {
+    HttpRequest.Builder request = request(Objects.requireNonNull(reason), true);
+    return api().retrying(() -> api().send(request)).body();
+  }
+
+  private void confirmFigures() {
+    List<String> warnings;
+    try {
+      warnings = ErasureImpact.ofFigures(preview());
+    } catch (ApiException e) {
+      // An older node has no dry run. The erasure itself reports any other invalid request.
+      if (e.status == 400) {
+        return;
+      }
+      throw e;
+    }
+    warnings.forEach(terminal()::error);
+    if (!warnings.isEmpty() && !terminal().confirm("Erase anyway?")) {
+      throw new CommandException(
+          Exit.REFUSED, "nothing was erased. To go on, repeat this with --yes");
+    }
+  }
+
   private void requireOptions() {
+    if (dryRun && (check || limit != null)) {
+      throw CommandException.usage("--dry-run takes neither --check nor --wait");
+    }
     if (Stream.of(key != null, entry != null, check).filter(given -> given).count() != 1) {
       throw CommandException.usage("give one of --key, --entry and --check");
     }
@@ -136,18 +189,22 @@ public final class EraseCommand extends NodeCommand {
   private Fields eraseOnce() {
     // Without it, a retry would also erase the entries that were written in between.
     HttpRequest.Builder request =
-        request(Objects.requireNonNull(reason))
+        request(Objects.requireNonNull(reason), false)
             .header("Idempotency-Key", UUID.randomUUID().toString());
     return api().retrying(() -> api().send(request)).body();
   }
 
-  private HttpRequest.Builder request(String why) {
+  private HttpRequest.Builder request(String why, boolean preview) {
     if (entry != null) {
       String[] parts = entry.split("/", 2);
       return api()
           .request(
-              "/log/entries/%s/%s/payload?reason=%s"
-                  .formatted(Api.encode(parts[0]), parts[1], Api.encode(why)))
+              "/log/entries/%s/%s/payload?reason=%s%s"
+                  .formatted(
+                      Api.encode(parts[0]),
+                      parts[1],
+                      Api.encode(why),
+                      preview ? "&dryRun=true" : ""))
           .DELETE();
     }
     Fields body = Fields.of("key", Objects.requireNonNull(key), "reason", why);
@@ -157,7 +214,12 @@ public final class EraseCommand extends NodeCommand {
     if (mentions) {
       body.json().addProperty("mentions", true);
     }
-    return api().request("POST", "/log/erasures", "application/json", body.toString());
+    return api()
+        .request(
+            "POST",
+            "/log/erasures" + (preview ? "?dryRun=true" : ""),
+            "application/json",
+            body.toString());
   }
 
   private void showErased(Fields result) {
@@ -195,6 +257,10 @@ public final class EraseCommand extends NodeCommand {
       throw new CommandException(
           Exit.REFUSED, "this node's release cannot tell when an erasure is finished");
     }
+    keptFromSites =
+        status.texts("warnings").stream()
+            .filter(one -> one.startsWith("erasure at site "))
+            .toList();
     return status.object("erasures");
   }
 
@@ -232,9 +298,13 @@ public final class EraseCommand extends NodeCommand {
       holds(progress).forEach(hold -> terminal().print("  held by " + hold));
     }
     sites.ifPresent(terminal()::print);
+    keptFromSites.forEach(warning -> terminal().error("warning: " + warning));
     if (linked) {
       terminal()
           .print("Headquarters may still have copies. Check there after the link has synced.");
+      terminal()
+          .error(
+              "note: headquarters keeps its own thresholds, notices and statement lines of a key until you erase it there");
     }
   }
 

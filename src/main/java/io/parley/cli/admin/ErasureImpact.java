@@ -22,17 +22,27 @@ final class ErasureImpact {
 
   /** Adds what an earlier request has erased to the result of a later one. */
   static Fields sum(Fields earlier, Fields later) {
+    List.of("unbilled", "uncredited", "staysInTotals")
+        .forEach(member -> sumPeriods(member, earlier, later));
+    // A summary is found through the key's line, which the earlier request may have erased.
+    JsonArray remaining = later.json().getAsJsonArray("remaining");
+    earlier.objects("remaining").stream()
+        .filter(place -> place.flag("summaries") && !remaining.contains(place.json()))
+        .forEach(place -> remaining.add(place.json()));
+    return addEntries(earlier, later);
+  }
+
+  private static void sumPeriods(String member, Fields earlier, Fields later) {
     Map<String, Fields> periods = new TreeMap<>();
     for (Fields result : List.of(earlier, later)) {
-      for (Fields count : result.objects("unbilled")) {
+      for (Fields count : result.objects(member)) {
         periods.merge(
             count.text("view") + " " + count.text("period"), count, ErasureImpact::addEntries);
       }
     }
-    JsonArray unbilled = new JsonArray();
-    periods.values().forEach(count -> unbilled.add(count.json()));
-    later.json().add("unbilled", unbilled);
-    return addEntries(earlier, later);
+    JsonArray sums = new JsonArray();
+    periods.values().forEach(count -> sums.add(count.json()));
+    later.json().add(member, sums);
   }
 
   private static Fields addEntries(Fields from, Fields to) {
@@ -50,7 +60,7 @@ final class ErasureImpact {
     List<String> lines = new ArrayList<>();
     if (result.flag("copiesUnknown")) {
       lines.add(
-          "warning: the entry had no body any more, so this could not look for its equal copies or for its original at a site");
+          "warning: the entry had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site");
       lines.add("note: to erase those, erase its key or a copy that still has its body");
     }
     for (Fields count : result.objects("unbilled")) {
@@ -61,6 +71,7 @@ final class ErasureImpact {
                   count.text("period"),
                   count.text("view")));
     }
+    lines.addAll(ofFigures(result));
     result.objects("remaining").forEach(place -> lines.add("warning: " + remaining(place)));
     if ((!mentions || oneStream) && erasable(result) > 0) {
       lines.add(
@@ -76,8 +87,37 @@ final class ErasureImpact {
     return lines;
   }
 
+  /** The warnings about figures that the erasure leaves too high. */
+  static List<String> ofFigures(Fields result) {
+    List<String> lines = new ArrayList<>();
+    for (Fields count : result.objects("uncredited")) {
+      lines.add(
+          "warning: period %s of view %s owes a credit for %s, which no statement can give after the erasure"
+              .formatted(
+                  count.text("period"),
+                  count.text("view"),
+                  Units.entries(count.number("entries"))));
+    }
+    for (Fields count : result.objects("staysInTotals")) {
+      lines.add(
+          "warning: once period %s of view %s expires, its totals include %s of this erasure again, and say includesErased"
+              .formatted(
+                  count.text("period"),
+                  count.text("view"),
+                  Units.entries(count.number("entries"))));
+    }
+    return lines;
+  }
+
   private static String remaining(Fields place) {
     long count = place.number("count");
+    if (place.flag("summaries")) {
+      return "view %s keeps the key's text as the value %s in %s of an earlier release, which cannot be erased"
+          .formatted(
+              place.text("view"),
+              place.text("field"),
+              Units.number(count) + (count == 1 ? " statement summary" : " statement summaries"));
+    }
     return "view %s still has the name as %s in %s%s"
         .formatted(
             place.text("view"),

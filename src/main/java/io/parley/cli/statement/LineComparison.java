@@ -256,7 +256,11 @@ final class LineComparison {
 
   private void compareValues(Summary.Figures figures, List<@Nullable String> found, String source) {
     for (int i = 0; i < measures.size(); i++) {
-      if (!Objects.equals(figures.values().get(i), found.get(i))) {
+      boolean onlyInLine =
+          measures.get(i).kind() == Measure.Kind.LATEST
+              && figures.values().get(i) == null
+              && stored.statement.summary().place().latestIn().containsKey(measures.get(i).name());
+      if (!onlyInLine && !Objects.equals(figures.values().get(i), found.get(i))) {
         findings.differs(
             "the summary has %s = %s, but the %s give %s"
                 .formatted(measures.get(i).name(), figures.values().get(i), source, found.get(i)));

@@ -1,6 +1,7 @@
 package io.parley.client.testing;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.log.RetentionWrites;
 import io.parley.api.response.DataWrite;
 import io.parley.app.erasure.http.ErasureWrites;
@@ -37,6 +38,12 @@ final class RetentionRoutes {
 
   private static ErasureWrites erasures(MemoryNode node) {
     return new ErasureWrites(node.data(), node.views(), node.statements());
+  }
+
+  private static Reply commit(MemoryNode node, Call call, ErasureWrites.Prepared erasure) {
+    return QueryFlag.of("dryRun", call.parameter("dryRun"))
+        ? Reply.json(erasure.preview())
+        : commit(node, call, erasure.write());
   }
 
   private static Reply commit(MemoryNode node, Call call, DataWrite<?> write) {

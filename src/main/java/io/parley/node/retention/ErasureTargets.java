@@ -2,18 +2,24 @@ package io.parley.node.retention;
 
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.Origin;
+import io.parley.entry.ErasureReach;
+import io.parley.json.DefinitionJson;
 import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Writes;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.StatementStreams;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -28,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what the erasure of an entry must take with it. Thread-safe. */
 public final class ErasureTargets {
@@ -86,14 +93,27 @@ public final class ErasureTargets {
     public List<Entry> entries() {
       return found.stream().map(Found::header).filter(ErasureTargets::mayHaveBody).toList();
     }
+
+    /** Whether no original has a body that could lead to its equal copies, or to its site. */
+    public boolean hasUnknownCopies() {
+      List<Entry> bodies = entries();
+      return bodies.isEmpty()
+          || (bodies.stream().allMatch(EventVersions::isCorrection)
+              && found.stream().anyMatch(one -> !EventVersions.isCorrection(one.header())));
+    }
   }
 
   /**
    * @param notes the further writes for the commit that erases it
+   * @param isKeylessLine whether it is the line of a key that an entry cannot have as its own
    */
-  record Found(Entry header, Consumer<WriteBatch> notes) {
+  record Found(Entry header, Consumer<WriteBatch> notes, boolean isKeylessLine) {
+    Found(Entry header, Consumer<WriteBatch> notes) {
+      this(header, notes, false);
+    }
+
     Found reaching(ErasureReach reach) {
-      return new Found(header, notes.andThen(batch -> reach.stage(batch, header)));
+      return new Found(header, notes.andThen(batch -> reach.stage(batch, header)), isKeylessLine);
     }
   }
 
@@ -303,7 +323,30 @@ public final class ErasureTargets {
   }
 
   private Found alone(Entry header) {
-    return new Found(header, describer.apply(header));
+    boolean isKeylessLine =
+        StatementStreams.holdsStatements(header.stream())
+            && header.header().partition() == EntryHeader.NO_PARTITION
+            && whole
+                .entry(EntryRef.of(header), EntryFilter.ALL)
+                .filter(one -> isErased(one) || keyInPayload(one) != null)
+                .isPresent();
+    return new Found(header, describer.apply(header), isKeylessLine);
+  }
+
+  private static boolean isErased(Entry entry) {
+    Absence absence = entry.absence();
+    return absence != null && absence.cause() == Absence.Cause.ERASED;
+  }
+
+  /** The key that a statement's line or a notice is about; null for any other entry. */
+  public static @Nullable String keyInPayload(Entry entry) {
+    if (!entry.hasBody() || !StatementStreams.WRITER.equals(entry.attributes().writer())) {
+      return null;
+    }
+    return DefinitionJson.parse(new String(entry.payload(), StandardCharsets.UTF_8)).get("key")
+            instanceof String key
+        ? key
+        : null;
   }
 
   private List<Found> withCopies(Entry header) {

@@ -1,5 +1,6 @@
 package io.parley.node.retention;
 
+import io.parley.entry.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Corrections;

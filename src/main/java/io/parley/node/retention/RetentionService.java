@@ -2,6 +2,7 @@ package io.parley.node.retention;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.entry.ErasureReach;
 import io.parley.node.erasure.ErasedErrors;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.ErasureTargets.Found;
@@ -27,6 +28,7 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -54,6 +56,7 @@ public final class RetentionService {
   private final Writes writer;
   private final Store store;
   private final WholeLog whole;
+  private final LongSupplier clock;
   private final PolicyService policies;
   private final ErasedErrors errors;
   private final StoredHeaders headers;
@@ -70,6 +73,7 @@ public final class RetentionService {
     this.writer = writer;
     this.store = store;
     this.whole = whole;
+    this.clock = time;
     this.policies = new PolicyService(writer, store, whole, time);
     this.errors = new ErasedErrors(store, whole);
     this.headers = new StoredHeaders(store);
@@ -144,7 +148,10 @@ public final class RetentionService {
   private Erasures.Result erase(WriteBatch batch, Found found, String reason, @Nullable String by) {
     Entry entry = headers.current(found.header());
     long before = batch.version(batch.current());
-    Erasures.Result result = Erasures.entry(batch, entry, reason, by);
+    Erasures.Result result =
+        found.isKeylessLine() && CellKinds.locks(batch, entry.stream()).lock(entry.stream()) == null
+            ? eraseLine(batch, entry, reason, by)
+            : Erasures.entry(batch, entry, reason, by);
     if (batch.version(batch.current()) == before) {
       return result;
     }
@@ -152,6 +159,26 @@ public final class RetentionService {
     return isInArchive(batch, entry)
         ? new Erasures.Result(result.absence(), 1, true, result.skippedStreams())
         : result;
+  }
+
+  /**
+   * The core refuses such a line, because its header looks like those that a statement must keep.
+   */
+  private static Erasures.Result eraseLine(
+      WriteBatch batch, Entry line, String reason, @Nullable String by) {
+
+    EntryRef ref = EntryRef.of(line);
+    Optional<ErasureCell> earlier =
+        batch.named(ErasureCell.KIND, ref.toString()).stream()
+            .filter(one -> one.covers(line))
+            .findFirst();
+    ErasureCell erasure =
+        earlier.orElseGet(
+            () ->
+                batch.write(
+                    stamp ->
+                        new ErasureCell(stamp, reason, by, line.digest(), null, List.of(), ref)));
+    return new Erasures.Result(erasure.absence(), earlier.isEmpty() ? 1 : 0, false, List.of());
   }
 
   private static Erasures.Result plus(Erasures.Result first, Erasures.Result next) {
@@ -325,6 +352,12 @@ public final class RetentionService {
     return store.erasable(targets.probe(key), MAX_LISTED).stream()
         .map(EntrySummary::entry)
         .toList();
+  }
+
+  /** The result of a dry run. */
+  public Erasures.Result nothingErased(String reason) {
+    return new Erasures.Result(
+        new Absence(Absence.Cause.ERASED, clock.getAsLong(), reason), 0, false, List.of());
   }
 
   /** All records of erasures, in no order. */

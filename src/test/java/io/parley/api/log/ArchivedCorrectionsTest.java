@@ -62,7 +62,8 @@ class ArchivedCorrectionsTest {
 
   private void erase(Appended entry) {
     String sequence = Long.toString(entry.sequence());
-    node.commit(node.erasures().eraseEntry(entry.origin().toString(), sequence, "asked", null));
+    node.commit(
+        node.erasures().eraseEntry(entry.origin().toString(), sequence, "asked", null).write());
   }
 
   @ParameterizedTest

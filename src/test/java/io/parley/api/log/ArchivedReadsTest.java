@@ -373,7 +373,8 @@ class ArchivedReadsTest {
   private JsonObject erase(int position) {
     return node.commit(
         node.erasures()
-            .eraseEntry(origin.toString(), "" + entries.get(position).sequence(), "asked", null));
+            .eraseEntry(origin.toString(), "" + entries.get(position).sequence(), "asked", null)
+            .write());
   }
 
   private JsonObject eraseKey(String fields) {
@@ -382,7 +383,8 @@ class ArchivedReadsTest {
             .eraseKey(
                 JsonFields.parse(
                     bytes("{'reason':'asked'," + fields + "}"), ErasureWrites.KEY_FIELDS),
-                null));
+                null)
+            .write());
   }
 
   @ParameterizedTest
@@ -469,7 +471,7 @@ class ArchivedReadsTest {
     assertEquals(MOVED, node.store.firstSequence(origin));
     assertEquals(
         2,
-        node.commit(node.erasures().eraseEntry(origin.toString(), "0", "asked", null))
+        node.commit(node.erasures().eraseEntry(origin.toString(), "0", "asked", null).write())
             .getInt("entries"));
   }
 

@@ -41,13 +41,17 @@ class ErasureWritesTest {
 
   private JsonObject erase(Entry entry) {
     return commit(
-        erasures.eraseEntry(entry.origin().toString(), "" + entry.sequence(), "asked", null));
+        erasures
+            .eraseEntry(entry.origin().toString(), "" + entry.sequence(), "asked", null)
+            .write());
   }
 
   private JsonObject eraseAnn(boolean mentions) {
     String json = "{\"key\":\"ann\",\"reason\":\"asked\",\"mentions\":" + mentions + "}";
     return commit(
-        erasures.eraseKey(JsonFields.parse(json.getBytes(UTF_8), ErasureWrites.KEY_FIELDS), null));
+        erasures
+            .eraseKey(JsonFields.parse(json.getBytes(UTF_8), ErasureWrites.KEY_FIELDS), null)
+            .write());
   }
 
   private static List<String> payloads(ViewNode node) {

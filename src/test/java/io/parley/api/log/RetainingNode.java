@@ -71,13 +71,15 @@ final class RetainingNode {
   JsonObject erase(long sequence, String reason) {
     return commit(
         erasures(data, new LocalWrites(local), store)
-            .eraseEntry(local.state().current().toString(), "" + sequence, reason, "root"));
+            .eraseEntry(local.state().current().toString(), "" + sequence, reason, "root")
+            .write());
   }
 
   JsonObject eraseKey(String json) {
     return commit(
         erasures(data, new LocalWrites(local), store)
-            .eraseKey(JsonFields.parse(bytes(json), ErasureWrites.KEY_FIELDS), "root"));
+            .eraseKey(JsonFields.parse(bytes(json), ErasureWrites.KEY_FIELDS), "root")
+            .write());
   }
 
   /** The erasures of a node without views. */

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.app.correction.service.Change;
 import io.parley.app.correction.service.EventName;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.UpRequest;
 import io.parley.node.state.Value;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.NewEntry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -168,5 +171,35 @@ class ErasedEventsTest {
         .map(one -> versions(one.first()).keySet())
         .toList()
         .toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key, '[[bob], [], [bob]]'", "entry, '[[], [], []]'"})
+  void aShopOfTheLastReleaseSendsNoReachAndItsRequestsArriveTwiceAndLate(String how, String left) {
+    Cluster shop = cluster("berlin");
+
+    List<Runnable> late = new ArrayList<>();
+    shop.line =
+        (route, secret, body) -> {
+          if (!route.equals("up")) {
+            return at("hq").serve(route, secret, body);
+          }
+          UpRequest.Builder request =
+              Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES).toBuilder();
+          if (request.hasErasures()) {
+            request.getErasuresBuilder().getEntriesBuilderList().forEach(one -> one.clearReach());
+            late.add(
+                () ->
+                    company.hq.nodes().get(1).serve(route, secret, request.build().toByteArray()));
+          }
+          return at("hq").serve(route, secret, request.build().toByteArray());
+        };
+    shop.restart(shop.first());
+    move(at("hq"), "bob");
+    company.rest();
+    erase(at("berlin"), how, "ann");
+    assertEquals(left, keysAtRest());
+    List.copyOf(late).forEach(Runnable::run);
+    assertEquals(left, keysAtRest());
   }
 }

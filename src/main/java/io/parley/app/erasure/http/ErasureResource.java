@@ -1,9 +1,11 @@
 package io.parley.app.erasure.http;
 
 import io.parley.api.http.JsonFields;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.log.Appends;
 import io.parley.api.log.RetentionJson;
+import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
@@ -27,6 +29,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Erasing bodies, and the records of that. */
@@ -38,22 +41,24 @@ public class ErasureResource {
   @Inject private Service<Views> views;
   @Inject private Service<Statements> statements;
   @Inject private DataWrites writes;
+  @Inject private AsyncResponses responses;
 
   private ErasureWrites erasures() {
     return new ErasureWrites(data.get(), views.get(), statements.get());
   }
 
-  /** Erases the body of one entry, and those of its equal copies. */
+  /** Erases an entry, its equal copies and all versions of its event. */
   @DELETE
   @Path("entries/{origin}/{sequence}/payload")
   public void eraseEntry(
       @PathParam("origin") String origin,
       @PathParam("sequence") String sequence,
       @QueryParam("reason") @Nullable String reason,
+      @QueryParam("dryRun") @Nullable String dryRun,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     String by = Appends.writer(RequestContext.of(request).caller());
-    writes.respond(erasures().eraseEntry(origin, sequence, reason, by), uri);
+    respond(erasures().eraseEntry(origin, sequence, reason, by), dryRun, uri);
   }
 
   /** Erases all entries with a key. The key is in the body, because paths are logged. */
@@ -62,11 +67,20 @@ public class ErasureResource {
   public void eraseKey(
       InputStream body,
       @Context HttpHeaders headers,
+      @QueryParam("dryRun") @Nullable String dryRun,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     JsonFields fields = RequestBody.fields(body, headers, ErasureWrites.KEY_FIELDS);
     String by = Appends.writer(RequestContext.of(request).caller());
-    writes.respond(erasures().eraseKey(fields, by), uri);
+    respond(erasures().eraseKey(fields, by), dryRun, uri);
+  }
+
+  private void respond(ErasureWrites.Prepared erasure, @Nullable String dryRun, UriInfo uri) {
+    if (QueryFlag.of("dryRun", dryRun)) {
+      responses.when(CompletableFuture.completedFuture(erasure.preview()), uri, Responses::json);
+    } else {
+      writes.respond(erasure.write(), uri);
+    }
   }
 
   /** A page of the records. */

@@ -16,11 +16,13 @@ import io.parley.node.DataServices;
 import io.parley.node.retention.ErasureTargets;
 import io.parley.replica.StreamPattern;
 import io.parley.retention.Erasures;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,10 @@ public final class ErasureWrites {
     this.erasures = new AssessedErasures(data.retention(), data.wholeLog(), views, statements);
   }
 
-  public DataWrite<Erasures.Result> eraseEntry(
+  /** An erasure that is not committed yet, and the response to a dry run of it. */
+  public record Prepared(DataWrite<Erasures.Result> write, JsonObjectBuilder preview) {}
+
+  public Prepared eraseEntry(
       String originText, String sequenceText, @Nullable String reasonText, @Nullable String by) {
     Origin origin = Origin.parse(originText);
     long sequence = EntryAccess.sequence(sequenceText);
@@ -55,13 +60,14 @@ public final class ErasureWrites {
                     EntryAccess.unknown(
                         state.of(origin), data.wholeLog().firstSequence(origin), sequence));
     AssessedErasures.Assessed erasure = erasures.ofEntry(target, reason, by);
-    return new DataWrite<>(
-        erasure.write(),
-        result -> json(result, erasure.impact()),
+    return prepared(
+        erasure,
+        json(erasure.impact()).build(),
+        reason,
         List.of("erase", origin, sequence, reason));
   }
 
-  public DataWrite<Erasures.Result> eraseKey(JsonFields fields, @Nullable String by) {
+  public Prepared eraseKey(JsonFields fields, @Nullable String by) {
     String key =
         fields
             .text("key", "a string")
@@ -78,15 +84,22 @@ public final class ErasureWrites {
     AssessedErasures.Assessed erasure =
         erasures.ofKey(new KeyRequest(key, stream.orElse(null), mentions), reason, by);
     Impact impact = erasure.impact();
-    return new DataWrite<>(
-        erasure.write(),
-        result ->
-            json(result, impact)
-                .add(
-                    "remaining",
-                    Json.array(
-                        List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining)),
-        request);
+    JsonObject members =
+        json(impact)
+            .add(
+                "remaining",
+                Json.array(List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining))
+            .build();
+    return prepared(erasure, members, reason, request);
+  }
+
+  private Prepared prepared(
+      AssessedErasures.Assessed erasure, JsonObject impact, String reason, List<?> request) {
+    Function<Erasures.Result, JsonObjectBuilder> json =
+        result -> RetentionJson.result(result).addAll(Json.PROVIDER.createObjectBuilder(impact));
+    return new Prepared(
+        new DataWrite<>(erasure.write(), json, request),
+        json.apply(data.retention().nothingErased(reason)).add("dryRun", true));
   }
 
   private static String reason(Optional<String> text) {
@@ -94,17 +107,23 @@ public final class ErasureWrites {
         .orElseThrow(() -> RequestException.invalid("reason: got none, want " + REASON));
   }
 
-  private static JsonObjectBuilder json(Erasures.Result result, Impact impact) {
+  private static JsonObjectBuilder json(Impact impact) {
     JsonObjectBuilder json =
-        RetentionJson.result(result)
+        Json.object()
             .add(
                 "unbilled",
-                Json.array(List.copyOf(impact.unbilled().entrySet()), ErasureWrites::unbilled))
+                Json.array(List.copyOf(impact.unbilled().entrySet()), ErasureWrites::ofPeriod))
+            .add(
+                "uncredited",
+                Json.array(List.copyOf(impact.uncredited().entrySet()), ErasureWrites::ofPeriod))
+            .add(
+                "staysInTotals",
+                Json.array(List.copyOf(impact.staysInTotals().entrySet()), ErasureWrites::ofPeriod))
             .add("incompleteViews", Json.strings(List.copyOf(impact.incomplete())));
     return impact.copiesUnknown() ? json.add("copiesUnknown", true) : json;
   }
 
-  private static JsonObjectBuilder unbilled(Map.Entry<Impact.ViewPeriod, Long> count) {
+  private static JsonObjectBuilder ofPeriod(Map.Entry<Impact.ViewPeriod, Long> count) {
     return Json.object()
         .add("view", count.getKey().view())
         .add("period", count.getKey().period())
@@ -114,7 +133,12 @@ public final class ErasureWrites {
   private static JsonObjectBuilder remaining(Map.Entry<Impact.Place, Long> count) {
     Impact.Place place = count.getKey();
     JsonObjectBuilder json =
-        Json.object().add("view", place.view()).add("in", Json.label(place.holder()));
+        Json.object()
+            .add("view", place.view())
+            .add("in", place.holder() == Impact.Holder.ENTRIES ? "entries" : "statements");
+    if (place.holder() == Impact.Holder.SUMMARIES) {
+      json.add("summaries", true);
+    }
     Optional.ofNullable(place.field()).ifPresent(field -> json.add("field", field));
     return json.add("count", count.getValue()).add("erasable", place.erasable());
   }

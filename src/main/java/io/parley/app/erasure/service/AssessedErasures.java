@@ -5,17 +5,13 @@ import io.parley.app.statement.service.Statements;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
+import io.parley.node.retention.ErasureTargets;
 import io.parley.node.retention.ErasureTargets.Target;
 import io.parley.node.retention.RetentionService;
-import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Write;
-import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryAttributes;
-import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
-import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.time.Duration;
@@ -24,10 +20,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,101 +37,131 @@ public record AssessedErasures(
   /** A request that erases what it finds is worth a longer search. */
   private static final Duration TO_ERASE = Duration.ofSeconds(15);
 
-  /** The entries of a key that are listed, in order to find their rows. */
-  private static final int MAX_LISTED = 100_000;
-
   /** An erasure that is ready for the writer. */
   public record Assessed(Write<Erasures.Result> write, Impact impact) {}
 
-  /** The erasure of an entry, its equal copies and its corrections. */
+  /** The erasure of an entry, its equal copies and all versions of its event. */
   public Assessed ofEntry(Target target, String reason, @Nullable String by) {
     Search search = new Search(TO_REPORT);
     List<Entry> entries = target.entries();
-    Set<EntryRef> refs = refs(entries.stream());
-    boolean corrected =
-        entries.stream().anyMatch(one -> Corrections.isCorrection(one.mediaType(), null));
-    Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
-    for (View view : views.all()) {
-      if (view.hasPeriods() && entries.stream().anyMatch(one -> reads(view, one.stream()))) {
-        search.attempt(view, () -> unbilled.putAll(unbilled(view, search, refs, corrected)));
-      }
-    }
+    Map<View, BillingImpact> billing =
+        billingViews(
+            search,
+            view -> entries.stream().anyMatch(one -> view.definition().reads(one.stream())),
+            row -> false);
+    billing.forEach(
+        (view, impact) ->
+            search.attempt(
+                view,
+                () -> {
+                  impact.addAll(entries);
+                  impact.forEachLine(line -> impact.countReturning(line, views.removals()));
+                }));
     return new Assessed(
         retention.erasing(target, reason, by),
-        new Impact(unbilled, Map.of(), search.incomplete, entries.isEmpty()));
-  }
-
-  private Map<ViewPeriod, Long> unbilled(
-      View view, Search search, Set<EntryRef> copies, boolean corrected) {
-    UnbilledRows rows = new UnbilledRows(view, search, row -> copies.contains(row.ref()));
-    if (corrected) {
-      search.revised(view, rows::see);
-      return rows.count(statements.books(view).chain(), Set.of(), List.of());
-    }
-    log.entry(copies.iterator().next(), EntryFilter.ALL)
-        .map(entry -> entry.attributes().key())
-        .ifPresent(key -> search.counted(view, Search.byKey(key), rows::see));
-    // A view counts only one of the copies.
-    return rows.count(
-        statements.books(view).chain(), rows.isEmpty() ? copies : Set.of(), List.of());
+        impact(billing, Map.of(), search, target.hasUnknownCopies()));
   }
 
   /** The erasure of a key and, if the request says so, of its mentions. */
   public Assessed ofKey(KeyRequest request, String reason, @Nullable String by) {
-    EntryAttributes.check("key", request.key());
+    request.check();
     Search search = new Search(request.mentions() ? TO_ERASE : TO_REPORT);
     Mentions mentions = new Mentions(request, retention.policies().all(), log, search);
-    Map<View, UnbilledRows> billing = findInViews(request, mentions, search);
+    Map<View, BillingImpact> billing =
+        billingViews(
+            search,
+            view -> true,
+            row -> request.key().equals(row.reading().key()) && mentions.reaches(row.stream()));
     List<Entry> withKey = retention.stored(request.key());
+    Map<EntryRef, Entry> erased = new LinkedHashMap<>();
+    withKey.stream()
+        .filter(one -> mentions.reaches(one.stream()))
+        .forEach(one -> erased.put(EntryRef.of(one), one));
+    for (View view : views.all()) {
+      search.attempt(
+          view,
+          () ->
+              mentions.findIn(
+                  view,
+                  row -> {
+                    Optional.ofNullable(billing.get(view)).ifPresent(impact -> impact.add(row));
+                    // A view also has the replacements that are archived.
+                    if (row.correction() != null) {
+                      erased.computeIfAbsent(
+                          row.ref(), ref -> retention.targets().header(ref).orElse(null));
+                    }
+                  }));
+    }
+    ErasureTargets.Moved moved =
+        retention.targets().earlierVersions(request.key(), List.copyOf(erased.values()));
+    Map<EntryRef, Target> targets = new LinkedHashMap<>();
+    Function<EntryRef, Target> targetOf =
+        ref ->
+            targets.computeIfAbsent(
+                ref, first -> retention.targets().mention(ref, mentions.corrected.contains(ref)));
+    List<Entry> further = new ArrayList<>(moved.headers());
+    mentions.chosen.forEach(ref -> further.addAll(targetOf.apply(ref).entries()));
     findInStatements(billing.keySet(), withKey, mentions, search);
-    List<Target> targets =
+    billing.forEach(
+        (view, impact) ->
+            search.attempt(
+                view,
+                () -> {
+                  impact.addAll(further);
+                  impact.forEachLine(
+                      line -> {
+                        mentions.findQuotes(line);
+                        if (!mentions.chosen.contains(EntryRef.of(line.stored().entry()))) {
+                          impact.countReturning(line, views.removals());
+                        }
+                      });
+                }));
+    List<Target> beforeKey =
         mentions.chosen.stream()
             .filter(one -> !mentions.afterKey.contains(one))
-            .map(one -> retention.targets().mention(one, mentions.voided.contains(one)))
+            .map(targetOf)
             .toList();
-
-    Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
-    billing.forEach(
-        (view, rows) -> {
-          // If the view's key is the entry's own, the search for mentions has seen those rows.
-          boolean otherKey = view.definition().key() != null;
-          Predicate<String> unseen =
-              stream -> otherKey && mentions.reaches(stream) && reads(view, stream);
-          Set<EntryRef> entries =
-              refs(
-                  Stream.concat(
-                      withKey.stream().filter(one -> unseen.test(one.stream())),
-                      targets.stream()
-                          .flatMap(target -> target.entries().stream().limit(1))
-                          .filter(one -> reads(view, one.stream()))));
-          if (otherKey && withKey.size() == MAX_LISTED) {
-            search.incomplete.add(view.name());
-          }
-          search.attempt(
-              view,
-              () ->
-                  unbilled.putAll(
-                      rows.count(statements.books(view).chain(), entries, lastArchived(unseen))));
-        });
     Write<Erasures.Result> write =
-        retention.erasingKey(
-            request.key(),
-            request.stream(),
-            retention
-                .targets()
-                .earlierVersions(
-                    request.key(),
-                    withKey.stream().filter(one -> mentions.reaches(one.stream())).toList()),
-            targets,
-            reason,
-            by);
+        retention.erasingKey(request.key(), request.stream(), moved, beforeKey, reason, by);
     List<Write<Erasures.Result>> later =
         mentions.afterKey.stream()
-            .map(line -> retention.erasing(retention.targets().mention(line, false), reason, by))
+            .map(line -> retention.erasing(targetOf.apply(line), reason, by))
             .toList();
     return new Assessed(
         later.isEmpty() ? write : followed(write, later),
-        new Impact(unbilled, mentions.remaining, search.incomplete, false));
+        impact(billing, mentions.remaining(further), search, false));
+  }
+
+  private Map<View, BillingImpact> billingViews(
+      Search search, Predicate<View> concerned, Predicate<ViewRow> hasErasedKey) {
+    Map<View, BillingImpact> billing = new LinkedHashMap<>();
+    for (View view : views.all()) {
+      if (view.hasPeriods() && concerned.test(view)) {
+        search.attempt(
+            view,
+            () ->
+                billing.put(
+                    view, new BillingImpact(view, statements.books(view), search, hasErasedKey)));
+      }
+    }
+    return billing;
+  }
+
+  private static Impact impact(
+      Map<View, BillingImpact> billing,
+      Map<Impact.Place, Long> remaining,
+      Search search,
+      boolean copiesUnknown) {
+    Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
+    Map<ViewPeriod, Long> uncredited = new LinkedHashMap<>();
+    Map<ViewPeriod, Long> staysInTotals = new LinkedHashMap<>();
+    for (BillingImpact view : billing.values()) {
+      unbilled.putAll(view.unbilled);
+      uncredited.putAll(view.uncredited);
+      staysInTotals.putAll(view.staysInTotals);
+    }
+    return new Impact(
+        unbilled, uncredited, staysInTotals, remaining, search.incomplete, copiesUnknown);
   }
 
   private static Write<Erasures.Result> followed(
@@ -156,24 +182,6 @@ public record AssessedErasures(
         first.bytes());
   }
 
-  /** Returns the views that have periods, with the rows that were seen to be taken from them. */
-  private Map<View, UnbilledRows> findInViews(
-      KeyRequest request, Mentions mentions, Search search) {
-    Predicate<ViewRow> taken =
-        row ->
-            mentions.chosen.contains(row.ref())
-                || (request.key().equals(row.entryKey()) && mentions.reaches(row.stream()));
-    Map<View, UnbilledRows> billing = new LinkedHashMap<>();
-    for (View view : views.all()) {
-      UnbilledRows rows = new UnbilledRows(view, search, taken);
-      if (view.hasPeriods()) {
-        billing.put(view, rows);
-      }
-      search.attempt(view, () -> mentions.findIn(view, rows::see));
-    }
-    return billing;
-  }
-
   private void findInStatements(
       Set<View> billing, List<Entry> withKey, Mentions mentions, Search search) {
     // The log also has the statements of deleted views.
@@ -183,29 +191,12 @@ public record AssessedErasures(
     Set<String> unsearched = new HashSet<>(log.counts().streams());
     for (View view : billing) {
       search.attempt(view, () -> mentions.findIn(view, statements.books(view)));
+      search.attempt(view, () -> mentions.findNotices(view));
       unsearched.remove(StatementStreams.of(view.name()));
     }
     unsearched.stream()
         .filter(stream -> StatementStreams.holdsStatements(stream) && !mentions.reaches(stream))
         .forEach(
             stream -> search.incomplete.add(stream.substring(StatementStreams.PREFIX.length())));
-  }
-
-  /** The archive has no index of keys, so any entry up to these may have the key. */
-  private List<EntryRef> lastArchived(Predicate<String> streams) {
-    ArchivedCounts archived = log.counts();
-    return archived.streams().stream()
-        .filter(streams)
-        .flatMap(stream -> archived.of(stream).stream())
-        .map(ArchiveCell::upTo)
-        .toList();
-  }
-
-  private static boolean reads(View view, String stream) {
-    return view.definition().filter().matchesStream(stream);
-  }
-
-  private static Set<EntryRef> refs(Stream<Entry> entries) {
-    return entries.map(EntryRef::of).collect(Collectors.toSet());
   }
 }

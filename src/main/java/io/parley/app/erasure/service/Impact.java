@@ -8,12 +8,18 @@ import org.jspecify.annotations.Nullable;
  * What an erasure means for views and statements, as of the moment before it.
  *
  * @param unbilled the number of counted entries that it takes and that no statement has billed
+ * @param uncredited those of {@code unbilled} that are billed and voided, and now get no credit
+ * @param staysInTotals the number of billed entries that it takes, and that totals include again
+ *     once their period has expired
  * @param remaining the number of entries or lines that still hold the key afterwards
  * @param incomplete the views that could not be searched to the end, whose numbers may be too low
- * @param copiesUnknown whether it names an entry without a body, whose copies cannot be recognised
+ * @param copiesUnknown whether the named entry or its original has no body, so that its copies
+ *     cannot be recognised
  */
 public record Impact(
     Map<ViewPeriod, Long> unbilled,
+    Map<ViewPeriod, Long> uncredited,
+    Map<ViewPeriod, Long> staysInTotals,
     Map<Place, Long> remaining,
     Collection<String> incomplete,
     boolean copiesUnknown) {
@@ -24,13 +30,15 @@ public record Impact(
   /** What holds a name. */
   public enum Holder {
     ENTRIES,
-    STATEMENTS
+    STATEMENTS,
+    /** Those of release 1.0.0 and earlier hold the texts of {@code latest} values. */
+    SUMMARIES
   }
 
   /**
    * Where a name is held.
    *
-   * @param field null for the view's key
+   * @param field a field or a {@code latest} value; null for the view's key
    * @param erasable false if an erasure is forbidden there
    */
   public record Place(String view, Holder holder, @Nullable String field, boolean erasable) {}

@@ -5,17 +5,22 @@ import io.parley.app.erasure.service.Impact.Place;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
 import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.StatementReader;
+import io.parley.app.view.Measure;
+import io.parley.app.view.RejectedNames;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.service.View;
+import io.parley.node.retention.ErasureTargets;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
+import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
@@ -27,6 +32,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,16 +52,15 @@ final class Mentions {
    */
   final Set<EntryRef> afterKey = new HashSet<>();
 
-  /** The rows among all that were found that a correction has voided. */
-  final Set<EntryRef> voided = new HashSet<>();
+  /** The rows among all that were found whose events have corrections. */
+  final Set<EntryRef> corrected = new HashSet<>();
 
-  final Map<Place, Long> remaining = new LinkedHashMap<>();
+  private final Map<Place, Set<EntryRef>> holders = new LinkedHashMap<>();
 
   private final KeyRequest request;
   private final Policies<?, ?> policies;
   private final WholeLog log;
   private final Search search;
-  private final Set<EntryRef> linesOfKey = new HashSet<>();
 
   Mentions(KeyRequest request, Policies<?, ?> policies, WholeLog log, Search search) {
     this.request = request;
@@ -75,50 +80,93 @@ final class Mentions {
         : stream.equals(request.stream());
   }
 
+  /** How many entries still hold the name if these are erased besides the chosen ones. */
+  Map<Place, Long> remaining(List<Entry> further) {
+    Set<EntryRef> erased = new HashSet<>(chosen);
+    further.forEach(entry -> erased.add(EntryRef.of(entry)));
+    Map<Place, Long> counts = new LinkedHashMap<>();
+    holders.forEach(
+        (place, entries) ->
+            entries.stream()
+                .filter(one -> !erased.contains(one))
+                .forEach(one -> counts.merge(place, 1L, Long::sum)));
+    return counts;
+  }
+
   /**
    * Searches a view's entries.
    *
-   * @param counted is shown each counted row that has the name, and each row that a correction
-   *     concerns, after it may have been chosen
+   * @param erasedByKey gets each row that the erasure of the key itself takes
    */
-  void findIn(View view, Consumer<ViewRow> counted) {
+  void findIn(View view, Consumer<ViewRow> erasedByKey) {
     String name = request.key();
-    List<ViewDefinition.Field> fields = view.definition().fields();
-    search.counted(
+    search.mentioning(
         view,
         Search.byKey(name),
         row -> {
-          found(view, row, null);
-          counted.accept(row);
+          if (isErasedByKey(row)) {
+            erasedByKey.accept(row);
+          } else if (name.equals(row.reading().key())) {
+            found(view, row, null);
+          }
         });
+    List<ViewDefinition.Field> fields = view.definition().fields();
     for (int i = 0; i < fields.size() && search.mayGoOn(view); i++) {
       String field = fields.get(i).name();
-      search.counted(
-          view,
-          Search.byField(i, name),
-          row -> {
-            found(view, row, field);
-            counted.accept(row);
-          });
+      search.mentioning(view, Search.byField(i, name), row -> found(view, row, field));
     }
-    search.rejected(view, row -> examine(view, row));
-    search.revised(
-        view,
-        row -> {
-          if (row.status() == ViewRow.Status.VOIDED) {
-            examine(view, row);
-          }
-          counted.accept(row);
-        });
+    if (view.definition().key() != null || !fields.isEmpty()) {
+      search.rejected(view, row -> readIfRejected(view, row));
+      search.revised(view, row -> readIfRejected(view, row));
+    }
   }
 
-  /** For a row that no search by key or field finds. */
-  private void examine(View view, ViewRow row) {
-    if (request.key().equals(row.reading().key())) {
-      found(view, row, null);
+  private boolean isErasedByKey(ViewRow row) {
+    return request.key().equals(row.entryKey()) && reaches(row.stream());
+  }
+
+  /** A rejected row has no fields, and no key if an earlier release has indexed it. */
+  private void readIfRejected(View view, ViewRow row) {
+    if (row.reading().rejection() == null
+        || !row.hasEvent()
+        || isErasedByKey(row)
+        || !search.mayGoOn(view)) {
+      return;
     }
-    fieldsWithName(view.definition().fields(), row.reading().fields())
-        .forEach(field -> found(view, row, field));
+    log.entry(row.ref(), EntryFilter.ALL)
+        .filter(Entry::hasBody)
+        .ifPresent(
+            entry -> {
+              RejectedNames names =
+                  new RejectedNames(view.definition(), entry, row.reading().time());
+              if (names.hasKey(request.key())) {
+                found(view, row, null);
+              }
+              names.fieldsWith(request.key()).forEach(field -> found(view, row, field));
+            });
+  }
+
+  /** The notices of a key with control characters have it only in their payloads. */
+  void findNotices(View view) {
+    String stream = StatementStreams.ofNotices(view.name());
+    if (!request.isViewKeyOnly() || !reaches(stream)) {
+      return;
+    }
+    EntryFilter filter = EntryFilter.ALL.inStreams(List.of(new StreamPattern(stream)));
+    view.cursor()
+        .asMap()
+        .forEach(
+            (origin, end) -> {
+              for (long after = log.first(filter).get(origin);
+                  after < end && search.mayGoOn(view); ) {
+                List<Entry> page =
+                    log.index().entries(filter, origin, after, end, Search.PAGE, Long.MAX_VALUE);
+                page.stream()
+                    .filter(one -> request.key().equals(ErasureTargets.keyInPayload(one)))
+                    .forEach(one -> chosen.add(EntryRef.of(one)));
+                after = page.isEmpty() ? end : page.get(page.size() - 1).version();
+              }
+            });
   }
 
   private List<String> fieldsWithName(
@@ -133,9 +181,9 @@ final class Mentions {
   }
 
   private void found(View view, ViewRow row, @Nullable String field) {
-    if (!(request.key().equals(row.entryKey()) && reaches(row.stream()))) {
+    if (!isErasedByKey(row)) {
       if (!row.voidedBy().isEmpty() || row.correction() != null) {
-        voided.add(row.ref());
+        corrected.add(row.ref());
       }
       Place place = new Place(view.name(), Holder.ENTRIES, field, isErasable(row.stream()));
       found(row.ref(), row.stream(), place);
@@ -147,11 +195,25 @@ final class Mentions {
     List<Statement> all = new ArrayList<>(books.chain().all());
     all.addAll(books.chain().superseded());
     for (int i = 0; i < all.size() && search.mayGoOn(view); i++) {
-      books.reader().line(all.get(i), request.key()).ifPresent(line -> foundLine(line.entry()));
+      Statement statement = all.get(i);
+      books
+          .reader()
+          .line(statement, request.key())
+          .ifPresent(
+              own -> {
+                foundLine(own.entry());
+                latestValues(statement)
+                    .forEach(
+                        value -> findInSummary(statement, value, own.line().values().get(value)));
+              });
+      latestValues(statement).forEach(value -> findInSummary(statement, value, request.key()));
     }
     for (Statement statement : all) {
       List<ViewDefinition.Field> fields = statement.heading().definition().fields();
-      OptionalLong after = fields.isEmpty() ? OptionalLong.empty() : OptionalLong.of(0);
+      OptionalLong after =
+          fields.isEmpty() && latestValues(statement).isEmpty()
+              ? OptionalLong.empty()
+              : OptionalLong.of(0);
       while (after.isPresent() && search.mayGoOn(view)) {
         StatementReader.Lines page =
             books.reader().lines(statement, after.getAsLong(), Search.PAGE);
@@ -161,6 +223,12 @@ final class Mentions {
                 .flatMap(group -> fieldsWithName(fields, group.fields()).stream())
                 .distinct()
                 .forEach(field -> foundLine(stored.entry(), field));
+            latestValues(statement).stream()
+                .filter(
+                    value ->
+                        stored.line().groups().stream()
+                            .anyMatch(group -> request.key().equals(group.sums().text(value))))
+                .forEach(value -> foundLine(stored.entry(), nameOf(statement, value)));
           }
         }
         after = page.next();
@@ -168,10 +236,52 @@ final class Mentions {
     }
   }
 
+  /** Searches the line of another key for the texts of erased entries. */
+  void findQuotes(BillingImpact.BilledLine line) {
+    for (int value : latestValues(line.statement())) {
+      if (line.quotes(value)) {
+        foundLine(line.stored().entry(), nameOf(line.statement(), value));
+        line.erased().stream()
+            .filter(ViewRow::hasEvent)
+            .flatMap(row -> row.reading().values().get(value).stream())
+            .forEach(text -> findInSummary(line.statement(), value, text));
+      }
+    }
+  }
+
+  private static List<Integer> latestValues(Statement statement) {
+    List<Measure> values = statement.heading().definition().values();
+    return IntStream.range(0, values.size())
+        .filter(i -> values.get(i).kind() == Measure.Kind.LATEST)
+        .boxed()
+        .toList();
+  }
+
+  private static String nameOf(Statement statement, int value) {
+    return statement.heading().definition().values().get(value).name();
+  }
+
+  /** A summary cannot be erased, because its period would be billed again. */
+  private void findInSummary(Statement statement, int value, @Nullable String text) {
+    Summary summary = statement.summary();
+    String name = nameOf(statement, value);
+    if (text != null
+        && text.equals(summary.figures().values().get(value))
+        && !summary.place().latestIn().containsKey(name)) {
+      String view = statement.heading().view();
+      found(
+          summary.place().opening(),
+          StatementStreams.of(view),
+          new Place(view, Holder.SUMMARIES, name, false));
+    }
+  }
+
   /** Takes the line of the key in some statement. */
   void foundLine(Entry line) {
-    if (!reaches(line.stream()) && linesOfKey.add(EntryRef.of(line))) {
+    if (!reaches(line.stream())) {
       foundLine(line, null);
+    } else if (request.isViewKeyOnly()) {
+      chosen.add(EntryRef.of(line));
     }
   }
 
@@ -180,14 +290,17 @@ final class Mentions {
     // A line without a key cannot be told from the entries that a statement must keep.
     boolean allowed =
         isErasable(stream)
-            && line.header().partition() != EntryHeader.NO_PARTITION
+            && (line.header().partition() != EntryHeader.NO_PARTITION
+                || ErasureTargets.keyInPayload(line) != null)
             && !billsLockedStream(line);
     String view = stream.substring(StatementStreams.PREFIX.length());
     found(EntryRef.of(line), stream, new Place(view, Holder.STATEMENTS, field, allowed));
     if (field != null
         && chosen.contains(EntryRef.of(line))
-        && line.header().partition()
-            == new EntryAttributes(request.key(), null, null).partition()) {
+        && (line.header().partition() == EntryHeader.NO_PARTITION
+            || request.isViewKeyOnly()
+            || line.header().partition()
+                == new EntryAttributes(request.key(), null, null).partition())) {
       afterKey.add(EntryRef.of(line));
     }
   }
@@ -217,8 +330,6 @@ final class Mentions {
         && chosen.size() < MAX_ERASED) {
       chosen.add(entry);
     }
-    if (!chosen.contains(entry)) {
-      remaining.merge(place, 1L, Long::sum);
-    }
+    holders.computeIfAbsent(place, first -> new HashSet<>()).add(entry);
   }
 }

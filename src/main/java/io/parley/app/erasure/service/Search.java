@@ -65,9 +65,9 @@ final class Search {
     }
   }
 
-  /** Passes on the counted rows that are selected. */
-  void counted(View view, Selection selection, Consumer<ViewRow> action) {
-    pages(view, (reader, after) -> reader.search(selection, after, PAGE), action);
+  /** Passes on the rows of any status that have the selected key or field. */
+  void mentioning(View view, Selection selection, Consumer<ViewRow> action) {
+    pages(view, (reader, after) -> reader.mentioning(selection, after, PAGE), action);
   }
 
   /** Passes on the rejected rows and the conflicts. */

@@ -1,7 +1,7 @@
 package io.parley.app.site.exchange;
 
 import io.parley.app.site.proto.EntryErasure;
-import io.parley.node.retention.ErasureReach;
+import io.parley.entry.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 

@@ -2,8 +2,8 @@ package io.parley.app.site.exchange;
 
 import io.parley.app.site.Position;
 import io.parley.crdt.Origin;
+import io.parley.entry.ErasureReach;
 import io.parley.merkle.Hash;
-import io.parley.node.retention.ErasureReach;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;

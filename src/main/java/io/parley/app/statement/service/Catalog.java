@@ -2,6 +2,7 @@ package io.parley.app.statement.service;
 
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
+import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
@@ -60,6 +61,9 @@ final class Catalog {
   private Map<Hash, Found> found = Map.of();
   private Map<String, Chain> chains = Map.of();
 
+  /** The values of the lines that summaries refer to, by their digests. */
+  private Map<Hash, Line> quoted = Map.of();
+
   Catalog(Views views, Writes writer, Store store, WholeLog log, LogTiles tiles) {
     this.views = views;
     this.writer = writer;
@@ -104,6 +108,7 @@ final class Catalog {
 
   private Map<String, Chain> load(ViewReader reader, MovedRanges moved) {
     Map<Hash, Found> next = new HashMap<>();
+    Map<Hash, Line> nextQuoted = new HashMap<>();
     Function<ViewRow, Found> read =
         row ->
             next.computeIfAbsent(
@@ -123,13 +128,45 @@ final class Catalog {
         all.computeIfAbsent(summary.heading().view(), view -> new ArrayList<>())
             .add(
                 new Statement(
-                    summary, row.stamp(), row.sequence(), seals.get(summary.id()), intact));
+                    withTexts(summary, reader, nextQuoted),
+                    row.stamp(),
+                    row.sequence(),
+                    seals.get(summary.id()),
+                    intact));
       }
     }
     found = next;
+    quoted = nextQuoted;
     Map<String, Chain> resolved = new HashMap<>();
     all.forEach((view, statements) -> resolved.put(view, Chain.of(statements)));
     return resolved;
+  }
+
+  /** An erased line has no row, so its texts leave the summary with it. */
+  private Summary withTexts(Summary summary, ViewReader reader, Map<Hash, Line> used) {
+    return summary.withTexts(
+        (line, value) ->
+            reader.rowsAt(List.of(line)).stream()
+                .findFirst()
+                .map(
+                    row ->
+                        used.computeIfAbsent(
+                            row.digest(),
+                            digest ->
+                                quoted.containsKey(digest)
+                                    ? quoted.get(digest)
+                                    : valuesOf(summary, line)))
+                .map(one -> one.values().get(value)));
+  }
+
+  private @Nullable Line valuesOf(Summary summary, EntryRef line) {
+    return entry(line)
+        .filter(Catalog::isOwn)
+        .map(entry -> Records.read(entry.payload(), json -> json))
+        .filter(json -> Records.is(json, Records.LINE, summary.id()))
+        .map(json -> Line.parse(summary.heading().definition(), json))
+        .map(whole -> new Line(null, 0, whole.values(), Line.Detail.NONE, List.of(), 0, List.of()))
+        .orElse(null);
   }
 
   private static Selection ofType(String type) {

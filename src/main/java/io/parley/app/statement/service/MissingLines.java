@@ -114,7 +114,8 @@ final class MissingLines {
     ErasureCell key = next.getValue();
     return key.stream() == null
         && key.reason().equals(own.reason())
-        && key.name().equals(ErasureCell.nameOf(line.header().partition()));
+        && (line.header().partition() == EntryHeader.NO_PARTITION
+            || key.name().equals(ErasureCell.nameOf(line.header().partition())));
   }
 
   private boolean isErasedEverywhere(ErasureCell key) {

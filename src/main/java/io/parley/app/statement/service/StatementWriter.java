@@ -45,6 +45,7 @@ final class StatementWriter {
   private final String id;
   private final MessageDigest hash = sha256();
   private final List<NewEntry> pending = new ArrayList<>();
+  private final LatestLines latest;
   private int pendingBytes;
 
   private long linesAfter;
@@ -59,6 +60,7 @@ final class StatementWriter {
       Writes writer, Heading heading, boolean first, BiConsumer<WriteBatch, Entry> opened) {
     this.writer = writer;
     this.heading = heading;
+    this.latest = new LatestLines(heading.definition().values());
     NewEntry entry = entry(heading.view(), null, heading.opening());
     this.opening =
         commit(
@@ -131,6 +133,7 @@ final class StatementWriter {
                 .addAll(heading.title())
                 .addAll(line.json(heading.definition())));
     pending.add(entry);
+    latest.add(line);
     pendingBytes += entry.payload().length;
     if (pending.size() == COMMIT_ENTRIES || pendingBytes >= COMMIT_BYTES) {
       flush();
@@ -141,6 +144,7 @@ final class StatementWriter {
     List<NewEntry> entries = List.copyOf(pending);
     List<Entry> written = append(entries, () -> true, WEIGHT + pendingBytes);
     written.forEach(entry -> hash.update(entry.digest().bytes()));
+    written.forEach(latest::written);
     pending.clear();
     pendingBytes = 0;
     return written;
@@ -151,7 +155,8 @@ final class StatementWriter {
     if (!pending.isEmpty()) {
       flush();
     }
-    return new Summary.Place(EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()));
+    return new Summary.Place(
+        EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()), latest.versions());
   }
 
   /**

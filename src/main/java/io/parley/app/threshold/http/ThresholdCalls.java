@@ -24,6 +24,8 @@ import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +66,13 @@ public final class ThresholdCalls {
             .filter(one -> after == null || one.name().compareTo(after) > 0)
             .filter(one -> key == null || one.key() == null || key.equals(one.key()))
             .toList();
+    Function<Threshold, Optional<String>> erasingSites = thresholds.erasingSites();
     JsonObjectBuilder page =
         Json.object()
-            .add("items", Json.array(found.stream().limit(max).toList(), one -> json(one, view)))
+            .add(
+                "items",
+                Json.array(
+                    found.stream().limit(max).toList(), one -> json(one, view, erasingSites)))
             .add("more", found.size() > max);
     return found.size() > max ? page.add("next", found.get(max - 1).name()) : page;
   }
@@ -76,7 +82,7 @@ public final class ThresholdCalls {
     return thresholds.of(viewName).stream()
         .filter(one -> one.name().equals(name))
         .findFirst()
-        .map(one -> json(one, view))
+        .map(one -> json(one, view, thresholds.erasingSites()))
         .orElseThrow(() -> DefinitionService.unknown("threshold", name));
   }
 
@@ -143,9 +149,11 @@ public final class ThresholdCalls {
     return view;
   }
 
-  private static JsonObjectBuilder json(Threshold threshold, View view) {
+  private static JsonObjectBuilder json(
+      Threshold threshold, View view, Function<Threshold, Optional<String>> erasingSites) {
     JsonObjectBuilder json = threshold.json().add("defined", Times.rfc3339(threshold.defined()));
     threshold.problem(view.definition()).ifPresent(problem -> json.add("problem", problem));
+    erasingSites.apply(threshold).ifPresent(site -> json.add("keyErasedAt", site));
     return json;
   }
 

@@ -33,6 +33,7 @@ public final class Notifier {
   private final Thresholds.Parts parts;
   private final PeerGate gate;
   private final NoticeWriter writer;
+  private final SiteErasureWarnings siteErasures;
   private final Map<String, Watch> watches = new HashMap<>();
   private final Map<String, Long> failingSince = new HashMap<>();
   private final AtomicLong checks = new AtomicLong();
@@ -43,6 +44,7 @@ public final class Notifier {
     this.parts = thresholds.parts;
     this.gate = new PeerGate(parts.writer()::state, parts.writer()::status);
     this.writer = new NoticeWriter(parts, gate);
+    this.siteErasures = new SiteErasureWarnings(parts);
   }
 
   /** Checks what the views have read since the last call. It may block for seconds. */
@@ -51,7 +53,7 @@ public final class Notifier {
     watches.keySet().retainAll(byView.keySet());
     failingSince.keySet().retainAll(byView.keySet());
     boolean open = !byView.isEmpty() && gate.opens();
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(siteErasures.of(byView));
     int all = 0;
     int unchecked = 0;
     for (Map.Entry<String, List<Threshold>> one : byView.entrySet()) {

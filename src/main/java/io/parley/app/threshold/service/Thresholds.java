@@ -7,6 +7,7 @@ import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.DefinitionService;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -201,6 +203,13 @@ public final class Thresholds {
     if (isPresent(batch, threshold)) {
       DefinitionService.record(batch, Threshold.KIND, threshold.storedName(), null);
     }
+  }
+
+  /** Gives a site that has erased a threshold's key, as of this call. */
+  public Function<Threshold, Optional<String>> erasingSites() {
+    Map<Hash, List<ErasureCell>> byKey =
+        SiteErasureWarnings.byKey(parts.views().removals().erasures());
+    return threshold -> SiteErasureWarnings.erasingSite(threshold, byKey);
   }
 
   /** The view must have periods. */

@@ -8,7 +8,7 @@ import io.parley.crdt.Origin;
 import io.parley.entry.FirstWrite;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
-import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
@@ -95,7 +95,9 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
         return false;
       }
       Hash target = ErasureCell.hashOf(key);
-      int partition = new EntryAttributes(key, null, null).partition();
+      // A key from a payload need not be valid as an entry's own key.
+      int partition =
+          Math.floorMod(ByteBuffer.wrap(target.bytes()).getInt(), EntryHeader.PARTITIONS);
       return byName.getOrDefault(ErasureCell.nameOf(partition), List.of()).stream()
           .anyMatch(
               one ->

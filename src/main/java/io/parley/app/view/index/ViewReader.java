@@ -20,9 +20,11 @@ import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Position;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,19 @@ public final class ViewReader {
   /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
   public ResultPage<ViewRow> rejected(Selection selection, @Nullable String after, int limit) {
     return page(selection, Match.of(List.of(Keys.LISTED)), false, row -> true, after, limit);
+  }
+
+  /**
+   * The rows of any status with a selection's fields, and with its key as the view's or their own.
+   */
+  public ResultPage<ViewRow> mentioning(Selection selection, @Nullable String after, int limit) {
+    return page(selection, match(selection), false, row -> true, after, limit);
+  }
+
+  /** The rows that it has at these places. */
+  public List<ViewRow> rowsAt(Collection<EntryRef> entries) {
+    List<Key> names = entries.stream().map(one -> Keys.row(one.origin(), one.version())).toList();
+    return Documents.rows(index.read(snapshot -> snapshot.named(names)));
   }
 
   /** The rows of corrections and those that they have voided, newest first. */

@@ -5,6 +5,7 @@ import io.parley.app.view.EventTime;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
+import io.parley.app.view.RejectedNames;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.query.Label;
@@ -155,7 +156,7 @@ public record ViewRow(
                     Sighting.of(view, entry, reading), windows.apply(entry), site != null),
             Status.COUNTED,
             false,
-            reading,
+            RejectedNames.withKey(view, entry, reading),
             Revision.of(entry))
         .with(Status.COUNTED, false);
   }

@@ -19,6 +19,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.DataServices;
 import io.parley.node.retention.PolicyChange;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Feed;
@@ -27,6 +28,7 @@ import jakarta.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -282,5 +284,17 @@ class CorrectingTest extends SalesFixture {
   private static void allow(StatementNode at, String name, boolean allowed) {
     var change = new PolicyChange(name, PolicyChange.Limits.UNCHANGED, same -> same, allowed);
     at.node.write(at.node.data.retention().policies().changing(change, present -> {}));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bob", "bob@example.org"})
+  void theNewKeyTakesTheBilledOriginalAndSaysThatItsCreditIsLost(String name) {
+    Entry wrong = sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    correct("'id':'1'" + payload("bob", 8));
+    Impact impact = commit(erasures().ofKey(new KeyRequest(name, null, true), "asked", null));
+    assertEquals(
+        Map.of(new Impact.ViewPeriod(StatementNode.VIEW, JANUARY), 1L), impact.uncredited());
+    assertFalse(data.wholeLog().entry(EntryRef.of(wrong), EntryFilter.ALL).orElseThrow().hasBody());
   }
 }

@@ -281,4 +281,12 @@ class RecomputedCreditsTest extends SalesFixture {
     String second = recompute("2027-03-02", all -> all);
     assertTrue(second.contains("ok statement 1"), second);
   }
+
+  @Test
+  void aSummaryWithoutItsLatestTextRecomputes() {
+    define(DATED.replace("'unique':'/n'", "'latest':'/mail'"));
+    sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    expect(JANUARY, "ok statement 1");
+  }
 }

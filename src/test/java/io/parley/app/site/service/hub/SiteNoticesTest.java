@@ -10,6 +10,7 @@ import io.parley.replica.NewEntry;
 import io.parley.replica.internal.StatementStreams;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class SiteNoticesTest {
@@ -43,5 +44,34 @@ class SiteNoticesTest {
     assertEquals(1, notices.size());
     assertTrue(notices.get(0).contains("plan"), notices.get(0));
     assertEquals(List.of("1", "2", "3"), shop.payloads("**"));
+  }
+
+  @Test
+  void headquartersNamesTheThresholdsAndNoticesOfAKeyThatASiteHasErased() {
+    Company company = new Company(1);
+    Member hq = company.entrance;
+    Member shop = company.open("berlin");
+    ThresholdNode node = new ThresholdNode(hq.node);
+    hq.node.define("usage", "{'streams':'sales.*','period':'month'}");
+    node.put("trial", "{'value':'count','at':1,'key':'acme'}");
+    shop.node.append("sales.berlin", "acme", null, "1");
+    Supplier<List<String>> warnings =
+        () -> {
+          company.run(15);
+          node.advance();
+          return hq.node.apps.notifier().status().warnings().stream()
+              .map(one -> one.split(" still", -1)[0])
+              .toList();
+        };
+    shop.node.erase("another");
+    assertEquals(List.of(), warnings.get());
+    shop.node.erase("acme");
+    assertEquals(
+        List.of(
+            "erasure at site berlin: notices in stream \"_thresholds.usage\"",
+            "erasure at site berlin: thresholds of view \"usage\""),
+        warnings.get());
+    hq.node.write(hq.node.data.retention().erasingKey("acme", "_thresholds.usage", "asked", null));
+    assertEquals(List.of(), warnings.get());
   }
 }

@@ -1,6 +1,5 @@
-package io.parley.node.retention;
+package io.parley.entry;
 
-import io.parley.entry.CorrectionBody;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
@@ -17,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How much of its event the erasure of an entry takes; see {@link EventVersions}. A replicated
- * record beside the erasure holds it, so that other nodes and clusters take the same.
+ * How much of its event the erasure of an entry takes. A replicated record beside the erasure holds
+ * it, so that other nodes and clusters take the same.
  */
 public enum ErasureReach {
   /** The entry was named, so every version of its event goes. */
@@ -33,7 +32,7 @@ public enum ErasureReach {
   /** The reach for an entry that was found by a key. A void does not say whose its event is. */
   public static ErasureReach byKey(Entry entry) {
     boolean isVoid =
-        EventVersions.isCorrection(entry)
+        Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())
             && CorrectionBody.in(entry).map(CorrectionBody::replacement).isEmpty();
     return isVoid ? UNRECORDED : VERSION;
   }
@@ -46,7 +45,8 @@ public enum ErasureReach {
         .orElse(UNRECORDED);
   }
 
-  void stage(WriteBatch batch, Entry entry) {
+  /** Call it in the commit of the erasure. */
+  public void stage(WriteBatch batch, Entry entry) {
     if (this == UNRECORDED || StatementStreams.includes(entry.stream())) {
       return;
     }

@@ -1,0 +1,181 @@
+package io.parley.app.erasure.service;
+
+import io.parley.app.erasure.service.Impact.ViewPeriod;
+import io.parley.app.statement.Line;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.statement.Tally;
+import io.parley.app.statement.service.Books;
+import io.parley.app.statement.service.StatementReader.StoredLine;
+import io.parley.app.view.Period;
+import io.parley.app.view.index.Cell;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Position;
+import io.parley.app.view.service.View;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out what an erasure does to the money of one view, from the rows that it takes.
+ *
+ * <p>A counted row that no statement has read is never billed. A billed row that was voided since
+ * is never credited. Any other billed row leaves the totals at once, but returns if they are later
+ * taken from its statement: a line has only the sums of each <b>group</b> of rows with one stream,
+ * site and fields, so totals can leave out only whole groups.
+ */
+final class BillingImpact {
+  final Map<ViewPeriod, Long> unbilled = byPeriod();
+  final Map<ViewPeriod, Long> uncredited = byPeriod();
+  final Map<ViewPeriod, Long> staysInTotals = byPeriod();
+
+  /** A line of a statement, and those of its rows that are erased. */
+  record BilledLine(Statement statement, StoredLine stored, List<ViewRow> erased) {
+    /** Whether one of the erased rows has given a group the text of a {@code latest} value. */
+    boolean quotes(int value) {
+      Set<String> positions =
+          erased.stream()
+              .map(row -> Position.of(row.reading().time(), row.stamp()).toString())
+              .collect(Collectors.toSet());
+      return stored.line().groups().stream()
+          .anyMatch(group -> positions.contains(group.sums().parts(value)));
+    }
+  }
+
+  private record Group(String stream, @Nullable String site, List<List<String>> fields) {}
+
+  private final View view;
+  private final Books books;
+  private final Search search;
+  private final Predicate<ViewRow> hasErasedKey;
+  private final Set<EntryRef> seen = new HashSet<>();
+  private final Map<Statement, Map<String, List<ViewRow>>> billed = new LinkedHashMap<>();
+
+  /**
+   * Totals leave out all groups of an erased key, so the rows of {@code hasErasedKey} never return.
+   */
+  BillingImpact(View view, Books books, Search search, Predicate<ViewRow> hasErasedKey) {
+    this.view = view;
+    this.books = books;
+    this.search = search;
+    this.hasErasedKey = hasErasedKey;
+  }
+
+  private static Map<ViewPeriod, Long> byPeriod() {
+    return new TreeMap<>(Comparator.comparing(ViewPeriod::period));
+  }
+
+  /** Adds the rows that the view has of these erased entries. */
+  void addAll(List<Entry> entries) {
+    List<EntryRef> places =
+        entries.stream()
+            .filter(one -> view.definition().reads(one.stream()))
+            .map(EntryRef::of)
+            .toList();
+    if (!places.isEmpty()) {
+      view.read(false, reader -> reader.rowsAt(places)).value().forEach(this::add);
+    }
+  }
+
+  /** Adds a row that is erased. */
+  void add(ViewRow row) {
+    Period period = view.definition().periodAt(row.reading().time());
+    if (row.reading().rejection() != null
+        || view.definition().excludes(period)
+        || !seen.add(row.ref())) {
+      return;
+    }
+    VersionVector cursor = books.chain().cursor(period);
+    boolean read = row.ref().isCoveredBy(cursor);
+    if (row.status() == ViewRow.Status.VOIDED && read && !row.isVoidedAt(cursor)) {
+      count(unbilled, period, 1);
+      count(uncredited, period, 1);
+    } else if (row.status() == ViewRow.Status.COUNTED && !read) {
+      count(unbilled, period, 1);
+    }
+    if (read && !hasErasedKey.test(row)) {
+      books.chain().of(period).stream()
+          .filter(one -> row.ref().isCoveredBy(one.summary().cursor()))
+          .findFirst()
+          .ifPresent(
+              statement ->
+                  billed
+                      .computeIfAbsent(statement, first -> new TreeMap<>())
+                      .computeIfAbsent(Tally.keyOf(row), first -> new ArrayList<>())
+                      .add(row));
+    }
+  }
+
+  private void count(Map<ViewPeriod, Long> counts, Period period, long entries) {
+    counts.merge(new ViewPeriod(view.name(), period.name()), entries, Long::sum);
+  }
+
+  /** Reads the lines of the rows that were added. */
+  void forEachLine(Consumer<BilledLine> action) {
+    billed.forEach(
+        (statement, byKey) ->
+            byKey.forEach(
+                (key, rows) -> {
+                  if (search.mayGoOn(view)) {
+                    books
+                        .reader()
+                        .line(statement, key)
+                        .ifPresent(line -> action.accept(new BilledLine(statement, line, rows)));
+                  }
+                }));
+  }
+
+  /** Counts the erased rows of a line that stays, unless their whole group is erased. */
+  void countReturning(BilledLine line, RemovalSet removals) {
+    Map<Group, Long> returning =
+        line.erased().stream()
+            .filter(row -> row.status() == ViewRow.Status.COUNTED)
+            .collect(
+                Collectors.groupingBy(
+                    row -> groupOf(row, line), HashMap::new, Collectors.counting()));
+    if (line.stored().line().detail() == Line.Detail.FIELDS) {
+      for (Cell cell : line.stored().line().groups()) {
+        returning.remove(new Group(cell.stream(), cell.site(), cell.fields()), cell.sums().count());
+      }
+      Summary summary = line.statement().summary();
+      String key = line.stored().line().key();
+      // Until the first row expires, only an earlier erasure can have taken the group's other rows.
+      if (key != null
+          && !returning.isEmpty()
+          && removals.erasures().latest >= summary.place().opened()
+          && removals.expiries().latestOf(view.definition(), stream -> true)
+              < summary.figures().earliest()) {
+        Set<Group> staying = new HashSet<>();
+        books.forEachEntry(
+            line.statement(),
+            key,
+            row -> {
+              if (!seen.contains(row.ref())) {
+                staying.add(groupOf(row, line));
+              }
+            });
+        returning.keySet().retainAll(staying);
+      }
+    }
+    returning.values().forEach(entries -> count(staysInTotals, line.statement().period(), entries));
+  }
+
+  private static Group groupOf(ViewRow row, BilledLine line) {
+    int fields = line.statement().heading().definition().fields().size();
+    return new Group(row.stream(), row.site(), row.reading().fields().subList(0, fields));
+  }
+}

@@ -1,0 +1,60 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Line;
+import io.parley.app.view.Measure;
+import io.parley.replica.Entry;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/** Finds the lines of a new statement that have the texts of its {@code latest} values. */
+final class LatestLines {
+  private final List<Measure> values;
+  private final Queue<Line> unwritten = new ArrayDeque<>();
+  private final Map<String, String> newest = new HashMap<>();
+  private final Map<String, Long> versions = new HashMap<>();
+
+  LatestLines(List<Measure> values) {
+    this.values = values;
+  }
+
+  void add(Line line) {
+    unwritten.add(line);
+  }
+
+  /** Takes the entries of the added lines, in their order. */
+  void written(Entry entry) {
+    Line line = unwritten.poll();
+    for (int i = 0; line != null && i < values.size(); i++) {
+      if (values.get(i).kind() == Measure.Kind.LATEST && line.values().get(i) != null) {
+        String name = values.get(i).name();
+        String position = newestPosition(line, i);
+        if (newest
+            .merge(name, position, BinaryOperator.minBy(Comparator.<String>naturalOrder()))
+            .equals(position)) {
+          versions.put(name, position.isEmpty() ? 0 : entry.version());
+        }
+      }
+    }
+  }
+
+  /**
+   * The newest entry has the least position. It is empty for a line without groups, which leaves
+   * the text unknown.
+   */
+  private static String newestPosition(Line line, int value) {
+    return line.groups().stream()
+        .flatMap(group -> Stream.ofNullable(group.sums().parts(value)))
+        .min(Comparator.naturalOrder())
+        .orElse("");
+  }
+
+  Map<String, Long> versions() {
+    return Map.copyOf(versions);
+  }
+}

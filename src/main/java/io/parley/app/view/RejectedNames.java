@@ -1,0 +1,100 @@
+package io.parley.app.view;
+
+import io.parley.app.view.payload.Payload;
+import io.parley.json.DefinitionJson;
+import io.parley.json.JsonTree;
+import io.parley.json.Pointer;
+import io.parley.json.UnreadableException;
+import io.parley.replica.Entry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads whom an entry names although a view has rejected it. Each path is read by itself, so one
+ * fault hides no other.
+ */
+public final class RejectedNames {
+  private final ViewDefinition view;
+  private final byte[] payload;
+
+  /** Null if the payload is no JSON. */
+  private final @Nullable EntryValues values;
+
+  /** The entry needs a body. {@code time} is that of its reading, and selects the definition. */
+  public RejectedNames(ViewDefinition view, Entry entry, long time) {
+    this.view = view.earlier().isEmpty() ? view : view.at(view.periodAt(time));
+    this.payload = EntryReader.event(entry).orElse(entry).payload();
+    this.values = parse(this.view, payload);
+  }
+
+  private static @Nullable EntryValues parse(ViewDefinition view, byte[] payload) {
+    try {
+      return new EntryValues(
+          new Payload(JsonTree.parse(new String(payload, StandardCharsets.UTF_8)), true),
+          view.formulas());
+    } catch (UnreadableException e) {
+      return null;
+    }
+  }
+
+  /** Gives a rejected reading the key from its payload, so that the key's link can count it. */
+  public static Reading withKey(ViewDefinition view, Entry entry, Reading reading) {
+    if (reading.rejection() == null || view.key() == null || !entry.hasBody()) {
+      return reading;
+    }
+    RejectedNames names = new RejectedNames(view, entry, reading.time());
+    List<String> keys = names.textsAt(names.view.key());
+    return keys.size() != 1
+        ? reading
+        : new Reading(
+            reading.time(),
+            keys.get(0),
+            reading.fields(),
+            reading.values(),
+            reading.rejection(),
+            reading.texts(),
+            reading.lenient());
+  }
+
+  /**
+   * Broken JSON has no paths, so there the name counts as the key wherever it is a whole string.
+   */
+  public boolean hasKey(String name) {
+    if (values != null) {
+      return textsAt(view.key()).contains(name);
+    }
+    String quoted =
+        DefinitionJson.object().add("name", name).build().getJsonString("name").toString();
+    return (view.key() != null || !view.fields().isEmpty())
+        && Pattern.compile(Pattern.quote(quoted) + "(?!\\s*:)")
+            .matcher(new String(payload, StandardCharsets.UTF_8))
+            .find();
+  }
+
+  /** The names of the fields that have this value. */
+  public List<String> fieldsWith(String name) {
+    return view.fields().stream()
+        .filter(field -> textsAt(field.path()).contains(name))
+        .map(ViewDefinition.Field::name)
+        .toList();
+  }
+
+  private List<String> textsAt(@Nullable Pointer path) {
+    if (values == null || path == null) {
+      return List.of();
+    }
+    Object value = null;
+    try {
+      value = values.at(path);
+      return Texts.several(values.payload, value);
+    } catch (UnreadableException e) {
+      // An object in place of a text may be the very reason for the rejection.
+      List<String> texts = new ArrayList<>();
+      Texts.collect(value, texts);
+      return texts.stream().map(Texts::shortened).toList();
+    }
+  }
+}
