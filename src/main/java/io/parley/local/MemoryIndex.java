@@ -91,7 +91,6 @@ final class MemoryIndex implements LogIndex {
 
   /** As {@link #recount}, but streams without a body stay listed. */
   void pruned(Stream<Entry> all) {
-    generation++;
     streams.replaceAll((name, old) -> new StreamSummary(0, 0, old.last(), old.last()));
     all.forEach(this::count);
   }

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,6 +158,11 @@ public final class Chain {
   public Chain before(Statement one) {
     return new Chain(
         all.stream().takeWhile(other -> !other.id().equals(one.id())).toList(), List.of());
+  }
+
+  /** With a statement that this node has just written. */
+  public Chain followedBy(Statement next) {
+    return new Chain(Stream.concat(all.stream(), Stream.of(next)).toList(), superseded);
   }
 
   /** Only the statements that are final. */

@@ -4,7 +4,7 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.index.Cell;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet.Erasures;
-import io.parley.app.view.index.Trace;
+import io.parley.app.view.trace.Trace;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -13,12 +13,14 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Provenance;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +31,7 @@ public final class ErasedGroups {
   private final Erasures erasures;
   private final long opened;
 
-  /** By {@link Trace#group}. */
+  /** By {@link Cell#traceId}. */
   private final Map<Integer, Long> counts = new HashMap<>();
 
   /** The same, without the groups of the lines that were seen. */
@@ -81,7 +83,7 @@ public final class ErasedGroups {
     Set<EntryRef> traced = readTraces(statement, rows, unheard);
     this.outside = new HashMap<>(counts);
     boolean unread =
-        Math.max(rows.state().unreadErased(), rows.state().unreadExpired()) >= earliest;
+        Math.max(rows.traces().unreadErased(), rows.traces().unreadExpired()) >= earliest;
     for (ErasureCell one : later) {
       Provenance.Scope scope = one.scope();
       EntryRef entry = one.entry();
@@ -120,23 +122,41 @@ public final class ErasedGroups {
       Statement statement, PeriodRows rows, List<ErasureCell> unheard) {
     Set<Long> times = unheard.stream().map(ErasedGroups::time).collect(Collectors.toSet());
     boolean leftOut = statement.summary().account().total().mayHave(Fate.ERASED);
-    Set<EntryRef> traced = new HashSet<>();
-    rows.forEachErased(
-        statement.period(),
-        chunk -> {
-          for (Trace one : chunk) {
-            if (headers.covers(one.ref())) {
-              traced.add(one.ref());
-              boolean early = times.contains(one.erased());
-              if (one.erased() >= opened || (early && !leftOut)) {
-                counts.merge(one.group(), 1L, Long::sum);
-              } else if (early) {
-                doubtful.add(one.group());
-              }
-            }
-          }
-        });
-    return traced;
+    int definition = Trace.Erased.hashOf(statement.heading().definition());
+    String period = statement.period().name();
+    boolean dated = statement.heading().definition().time() != null;
+    // Without a time, a repeat can be in another period than the billed entry that has expired.
+    rows.traces()
+        .matching(
+            Trace.Kind.ERASED,
+            facts -> facts.fate() == Fate.REPEATED && (!dated || facts.period().equals(period)))
+        .map(Trace.Erased::in)
+        .filter(repeat -> repeat.time() >= opened)
+        .forEach(repeat -> doubtful.add(repeat.group()));
+    Map<EntryRef, Trace.Erased> traced =
+        rows.traces()
+            .matching(
+                Trace.Kind.ERASED,
+                facts -> facts.fate() == Fate.ERASED && facts.period().equals(period))
+            .filter(trace -> headers.covers(trace.ref()))
+            .collect(
+                Collectors.toMap(
+                    Trace::ref,
+                    Trace.Erased::in,
+                    BinaryOperator.minBy(
+                        Comparator.comparingLong(Trace.Erased::time)
+                            .thenComparing(one -> one.definition() != definition))));
+    for (Trace.Erased erased : traced.values()) {
+      boolean early = times.contains(erased.time());
+      if (erased.time() >= opened || (early && !leftOut)) {
+        counts.merge(erased.group(), 1L, Long::sum);
+      } else if (early) {
+        doubtful.add(erased.group());
+      }
+      // A new definition has raced with the closing, and may give the entry another group.
+      untraced |= (early || erased.time() >= opened) && erased.definition() != definition;
+    }
+    return traced.keySet();
   }
 
   /** An entry that had expired before its erasure had no row that could leave a trace. */
@@ -220,7 +240,7 @@ public final class ErasedGroups {
             && relayed.stream().anyMatch(one -> mayReach(one, group)))
         || unheardUntil(group) > 0
         || (line.detail() == Line.Detail.FIELDS
-            ? count(group) > 0 || (!doubtful.isEmpty() && doubtful.contains(Trace.groupOf(group)))
+            ? count(group) > 0 || (!doubtful.isEmpty() && doubtful.contains(group.traceId()))
             : !counts.isEmpty() || !doubtful.isEmpty());
   }
 
@@ -238,7 +258,7 @@ public final class ErasedGroups {
       return;
     }
     if (line.detail() == Line.Detail.FIELDS) {
-      line.groups().forEach(group -> outside.remove(Trace.groupOf(group)));
+      line.groups().forEach(group -> outside.remove(group.traceId()));
     } else {
       // Any erased entry may be one of this line.
       outside.clear();
@@ -251,6 +271,6 @@ public final class ErasedGroups {
   }
 
   private long count(Cell group) {
-    return counts.isEmpty() ? 0 : counts.getOrDefault(Trace.groupOf(group), 0L);
+    return counts.isEmpty() ? 0 : counts.getOrDefault(group.traceId(), 0L);
   }
 }

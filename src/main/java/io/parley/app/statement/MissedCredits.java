@@ -3,10 +3,12 @@ package io.parley.app.statement;
 import io.parley.app.statement.IdentityBlock.Kind;
 import io.parley.app.statement.IdentityBlock.Listed;
 import io.parley.app.view.Correction;
+import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.trace.Trace;
 import io.parley.replica.EntryRef;
 import java.util.List;
 import java.util.Objects;
@@ -70,16 +72,31 @@ record MissedCredits(
                     one.summary().figures().entries() > 0
                         && original.isCoveredBy(one.summary().cursor())
                         && !original.isCoveredBy(history.chain().cursorBefore(one))
-                        && !row.ref().isCoveredBy(one.summary().cursor()))
+                        && rows.versionsOf(row).stream()
+                            .noneMatch(
+                                version ->
+                                    version.correction() != null
+                                        && version.ref().isCoveredBy(one.summary().cursor())))
             .map(Statement::period)
             .toList();
     if (possible.isEmpty()
-        || Stream.concat(listed(Kind.VOIDED, row), listed(Kind.REPLACEMENTS, row))
-            .findAny()
-            .isPresent()
-        || originals(row).findAny().isPresent()
-        || !history.source().isGoneUnlisted(original)
-        || rows.periodOfTrace(original).filter(its -> !possible.contains(its)).isPresent()) {
+        || Stream.concat(listed(Kind.VOIDED, row), originals(row)).findAny().isPresent()
+        || !history.source().isGoneUnlisted(original)) {
+      return Optional.empty();
+    }
+    Optional<Trace.Facts> traced =
+        Stream.of(Trace.Kind.ORIGINAL, Trace.Kind.ERASED, Trace.Kind.UNSETTLED)
+            .flatMap(kind -> rows.traces().find(kind, original).stream())
+            .map(Trace::facts)
+            .findFirst();
+    if (traced.isPresent()) {
+      return traced
+          .filter(facts -> facts.fate() != Fate.REJECTED)
+          .flatMap(
+              facts ->
+                  possible.stream().filter(one -> one.name().equals(facts.period())).findFirst());
+    }
+    if (listed(Kind.REPLACEMENTS, row).findAny().isPresent()) {
       return Optional.empty();
     }
     return possible.stream()

@@ -8,6 +8,7 @@ import io.parley.app.view.index.Ruling;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Trace;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -93,12 +95,7 @@ public final class Reconciliation {
       // A correction may have been held back while its credit was provisional.
       compared = VersionVector.EMPTY;
     }
-    rows.forEachTrace(
-        period,
-        chunk ->
-            target.accept(
-                new Ruling.Forget(
-                    period, chunk.stream().filter(one -> one.ref().isCoveredBy(cursor)).toList())));
+
     target.accept(
         new Ruling.Settle(statement.id(), statement.summary().serial(), period, cursor, compared));
   }
@@ -135,7 +132,8 @@ public final class Reconciliation {
             boolean its = settling != null && billing.isReadBy(settling, row);
             if (row.correction() != null && row.ref().isCoveredBy(upTo)) {
               ViewRow ruled = ruleOnCorrection(billing, row);
-              if (ruled.status() != row.status()) {
+              if (ruled.status() != row.status()
+                  || ruled.reading().time() != row.reading().time()) {
                 pins.put(row.ref(), ruled);
               }
             }
@@ -170,6 +168,12 @@ public final class Reconciliation {
         billing
             .owing(row)
             .filter(period -> !row.ref().isCoveredBy(chain.cursor(period)))
+            .filter(
+                any ->
+                    rows.versionsOf(row).stream()
+                        .allMatch(
+                            version ->
+                                rows.traces().find(Trace.Kind.CREDIT, version.ref()).isEmpty()))
             .ifPresent(period -> owed.computeIfAbsent(period, first -> new ArrayList<>()).add(row));
       }
     }
@@ -186,7 +190,20 @@ public final class Reconciliation {
       return isListed(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;
     }
     return row.withoutEvent(
-        billing.owing(row).filter(any -> Revision.isLast(row, rows.versionsOf(row))).orElse(null));
+        billing
+            .owing(row)
+            .filter(any -> Revision.isLast(row, rows.versionsOf(row)))
+            .map(owing -> listedIn(row).orElse(owing))
+            .orElse(null));
+  }
+
+  /** A conflict that has expired stays in the period that has listed it. */
+  private Optional<Period> listedIn(ViewRow correction) {
+    return rows.traces().find(Trace.Kind.CORRECTION, correction.ref()).stream()
+        .map(trace -> trace.facts().period())
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .map(history.view()::periodNamed);
   }
 
   private void collect(

@@ -4,7 +4,7 @@ package io.parley.app.statement;
 public final class RowsChangedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  RowsChangedException(String message) {
+  public RowsChangedException(String message) {
     super(message);
   }
 }

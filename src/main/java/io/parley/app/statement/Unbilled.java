@@ -6,11 +6,12 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
-import io.parley.app.view.index.Trace;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -136,16 +137,11 @@ public final class Unbilled {
 
   private Account traces() {
     Account.Builder account = new Account.Builder();
-    Consumer<List<Trace>> count =
-        chunk -> {
-          for (Trace trace : chunk) {
-            if (trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base)) {
-              account.add(trace.site(), Fates.of(trace.fate(), 1));
-            }
-          }
-        };
-    rows.forEachTrace(period, count);
-    rows.forEachLostCredit(period, count);
+    Traces all = rows.traces();
+    Stream.of(Trace.Kind.UNSETTLED, Trace.Kind.CREDIT)
+        .flatMap(kind -> all.matching(kind, facts -> facts.period().equals(period.name())))
+        .filter(trace -> trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base))
+        .forEach(trace -> account.add(trace.facts().site(), Fates.of(trace.facts().fate(), 1)));
     return account.build();
   }
 

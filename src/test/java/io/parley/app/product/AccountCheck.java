@@ -26,6 +26,8 @@ import java.util.function.Predicate;
 record AccountCheck(
     Model model,
     CorrectionCheck corrections,
+    Losses losses,
+    Excuses excuses,
     Set<Copy> present,
     List<JsonObject> periods,
     List<Item> billed,
@@ -74,7 +76,8 @@ record AccountCheck(
         stored(unreadable),
         copies);
     require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);
-    require(period, "lost", 0, model.allowsLoss ? atMost(gone) : 0, copies);
+    require(
+        period, "lost", 0, atMost(select(gone, one -> losses.causeOf(one).isPresent())), copies);
     require(period, "repeated", 0, stored(select(copies, this::hasTwin)), copies);
     require(
         period,
@@ -111,12 +114,29 @@ record AccountCheck(
         account);
   }
 
-  /** A count may be unknown only if some entry is gone, and the model's limits bind all others. */
+  /** An event is not appended before its time, so an entry from before a period is not of it. */
+  private boolean mayHaveUnread(Bounds period) {
+    return model.copies.stream()
+        .filter(
+            one ->
+                (!present.contains(one) || one.stored > 1)
+                    && (one.appended >= period.start() || !one.site.equals(Company.HQ)))
+        .anyMatch(
+            one ->
+                losses
+                    .whyUnread(one)
+                    .filter(cause -> excuses.use("unknown counts after " + cause, List.of(one)))
+                    .isPresent());
+  }
+
+  /**
+   * A count may be unknown only for an entry that went unread. The model's limits bind all others.
+   */
   private void require(JsonObject period, String name, long min, long max, List<Copy> copies) {
     JsonObject account = period.getJsonObject("account");
     unless(
         account.isNull(name)
-            ? !present.containsAll(model.copies)
+            ? mayHaveUnread(Bounds.of(period))
             : min <= account.getInt(name) && account.getInt(name) <= max,
         "an account has what was " + name,
         min,
@@ -157,14 +177,14 @@ record AccountCheck(
                       && !winner.equals(Optional.of(one.sale))));
     }
     unless(
-        counts(omitted.getInt("conflicts", 0), beaten, late),
+        counts(omitted.getInt("conflicts", 0) - corrections.goneConflicts(), beaten, late),
         "totals count conflicts",
         beaten,
         totals);
   }
 
   /** A copy may still count as a repeat after the first one has gone. */
-  private boolean counts(int reported, List<Copy> copies, List<Copy> optional) {
+  private boolean counts(long reported, List<Copy> copies, List<Copy> optional) {
     List<Copy> gone = select(model.copies, one -> one.stored > 0 && !present.contains(one));
     List<Copy> whole =
         select(copies, one -> gone.stream().noneMatch(other -> other.sale.equals(one.sale)));

@@ -17,6 +17,7 @@ import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,12 +80,16 @@ record Answers(Server node) {
   }
 
   private ViewQuery view(String query) {
+    return view(Company.VIEW, query);
+  }
+
+  private ViewQuery view(String name, String query) {
     return new ViewQuery(
         node.views,
         node.statements,
         node.data.wholeLog(),
         EntryFilter.ALL,
-        Company.VIEW,
+        name,
         parameters(query));
   }
 
@@ -95,6 +100,18 @@ record Answers(Server node) {
 
   JsonObject totals(String query) {
     return parse(view(query).totals());
+  }
+
+  /** Empty unless a step has defined that view. */
+  Optional<JsonObject> totalsWithoutPeriods() {
+    return node.views.all().stream()
+        .filter(one -> one.name().equals(Company.PERIODLESS))
+        .findFirst()
+        .map(one -> parse(view(one.name(), "by=sale,key,site").totals()));
+  }
+
+  List<JsonObject> rejected() {
+    return list(parse(view("").rejected()), "items");
   }
 
   List<JsonObject> search() {

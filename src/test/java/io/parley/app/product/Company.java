@@ -37,6 +37,7 @@ import org.h2.jdbcx.JdbcConnectionPool;
 /** The whole product: headquarters with a view and its table, and shops that send their sales. */
 final class Company implements AutoCloseable {
   static final String VIEW = "sales";
+  static final String PERIODLESS = "overview";
   static final String SINK = "dwh";
   static final String HQ = "hq";
 
@@ -129,7 +130,7 @@ final class Company implements AutoCloseable {
                 shop.token, json("{'up':{'streams':['sales.{site}'],'corrections':true}}")));
     hq.gossip();
     // Headquarters can be restored only while the shops still have what they have sent.
-    shop.settings.put("parley.link.margin", setup.has(Step.Kind.RESTORE) ? "30d" : "1s");
+    shop.settings.put("parley.link.margin", setup.restoresHq() ? "30d" : "1s");
     shop.observer = this::note;
     shop.line =
         (route, secret, body) -> {
@@ -162,6 +163,13 @@ final class Company implements AutoCloseable {
     node.commit(
         new ViewType(node.views, node.statements, EntryFilter.ALL)
             .putting(VIEW, definition(factor), from));
+  }
+
+  void definePeriodless(Server node) {
+    String definition = definition(1).replaceAll("\"(period|grace)\":\"\\w+\",", "");
+    node.commit(
+        new ViewType(node.views, node.statements, EntryFilter.ALL)
+            .putting(PERIODLESS, definition, null));
   }
 
   private String definition(int factor) {

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Compares statements, totals, {@code recompute} and the table with the model. */
@@ -38,6 +39,7 @@ final class Comparison {
   final Set<String> reached = new TreeSet<>();
 
   final Excuses excuses = new Excuses();
+  final Losses losses;
   final TableCheck table;
 
   private final Company company;
@@ -60,12 +62,14 @@ final class Comparison {
   Comparison(Company company, Model model) {
     this.company = company;
     this.model = model;
+    this.losses = new Losses(model);
     this.table = new TableCheck(company, model, this);
   }
 
   void restored(Map<String, String> finalsThen) {
     finals.keySet().retainAll(finalsThen.keySet());
     neverToBill.clear();
+    losses.restored();
     held = new Bounds(company.clock.now(), Long.MAX_VALUE);
   }
 
@@ -125,8 +129,14 @@ final class Comparison {
     for (Copy copy : present) {
       unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
     }
-    corrections = new CorrectionCheck(model, present);
+    losses.update(present);
+    corrections = new CorrectionCheck(model, present, listedConflicts(), excuses);
     corrections.checkArrivals(this::hasGap);
+    Figures first = figures(company.hq.first());
+    company.hq.nodes().stream()
+        .skip(1)
+        .forEach(node -> first.require(figures(node), "all nodes answer alike"));
+    new Answers(company.hq.first()).totalsWithoutPeriods().ifPresent(this::checkPeriodless);
     for (Server node : company.hq.nodes()) {
       Answers answers = new Answers(node);
       periods = days().stream().map(answers::period).toList();
@@ -136,13 +146,56 @@ final class Comparison {
       checkTotals(answers, "");
       checkTotals(answers, "&window=day");
       new AccountCheck(
-              model, corrections, present, periods, billed, answers.totals("by=sale,key,site"))
+              model,
+              corrections,
+              losses,
+              excuses,
+              present,
+              periods,
+              billed,
+              answers.totals("by=sale,key,site"))
           .check();
     }
     table.check(present, corrections);
     noteRareCases();
     if (allClosed) {
       checkRecomputation();
+    }
+  }
+
+  Figures figures(Server node) {
+    return Figures.of(node, days());
+  }
+
+  /** The timestamps of the entries that the view lists as conflicts. */
+  private Set<Long> listedConflicts() {
+    return new Answers(company.hq.first())
+        .rejected().stream()
+            .filter(one -> one.getString("outcome").equals("conflict"))
+            .map(one -> Clock.micros(one.getString("timestamp")))
+            .collect(Collectors.toSet());
+  }
+
+  /** Such a view counts what the log still has. */
+  private void checkPeriodless(JsonObject totals) {
+    String where = "a view without periods";
+    for (List<Copy> event : events) {
+      Optional<Sale> sale = counted(event, Answers.items(totals), where);
+      Optional<Copy> first =
+          event.stream()
+              .filter(one -> present.contains(one) && model.isReadable(one.sale))
+              .findFirst();
+      boolean voided = model.isVoided(event.get(0));
+      if (!voided || present.containsAll(model.versionsOf(event.get(0))) || first.isEmpty()) {
+        unless(
+            sale.isPresent() == (first.isPresent() && !voided),
+            where + " has the log's events",
+            event,
+            totals);
+      } else if (sale.isPresent()) {
+        excuses.use(
+            "a view without periods counts a voided event, of which versions are gone", event);
+      }
     }
   }
 
@@ -225,7 +278,7 @@ final class Comparison {
       } else {
         event.stream().filter(one -> one.state == State.ERASED).forEach(neverToBill::add);
         if (allClosed && mustCount(event) && !isHeldBack(event)) {
-          unless(isLost(event), "every event is billed", event);
+          unless(isLost(event), "the bill is exact", event);
           unless(
               isInPartialPeriod(event), "a period that lacks an event is partial", event, periods);
         }
@@ -313,12 +366,14 @@ final class Comparison {
   /** Whether it is a replacement that is left out, because what it replaces cannot be credited. */
   boolean isHeldBack(List<Copy> event) {
     Copy first = event.get(0);
-    JsonObject account = periodAt(model.time(first), periods).getJsonObject("account");
-    return corrections.mayLackCredit(first) && account.getInt("conflicts", 1) > 0;
+    return corrections.mayLackCredit(first) && corrections.isListedAsUncredited(first);
   }
 
   private boolean isLost(List<Copy> event) {
-    return model.allowsLoss && event.stream().noneMatch(present::contains);
+    return event.stream().noneMatch(present::contains)
+        && event.stream()
+            .flatMap(one -> losses.causeOf(one).stream())
+            .anyMatch(cause -> excuses.use("lost to " + cause, event));
   }
 
   private boolean isInPartialPeriod(List<Copy> event) {
@@ -372,7 +427,7 @@ final class Comparison {
     requireKnown(items, "a total");
     JsonObject omitted = totals.getOrDefault("omitted", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
     boolean marked = totals.getBoolean("partial", false) || omitted.getBoolean("expired", false);
-    corrections.checkTotals(items, billed, marked);
+    corrections.checkTotals(items, billed);
     // A day of the new rules is only a part of a period that was closed under the old ones.
     boolean cutsPeriods = zoneHasChanged && !window.isEmpty();
     for (List<Copy> event : events) {
@@ -381,7 +436,13 @@ final class Comparison {
         checkChoice(event, sale.get(), totals.getBoolean("includesErased", false));
       } else if (mustCount(event) && !isHeldBack(event)) {
         boolean isBilled = counted(event, billed, "a statement").isPresent();
-        unless(isBilled ? cutsPeriods : isLost(event), "totals have every event", event, totals);
+        unless(
+            isBilled
+                ? cutsPeriods && excuses.use("a new zone rule divides its expired period", event)
+                : isLost(event),
+            "totals have every event",
+            event,
+            totals);
         unless(
             marked || isInReportedGap(event), "totals say that they lack an event", event, totals);
       }
@@ -400,7 +461,10 @@ final class Comparison {
     List<Copy> copies = copiesOf(candidates(event), sale);
     unless(!copies.isEmpty(), "totals count the rival that was billed", sale, "of", event);
     unless(
-        (isBilled && includesErased) || copies.stream().anyMatch(one -> one.state != State.ERASED),
+        copies.stream().anyMatch(one -> one.state != State.ERASED)
+            || (isBilled
+                && includesErased
+                && excuses.use("erased, but in totals with includesErased", event)),
         "totals have no erased sale",
         event);
     Optional<Copy> first =

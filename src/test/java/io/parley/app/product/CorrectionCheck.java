@@ -16,8 +16,28 @@ import java.util.function.Predicate;
  * Checks that what a correction has replaced counts nowhere.
  *
  * @param present the copies whose bodies the log still has
+ * @param conflicts the timestamps of the entries that the view lists as conflicts
  */
-record CorrectionCheck(Model model, Set<Copy> present) {
+record CorrectionCheck(Model model, Set<Copy> present, Set<Long> conflicts, Excuses excuses) {
+  /** Whether the view lists a correction of this entry's event, because its credit is lost. */
+  boolean isListedAsUncredited(Copy copy) {
+    return model.arrivalsOf(copy).stream().anyMatch(one -> conflicts.contains(one.time()))
+        && excuses.use(
+            "a listed conflict, because the credit's entry is gone", List.of(copy.original()));
+  }
+
+  /** How many of the listed conflicts are corrections that the log has lost. */
+  long goneConflicts() {
+    return model.arrivals.stream()
+        .filter(one -> conflicts.contains(one.time()))
+        .filter(
+            one ->
+                one.correction() != null
+                    && isGone(one.correction())
+                    && mayLackCredit(one.correction()))
+        .count();
+  }
+
   /** Whether it need not count. A correction that has never arrived has not lost to another. */
   boolean isSettled(Copy copy) {
     return model.isVoided(copy) && (copy.corrects == null || copy.stored > 0);
@@ -97,6 +117,7 @@ record CorrectionCheck(Model model, Set<Copy> present) {
     }
     for (List<Copy> event : owed) {
       List<Copy> versions = model.versionsOf(event.get(0));
+      unless(isListedAsUncredited(event.get(0)), "a lost credit is listed", versions, periods);
       unless(
           versions.stream()
               .noneMatch(
@@ -109,18 +130,11 @@ record CorrectionCheck(Model model, Set<Copy> present) {
     }
   }
 
-  /**
-   * A billed sale that is gone cannot be credited, and so stays in the totals of its period. The
-   * retry of a sale whose corrections are all gone may count if the totals report a loss.
-   */
-  void checkTotals(List<Item> items, List<Item> billed, boolean reportLoss) {
+  /** A billed sale that is gone cannot be credited, and so stays in the totals of its period. */
+  void checkTotals(List<Item> items, List<Item> billed) {
     for (List<Copy> event : voidedAmong(items, "a total")) {
-      boolean forgotten =
-          model.allowsLoss
-              && model.versionsOf(event.get(0)).stream()
-                  .noneMatch(one -> one.corrects != null && present.contains(one));
       unless(
-          (counted(event, billed, "a statement").isPresent() || (forgotten && reportLoss))
+          counted(event, billed, "a statement").isPresent()
               && event.stream().anyMatch(this::isGone),
           "totals have no voided sale",
           model.versionsOf(event.get(0)));

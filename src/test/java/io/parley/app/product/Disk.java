@@ -41,6 +41,11 @@ record Disk(
         store.copy(), views.copy(), signed, new HashMap<>(records), new HashMap<>(marks));
   }
 
+  Disk withoutIndexes() {
+    Disk copy = copy();
+    return new Disk(copy.store, new MemoryPages(), copy.heads, copy.records, copy.marks);
+  }
+
   /** A copy that knows that it has come from a backup. */
   Disk restored(long time) {
     Disk copy = copy();

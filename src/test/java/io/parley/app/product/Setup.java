@@ -30,6 +30,13 @@ record Setup(
       // Corrections and changed definitions meet each other, and whatever else the seed takes.
       kinds.addAll(EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE));
     }
+    EnumSet.range(Step.Kind.REBUILD, Step.Kind.PERIODLESS).stream()
+        .filter(kind -> random.nextInt(100) < percent)
+        .forEach(kinds::add);
+    if (Math.floorMod(seed, 3) != 0) {
+      // The bill must be exact unless these take entries, so most seeds go without them.
+      kinds.removeAll(Set.of(Step.Kind.HARD_LIMIT, Step.Kind.SHOP_HARD_LIMIT, Step.Kind.REDEFINE));
+    }
     kinds.addAll(with);
     if (seed % 10 == 5) {
       // Ten seeds in a row should include a cut, which is seldom drawn.
@@ -47,6 +54,10 @@ record Setup(
 
   boolean has(Step.Kind kind) {
     return kinds.contains(kind);
+  }
+
+  boolean restoresHq() {
+    return has(Step.Kind.RESTORE) || (nodes == 1 && has(Step.Kind.RESTORE_NODE));
   }
 
   List<Step> steps() {

@@ -56,7 +56,13 @@ record Step(Kind kind, long seed) {
     /** One sale is corrected on both sides of a split. */
     RIVALS(3),
     /** The view gets another price from a period on, perhaps while that period is closed. */
-    REPRICE(3);
+    REPRICE(3),
+    /** All nodes lose the indexes of their views. */
+    REBUILD(1),
+    /** A node begins again with an empty disk. */
+    NEW_NODE(1),
+    /** A second view is defined, which has no periods. */
+    PERIODLESS(2);
 
     final int weight;
 

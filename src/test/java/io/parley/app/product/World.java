@@ -17,6 +17,7 @@ import io.parley.node.state.Appended;
 import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.ExpiryCell;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
@@ -114,6 +115,7 @@ final class World implements AutoCloseable {
     rest();
     say("two days pass; close every period, and compare");
     comparison.closeAll();
+    rebuild();
     return comparison.reached;
   }
 
@@ -168,12 +170,28 @@ final class World implements AutoCloseable {
         company.clusters().forEach(this::backUp);
       }
       case RESTORE -> restoreHq();
-      case RESTORE_NODE -> restoreNode(node.id);
+      case RESTORE_NODE -> {
+        if (hq.size == 1) {
+          restoreHq();
+        } else {
+          restoreNode(node.id);
+        }
+      }
       case RESTORE_SHOP -> shop.ifPresent(this::restoreShop);
       case ZONE, STANDARD_TIME -> changeZone(kind == Step.Kind.STANDARD_TIME);
       case CORRECT -> clerks.correct(cluster, any(cluster.nodes()), random);
       case RIVALS -> correctInSplit(node);
       case REPRICE -> reprice(node);
+      case REBUILD -> {
+        say("rest, and compare");
+        rest();
+        rebuild();
+      }
+      case NEW_NODE -> replaceNode(node.id);
+      case PERIODLESS -> {
+        say("define a view without periods at %s", node.id);
+        company.definePeriodless(node);
+      }
     }
   }
 
@@ -201,6 +219,35 @@ final class World implements AutoCloseable {
     }
     notePrices();
     comparison.compare(false);
+  }
+
+  /** Call it after a comparison. */
+  private void rebuild() {
+    say("build the views of all nodes again");
+    Figures before = comparison.figures(hq.first());
+    hq.nodes().forEach(node -> hq.restart(node.id, node.disk.withoutIndexes()));
+    before.require(comparison.figures(hq.first()), "a rebuilt view answers as before");
+  }
+
+  private void replaceNode(String id) {
+    if (hq.size == 1) {
+      return;
+    }
+    say("rest, give %s an empty disk, and rest", id);
+    rest();
+    Figures before = comparison.figures(hq.first());
+    List<Object> log = logOfHq();
+    hq.restart(id, Disk.empty());
+    rest();
+    // Minutes have passed, in which an entry may have expired or a period closed.
+    if (log.equals(logOfHq())) {
+      before.require(comparison.figures(hq.first()), "a new node answers as before");
+    }
+  }
+
+  private List<Object> logOfHq() {
+    Server node = hq.first();
+    return List.of(node.state().entries(), Set.copyOf(node.disk.store().all(ExpiryCell.KIND)));
   }
 
   private void close(Server node, boolean force) {
@@ -290,7 +337,10 @@ final class World implements AutoCloseable {
                       kind == Step.Kind.ARCHIVE ? limit : now.archive())
                   .write(batch);
             });
-    model.allowsLoss |= kind == Step.Kind.HARD_LIMIT;
+    if (kind == Step.Kind.HARD_LIMIT) {
+      model.allowsLoss = true;
+      comparison.losses.hardLimitAt(cluster.name);
+    }
     cluster.signs |= kind == Step.Kind.ARCHIVE;
   }
 
@@ -341,6 +391,7 @@ final class World implements AutoCloseable {
       node.commit(node.views.deleting(Company.VIEW));
       comparison.releaseHold();
       model.allowsLoss = true;
+      comparison.losses.viewDeleted();
     }
   }
 
@@ -384,6 +435,7 @@ final class World implements AutoCloseable {
     try {
       company.defineView(node, model.prices.next(), from);
       model.prices.changed(from, company.clock.now());
+      comparison.losses.viewRebuilt();
     } catch (MergeConflictException e) {
       say("  refused: %s", e.getMessage());
       Disagreement.unless(
@@ -451,12 +503,10 @@ final class World implements AutoCloseable {
 
   /** The others have all that the node had, so nothing is lost. */
   private void restoreNode(String id) {
-    if (hq.size > 1) {
-      say("rest, restore %s alone, and rest", id);
-      company.rest();
-      hq.restart(id, backups.get(hq).backup().disks().get(id).restored(company.clock.now()));
-      company.rest();
-    }
+    say("rest, restore %s alone, and rest", id);
+    company.rest();
+    hq.restart(id, backups.get(hq).backup().disks().get(id).restored(company.clock.now()));
+    company.rest();
   }
 
   private void restoreShop(Cluster shop) {
@@ -471,6 +521,7 @@ final class World implements AutoCloseable {
     say("hq starts again with a %s time of UTC%+d", isStandard ? "standard" : "daylight", offset);
     ChangingZone.set(offset, isStandard);
     comparison.zoneHasChanged = true;
+    comparison.losses.viewRebuilt();
     hq.nodes().forEach(hq::restart);
   }
 

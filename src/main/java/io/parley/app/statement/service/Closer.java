@@ -15,10 +15,12 @@ import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Reports;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,9 @@ final class Closer {
   private @Nullable Target target;
   private @Nullable String written;
 
+  /** The ids of all that it has written, also for other periods and in earlier attempts. */
+  private final List<String> issued = new ArrayList<>();
+
   /**
    * @param barrier one that was written after the order was due, if there is any
    */
@@ -71,7 +76,7 @@ final class Closer {
             || order.by() == null
             || now >= deadline
             || !reports.unreachable().isEmpty()) {
-          result.complete(new Closed(own, true));
+          result.complete(new Closed(own, true, supplements(chain)));
         }
         return false;
       }
@@ -129,9 +134,15 @@ final class Closer {
             .orElse(false);
   }
 
+  private List<Statement> supplements(Chain chain) {
+    return chain.all().stream()
+        .filter(one -> issued.contains(one.id()) && !one.period().equals(order.period()))
+        .toList();
+  }
+
   private boolean unchanged(Chain chain) {
     List<Statement> closed = chain.of(order.period());
-    result.complete(new Closed(closed.get(closed.size() - 1), false));
+    result.complete(new Closed(closed.get(closed.size() - 1), false, supplements(chain)));
     return false;
   }
 
@@ -197,12 +208,13 @@ final class Closer {
       }
       return false;
     }
-    written =
-        new Closing(parts, ledger, chain, order)
-            .run(
-                target.state(), rows, without, () -> parts.log().local().generation() == generation)
-            .orElse(null);
+    int before = issued.size();
+    BooleanSupplier sameLog = () -> parts.log().local().generation() == generation;
+    if (Closing.run(
+        parts, ledger, chain, order, target.state(), rows, without, sameLog, issued::add)) {
+      written = issued.get(issued.size() - 1);
+    }
     deadline = parts.time().getAsLong() + SEAL_TIMEOUT;
-    return written != null || unchanged(chain);
+    return issued.size() > before || unchanged(chain);
   }
 }

@@ -6,6 +6,8 @@ import io.parley.app.statement.Heading;
 import io.parley.app.statement.IdentityBlock;
 import io.parley.app.statement.IdentityBlock.Kind;
 import io.parley.app.statement.Line;
+import io.parley.app.statement.OwedCredits;
+import io.parley.app.statement.RowsChangedException;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
 import io.parley.app.statement.Unbilled;
@@ -20,6 +22,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.Writes;
+import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ReplicaState;
 import java.util.ArrayList;
@@ -29,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the next statement of a period. A crash leaves entries that count for nothing. */
@@ -55,7 +60,7 @@ final class Closing implements Unbilled.Observer {
   /** Whether the opening that was written names rules that have turned out too early. */
   private boolean abandoned;
 
-  Closing(Statements.Parts parts, Ledger ledger, Chain chain, Order order) {
+  private Closing(Statements.Parts parts, Ledger ledger, Chain chain, Order order) {
     this.writer = parts.writer();
     this.ledger = ledger;
     this.chain = chain;
@@ -75,21 +80,61 @@ final class Closing implements Unbilled.Observer {
   }
 
   /**
-   * Returns the statement's id; empty if the period is closed and nothing is new.
+   * Writes the supplements that {@link OwedCredits} asks for, and then the statement, all with one
+   * cursor.
    *
    * @param state has every statement of the chain
    * @param rows has read the log up to that state
    * @param missing the nodes that have not reported
    * @param unchanged whether the state's versions still name the same writes
+   * @param issued gets the id of each
+   * @return false if the period is closed and nothing is new
    */
-  Optional<String> run(
-      ReplicaState state, ViewReader rows, List<String> missing, BooleanSupplier unchanged) {
-    Period period = order.period();
-    VersionVector erasers = erasers(state);
+  static boolean run(
+      Statements.Parts parts,
+      Ledger ledger,
+      Chain chain,
+      Order order,
+      ReplicaState state,
+      ViewReader rows,
+      List<String> missing,
+      BooleanSupplier unchanged,
+      Consumer<String> issued) {
     if (new PeriodRows(rows).hasCorrections()) {
       // Only then is a void that gets no credit among the period's rows.
       ledger.follow(rows, chain, true);
     }
+    OwedCredits owed = new OwedCredits(ledger.history(chain), rows, state.version());
+    List<Period> periods =
+        Stream.concat(owed.before(order.period()).stream(), Stream.of(order.period())).toList();
+
+    Chain extended = chain;
+    for (Period period : periods) {
+      boolean forced = order.force() || parts.time().getAsLong() < period.end();
+      Closing closing =
+          new Closing(parts, ledger, extended, new Order(order.view(), period, forced, order.by()));
+      Summary summary = closing.write(state, rows, missing).orElse(null);
+      if (summary == null && period.equals(order.period())) {
+        return false;
+      }
+      if (summary == null || summary.figures().credited() < owed.of(period)) {
+        throw new RowsChangedException(
+            "An entry of %s was removed before its credit".formatted(period.name()));
+      }
+      Entry written =
+          closing.output().finish(summary, () -> rows.isCurrent() && unchanged.getAsBoolean());
+      issued.accept(summary.id());
+      extended =
+          extended.followedBy(
+              new Statement(summary, written.stamp(), written.sequence(), null, true));
+    }
+    return true;
+  }
+
+  /** Writes all but the summary. Returns none if the period is closed and nothing is new. */
+  private Optional<Summary> write(ReplicaState state, ViewReader rows, List<String> missing) {
+    Period period = order.period();
+    VersionVector erasers = erasers(state);
     if (rows.hasRevisedRows(period)) {
       rules = Heading.CORRECTION_RULES;
     } else if (rows.hasLenientRows(period)) {
@@ -151,8 +196,7 @@ final class Closing implements Unbilled.Observer {
             missing,
             account.total().mayHave(Fate.LOST),
             order.by());
-    output().finish(summary, () -> rows.isCurrent() && unchanged.getAsBoolean());
-    return Optional.of(summary.id());
+    return Optional.of(summary);
   }
 
   @Override

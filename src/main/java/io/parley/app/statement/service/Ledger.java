@@ -9,6 +9,7 @@ import io.parley.app.statement.Statement;
 import io.parley.app.statement.Unbilled;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
@@ -85,6 +86,7 @@ final class Ledger {
       return statement.equals(last)
           && corrections.equals(corrected)
           && (account.equals(Account.EMPTY)
+                  && now.stream().allMatch(span -> span.gone().equals(Fates.NONE))
               ? PeriodRows.ends(spans).covers(PeriodRows.ends(now))
               : spans.equals(now));
     }
@@ -187,7 +189,7 @@ final class Ledger {
 
   Unseen unseen(ViewReader rows, Chain chain) {
     return new Unseen(
-        views, view, new PeriodRows(rows).state(), shortfalls(), expiredBefore(chain));
+        views, view, new PeriodRows(rows).traces(), shortfalls(), expiredBefore(chain));
   }
 
   /** An earlier release has not recorded what had expired when it defined the view. */
@@ -259,7 +261,7 @@ final class Ledger {
           VersionVector.EMPTY,
           account.build(),
           Needed.beyond(VersionVector.EMPTY, spans),
-          spans.stream().mapToLong(Span::earliest).min().orElse(0));
+          spans.stream().mapToLong(Span::earliest).filter(time -> time > 0).min().orElse(0));
     }
     Needed needed = new Needed();
     VersionVector corrections = new PeriodRows(rows).corrections(period);

@@ -155,13 +155,13 @@ final class StatementWriter {
   }
 
   /**
-   * Completes the statement.
+   * Completes the statement, and returns the entry of its summary.
    *
    * @param valid asked on the writer: whether what was read still holds
    */
-  void finish(Summary summary, BooleanSupplier valid) {
+  Entry finish(Summary summary, BooleanSupplier valid) {
     NewEntry entry = entry(heading.view(), null, summary.json());
-    append(List.of(entry), valid, WEIGHT + entry.payload().length);
+    return append(List.of(entry), valid, WEIGHT + entry.payload().length).get(0);
   }
 
   private List<Entry> append(List<NewEntry> entries, BooleanSupplier valid, int bytes) {

@@ -74,8 +74,9 @@ public final class Statements implements BilledPeriods, StatementHolds {
    * The outcome of a closing.
    *
    * @param statement the new one, or the period's last if nothing was new
+   * @param supplements those of other periods, which credit the events that have moved to this one
    */
-  public record Closed(Statement statement, boolean created) {}
+  public record Closed(Statement statement, boolean created, List<Statement> supplements) {}
 
   private static final long FAR_AHEAD = TimeUnit.DAYS.toMicros(366);
 

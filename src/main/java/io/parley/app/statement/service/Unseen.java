@@ -6,12 +6,12 @@ import io.parley.app.statement.Summary;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
-import io.parley.app.view.index.PeriodState;
 import io.parley.app.view.service.Overruns;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.SiteReports.Shortfall;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
+import io.parley.app.view.trace.Traces;
 import java.util.List;
 
 /**
@@ -22,7 +22,7 @@ import java.util.List;
  * @param expiredBefore the greatest timestamp of an entry that expired before the view was defined
  */
 record Unseen(
-    Views views, View view, PeriodState state, List<Shortfall> shortfalls, long expiredBefore) {
+    Views views, View view, Traces traces, List<Shortfall> shortfalls, long expiredBefore) {
 
   /**
    * What the period's next statement may lack.
@@ -41,16 +41,16 @@ record Unseen(
     long heard = heard(closed);
     Account.Builder account = new Account.Builder();
     if (open || !missing.isEmpty()) {
-      if (state.unreadErased() >= since) {
+      if (traces.unreadErased() >= since) {
         account.addAnywhere(Fates.unknown(Fate.ERASED));
       }
-      if (state.unreadExpired() >= since) {
+      if (traces.unreadExpired() >= since) {
         account.addAnywhere(
             Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
       }
       long unbilled =
           Math.max(Overruns.since(views, view.name(), heard), last == null ? expiredBefore : 0);
-      if (Math.min(unbilled, state.unreadExpired()) >= start) {
+      if (Math.min(unbilled, traces.unreadExpired()) >= start) {
         account.addAnywhere(Fates.unknown(Fate.LOST));
       }
     }

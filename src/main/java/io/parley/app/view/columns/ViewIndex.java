@@ -220,6 +220,15 @@ public final class ViewIndex {
         });
   }
 
+  /** Deletes the documents that have a term. */
+  public void deleteAll(Key term) {
+    change(
+        () -> {
+          stale = true;
+          index.writer().deleteDocuments(new Term(Columns.TERMS, new BytesRef(term.bytes())));
+        });
+  }
+
   private static int[] halves(long hash) {
     return new int[] {(int) (hash >>> Integer.SIZE), (int) hash};
   }

@@ -4,8 +4,10 @@ import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.Origin;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +60,25 @@ final class RowEntries {
     return Optional.ofNullable(near.remove(ref))
         .or(() -> log.entry(ref, rights))
         .map(log::resolve)
-        .filter(entry -> entry.hasBody() && entry.digest().equals(row.digest()));
+        .filter(
+            entry ->
+                (entry.hasBody() || row.isUncreditedVoid()) && entry.digest().equals(row.digest()))
+        .or(
+            () ->
+                Optional.of(row).filter(ViewRow::isUncreditedVoid).map(RowEntries::cutCorrection));
+  }
+
+  /**
+   * A lost credit stays listed after the log is cut. Its size and the time of its expiry are
+   * unknown then.
+   */
+  private static Entry cutCorrection(ViewRow row) {
+    String type = Objects.requireNonNull(row.correction()).mediaType();
+    EntryHeader header =
+        new EntryHeader(
+            row.sequence(), type, 0, row.digest(), row.stream(), EntryHeader.NO_PARTITION, null);
+    return new Entry(row.stamp(), header, null)
+        .without(new Absence(Absence.Cause.EXPIRED, row.stamp().timestamp(), null));
   }
 
   private void readAround(EntryRef ref, NavigableSet<Long> versions) {

@@ -1,6 +1,5 @@
 package io.parley.app.view.index;
 
-import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
@@ -9,6 +8,7 @@ import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
+import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.LogHead;
@@ -22,9 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +40,7 @@ final class Build {
   private static final String PURGED = "purged";
   private static final String PROGRESS = "progress";
 
-  private static final Comparator<Span.Name> SPAN_ORDER =
-      Comparator.comparing(Span.Name::origin)
-          .thenComparing(Span.Name::stream)
-          .thenComparing(Span.Name::site, Comparator.nullsFirst(Comparator.naturalOrder()));
+  private static final String TRACING = "tracing";
 
   /** A change of any of these outdates what was read. */
   record Basis(long generation, long narrowed, int zoneRules) {}
@@ -50,6 +50,9 @@ final class Build {
   final ViewDefinition view;
   final PendingRemovals removals;
   final Upkeep upkeep;
+  final Tracing tracing;
+  final KeptCorrections kept = new KeptCorrections(this);
+  final Spans spans = new Spans();
   final Map<Part, Counts> counts = new ConcurrentHashMap<>();
 
   /** By a period's start, the cursor of its last statement that the rows follow. */
@@ -68,15 +71,32 @@ final class Build {
   volatile @Nullable Erasures hidden;
 
   private final Key fingerprint;
-  private final NavigableMap<Long, Map<Span.Name, Span>> spans = new TreeMap<>();
+
   private final NavigableMap<Long, Period> periods = new TreeMap<>();
   private boolean hasNewTraces;
+
+  /** Is held while rows turn into traces, so that no reader counts an entry as both. */
+  private final Object exchange = new Object();
+
+  /**
+   * They cover no row. Guarded by the exchange, as are their spans, which are null until needed.
+   */
+  private Traces traces = Traces.NONE;
+
+  private @Nullable Spans spansOfTraces;
 
   /**
    * @param view has the bounds that apply if the build is empty
    * @param erasures all that there are
    */
-  Build(ViewIndex index, Key fingerprint, Basis basis, ViewDefinition view, Erasures erasures) {
+  Build(
+      ViewIndex index,
+      Key fingerprint,
+      Basis basis,
+      ViewDefinition view,
+      Erasures erasures,
+      Tracing tracing) {
+    this.tracing = tracing;
     this.index = index;
     this.fingerprint = fingerprint;
     this.basis = basis;
@@ -85,6 +105,7 @@ final class Build {
     if (!data.isEmpty()) {
       read(reader(data, PROGRESS));
     }
+    tracingIn(data).ifPresent(tracing::read);
     Erasures purged =
         Long.toString(erasures.hash).equals(data.get(PURGED)) ? erasures : Erasures.NONE;
     this.removals = new PendingRemovals(index, purged);
@@ -111,6 +132,16 @@ final class Build {
     return true;
   }
 
+  /** Empty for a new index, and for one of 1.0.0. */
+  static Optional<Bytes.Reader> tracingIn(Map<String, String> data) {
+    return data.containsKey(TRACING) ? Optional.of(reader(data, TRACING)) : Optional.empty();
+  }
+
+  /** See {@link TraceMigration}. */
+  boolean needsMigration() {
+    return !index.committed().isEmpty() && !index.committed().containsKey(TRACING);
+  }
+
   private static Bytes.Reader reader(Map<String, String> data, String name) {
     return new Bytes.Reader(Base64.getDecoder().decode(Objects.requireNonNull(data.get(name))));
   }
@@ -134,10 +165,16 @@ final class Build {
               heads.origin(origin).natural(version).natural(head.size()).bytes(head.root().bytes());
             });
     return Map.of(
-        FINGERPRINT, fingerprint.toString(),
-        LOGS, text(heads),
-        PURGED, Long.toString(purged.hash),
-        PROGRESS, text(progress()));
+        FINGERPRINT,
+        fingerprint.toString(),
+        LOGS,
+        text(heads),
+        PURGED,
+        Long.toString(purged.hash),
+        TRACING,
+        text(tracing.write()),
+        PROGRESS,
+        text(progress()));
   }
 
   private Bytes.Writer progress() {
@@ -148,7 +185,7 @@ final class Build {
     settled.forEach((period, upTo) -> out.fixed(period).vector(upTo));
     out.natural(hasCorrections ? 1 : 0).natural(corrected.size());
     corrected.forEach((period, upTo) -> out.fixed(period).vector(upTo));
-    spans().forEach(span -> out.bytes(span.encode()));
+    spans.all().forEach(span -> out.bytes(span.encode()));
     return out;
   }
 
@@ -166,7 +203,7 @@ final class Build {
       corrected.put(in.fixed(), in.vector());
     }
     while (in.hasMore()) {
-      change(List.of(Span.decode(in.key().bytes())));
+      spans.change(List.of(Span.decode(in.key().bytes())));
     }
   }
 
@@ -175,10 +212,10 @@ final class Build {
    *
    * @param unguarded see {@link Indexer.Source#unguarded}
    */
-  void remove(int weight, long unguarded, Upkeep.Data data) {
+  void remove(int weight, RemovalSet all, long unguarded, Upkeep.Data data) {
     Collection<PendingRemovals.Removal> removed = removals.next(weight);
     RowWriter writer = new RowWriter(this);
-    writer.remove(removed, unguarded);
+    writer.remove(removed, all.expiries(), unguarded);
     writer.finish();
     if (removed.stream().anyMatch(one -> one.erasure() == null)) {
       upkeep.expired();
@@ -209,51 +246,66 @@ final class Build {
         VersionVector::merge);
   }
 
-  synchronized void change(Collection<Span> changes) {
-    for (Span change : changes) {
-      Map<Span.Name, Span> its = spansOf(change.period());
-      if (its.merge(change.name(), change, Span::plus).fates().equals(Fates.NONE)) {
-        its.remove(change.name());
+  /** Takes note of a period's final statement, and drops the traces that it has taken over. */
+  void settle(Period period, VersionVector upTo, Erasures erasures) {
+    VersionVector before = settled.getOrDefault(period.start(), VersionVector.EMPTY);
+    settled.put(period.start(), upTo);
+    spans.settle(period.start(), upTo);
+    tracing.settled(period, before, upTo, erasures);
+  }
+
+  /** Has all rows compared with the statements again. */
+  void compareAgain() {
+    state = state.following(state.statement(), state.serial(), VersionVector.EMPTY);
+  }
+
+  Traces traces() {
+    synchronized (exchange) {
+      return traces;
+    }
+  }
+
+  /** Call it when the removals that these traces follow cover no row. */
+  void show(Traces all) {
+    synchronized (exchange) {
+      if (!all.equals(traces)) {
+        traces = all;
+        spansOfTraces = null;
       }
     }
   }
 
-  /**
-   * Takes note of a period's statement. The spans that it covers are joined by origin, so that
-   * closed periods take no room for each stream and site.
-   */
-  synchronized void settle(long period, VersionVector upTo) {
-    settled.put(period, upTo);
-    List<Span> covered =
-        spans(period).stream().filter(one -> one.last() <= upTo.get(one.origin())).toList();
-    covered.forEach(one -> spansOf(period).remove(one.name()));
-    change(covered.stream().map(Span::joined).toList());
+  /** Shares and shows the traces that have been collected. */
+  void share() {
+    write(() -> {});
   }
 
-  /** The change of one row or trace, under the name of the span that counts it. */
-  synchronized Span placed(Span change) {
-    if (!settled.containsKey(change.period())) {
-      return change;
+  /** As {@link #share}, together with a change of the rows. */
+  void write(Runnable change) {
+    Traces found = tracing.share();
+    if (found.isEmpty()) {
+      change.run();
+      return;
     }
-    Map<Span.Name, Span> its = spansOf(change.period());
-    Span own = its.get(change.name());
-    Span joined = its.get(change.joined().name());
-    // A span that has begun again after it was joined has only later rows.
-    boolean isOwn = own != null && own.first() <= change.first();
-    return isOwn || joined == null || joined.last() < change.first() ? change : change.joined();
+    upkeep.traced();
+    synchronized (exchange) {
+      change.run();
+      show(traces.plus(found));
+    }
   }
 
-  private Map<Span.Name, Span> spansOf(long period) {
-    return spans.computeIfAbsent(period, first -> new TreeMap<>(SPAN_ORDER));
-  }
-
-  /** The earliest period first. */
-  synchronized List<Span> spans() {
-    return spans.values().stream().flatMap(its -> its.values().stream()).toList();
-  }
-
-  synchronized List<Span> spans(long period) {
-    return List.copyOf(spans.getOrDefault(period, Map.of()).values());
+  /** Selects from the spans of both the rows and the traces. The earliest period comes first. */
+  List<Span> spans(Function<Spans, List<Span>> selection) {
+    synchronized (exchange) {
+      if (spansOfTraces == null) {
+        spansOfTraces = Spans.ofTraces(traces, view);
+      }
+      return Stream.of(spans, spansOfTraces)
+          .map(selection)
+          .flatMap(List::stream)
+          .sorted(Comparator.comparingLong(Span::period))
+          .toList();
+    }
   }
 
   Counts counts(Predicate<String> streams) {

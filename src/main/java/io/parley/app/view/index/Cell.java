@@ -2,6 +2,7 @@ package io.parley.app.view.index;
 
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,11 @@ public record Cell(
     @Nullable String key,
     List<List<String>> fields,
     Sums sums) {
+
+  /** A short hash, by which a trace names a cell with the key and all fields. */
+  public int traceId() {
+    return ByteBuffer.wrap(id().bytes()).getInt(Long.BYTES);
+  }
 
   /** A hash of all but its sums. */
   Key id() {

@@ -51,6 +51,8 @@ final class Copies {
           || pinned != storedPin
           || row.status() != stored.status()
           || row.copied() != stored.copied()
+          || row.reading().time() != stored.reading().time()
+          || !Objects.equals(row.site(), stored.site())
           || !Objects.equals(row.revision(), stored.revision());
     }
   }
@@ -73,14 +75,6 @@ final class Copies {
 
   boolean hasContentOf(Sighting other) {
     return copies.stream().anyMatch(one -> one.row.sighting().content() == other.content());
-  }
-
-  boolean hasVoidedRivalOf(ViewRow row) {
-    return row.status() == Status.VOIDED
-        && copies.stream()
-            .anyMatch(
-                one ->
-                    one.row.status() == Status.VOIDED && one.row.voidedBy().equals(row.voidedBy()));
   }
 
   /** Gives each copy its status. */

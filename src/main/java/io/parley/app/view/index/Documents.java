@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Turns rows and traces into documents and back. An instance serves one step. */
+/** Turns rows into documents and back. An instance serves one step. */
 final class Documents {
   private static final Status[] STATUSES = Status.values();
 
@@ -36,9 +36,10 @@ final class Documents {
   /**
    * @param pinned the status that a statement has given it
    * @param words see {@link Document#words}; null without any
+   * @param expires whether an expiry finds it
    */
   @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
-  Document of(ViewRow row, @Nullable Status pinned, @Nullable String words) {
+  Document of(ViewRow row, @Nullable Status pinned, @Nullable String words, boolean expires) {
     boolean counted = row.status() == Status.COUNTED;
     Reading reading = row.reading();
     Document document =
@@ -49,7 +50,10 @@ final class Documents {
             row.write(new Bytes.Writer(256).natural(pinned == null ? 0 : pinned.ordinal() + 1))
                 .toBytes());
     Shared its = shared.computeIfAbsent(new Place(row.part(), row.site()), Documents::sharedOf);
-    document.term(its.part()).row(row.stamp(), its.origin(), its.source());
+    if (expires) {
+      document.term(its.part());
+    }
+    document.row(row.stamp(), its.origin(), its.source());
     if (row.identity() != null || row.revision() != null) {
       document.identity(Keys.bits(row.event()));
     }
@@ -103,15 +107,6 @@ final class Documents {
     if (key != null) {
       document.term(keys.computeIfAbsent(key, first -> Keys.keyed(ErasureCell.hashOf(first))));
     }
-  }
-
-  /** Its time is the period's start, because a trace must not tell the event's. */
-  static Document of(Trace trace, Key term, long period) {
-    return of(Keys.trace(term, trace.stamp()), trace, term, period);
-  }
-
-  static Document of(Key name, Trace trace, Key term, long period) {
-    return new Document(name, Kind.TRACE, period, trace.encode()).term(term);
   }
 
   static ViewRow row(byte[] content) {

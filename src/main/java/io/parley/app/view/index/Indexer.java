@@ -6,6 +6,8 @@ import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.TraceReplica;
+import io.parley.app.view.trace.Traces;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Deduplicator;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -28,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one view's rows equal to a function of the entries that have a body, here or in the
- * archive, and of its final statements. The order in which they arrive therefore changes no total
- * (I24).
+ * archive, and of its final statements and {@link Traces}. The order in which they arrive therefore
+ * changes no total (I24).
  *
  * <p>Only one thread at a time may call {@link #step}, {@link #apply}, {@link #maintain}, {@link
  * #secure} and {@link #flush}. The other methods are thread-safe.
@@ -56,6 +59,7 @@ public final class Indexer {
    * @param rewrites how often the store has removed or moved the end of a log
    * @param stillIn whether the store has a generation, once the writer has finished what it is
    *     doing
+   * @param traces gives those of a {@linkplain Tracing#spaceOf space}
    * @param unguarded for a view's name, the timestamp up to which entries may have expired without
    *     waiting for its statements
    */
@@ -67,6 +71,7 @@ public final class Indexer {
       LongPredicate stillIn,
       Supplier<ReplicaState> state,
       Supplier<RemovalSet> removals,
+      Function<String, TraceReplica> traces,
       ToLongFunction<String> unguarded) {}
 
   /** The outcome of a step. */
@@ -111,15 +116,20 @@ public final class Indexer {
   /** Adds or removes some rows. Removals go first, so they never wait for the archive. */
   public Step step(VersionVector target) {
     long generation = source.log().generation();
+    Build now = build;
+    // In this order, the removals include all that have left these traces.
+    Traces traces = now == null ? Traces.NONE : source.traces().apply(now.tracing.space).all();
     RemovalSet removals = source.removals().get();
     Build.Basis basis = new Build.Basis(generation, removals.erasures().narrowed, zoneRules());
-    Build now = build;
     boolean known = now != null && !doubtful && now.basis.equals(basis) && isServing(now);
     doubtful = true;
     if (now == null || !known) {
       // A database that was opened again may lack the pages that were not committed.
       outdated |= now != null && now.index.isDamaged() && now.basis.generation() == generation;
       now = load(basis, removals.erasures(), outdated);
+      if (now != null && view.period() != null && !removals.isEmpty() && now.needsMigration()) {
+        TraceMigration.run(now);
+      }
       if (now != null && !hasBounds(now)) {
         now = load(basis, removals.erasures(), true);
       }
@@ -128,18 +138,32 @@ public final class Indexer {
       }
       build = now;
       outdated = false;
+      traces = source.traces().apply(now.tracing.space).all();
+      removals = source.removals().get();
     }
     now.removals.take(removals, now.counts.keySet());
     if (!now.removals.isEmpty()) {
-      long unguarded = view.period() == null ? 0 : source.unguarded().applyAsLong(name);
-      now.remove(4 * STEP_WEIGHT, unguarded, dataOf(now));
+      now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
       doubtful = false;
       return Step.MORE;
     }
+    now.show(traces);
+    reportCoverage(now, removals, now.cursor);
+    now.share();
     now.hidden = removals.erasures();
     // A read of the log that fails changes nothing.
     doubtful = false;
     return add(now, removals, target);
+  }
+
+  private long unguarded() {
+    return view.period() == null ? 0 : source.unguarded().applyAsLong(name);
+  }
+
+  private void reportCoverage(Build now, RemovalSet removals, VersionVector cursor) {
+    if (view.period() != null) {
+      now.tracing.applied(removals, view, cursor, source.state().get());
+    }
   }
 
   /** The rules' own hash code is the same for all zones without daylight saving time. */
@@ -175,10 +199,18 @@ public final class Indexer {
             .fixed(erasures.narrowed)
             .toHash(Keys.LONG_HASH);
     ReplicaState logs = source.state().get();
+    String space = Tracing.spaceOf(name, view, erasures.narrowed);
+    Tracing tracing = new Tracing(space, source.traces().apply(space));
     ViewIndex index =
         source
             .directory()
-            .open(name, data -> !fresh && Build.fits(data, fingerprint, logs), () -> retired);
+            .open(
+                name,
+                data -> {
+                  Build.tracingIn(data).ifPresent(tracing::recover);
+                  return !fresh && Build.fits(data, fingerprint, logs);
+                },
+                () -> retired);
     if (index == null) {
       return null;
     }
@@ -190,7 +222,7 @@ public final class Indexer {
         return null;
       }
     }
-    return new Build(index, fingerprint, basis, definition(), erasures);
+    return new Build(index, fingerprint, basis, definition(), erasures, tracing);
   }
 
   private Step add(Build now, RemovalSet removals, VersionVector target) {
@@ -200,9 +232,10 @@ public final class Indexer {
     // A resolved fork can leave the log shorter than the target.
     VersionVector end = target.minimum(state.version());
     Map<Origin, Long> passed = new HashMap<>();
-    Intake intake = new Intake(now, removals, new Deduplicator(source.log()).windows());
+    Intake intake =
+        new Intake(now, removals, new Deduplicator(source.log()).windows(), this::unguarded);
     if (!now.cursor.covers(start)) {
-      intake.passCut();
+      intake.passCut(start);
     }
     boolean waiting = false;
     int weightLeft = STEP_WEIGHT;
@@ -240,13 +273,17 @@ public final class Indexer {
     doubtful = true;
     RowWriter writer = new RowWriter(now);
     intake.writeTo(writer);
+    reportCoverage(now, removals, cursor);
     writer.finish();
     if (intake.hasUncounted() && view.period() != null) {
       now.upkeep.mayExpire();
     }
-    now.state = intake.state();
     now.cursor = cursor;
+    boolean restoring = now.kept.restore();
     doubtful = false;
+    if (restoring) {
+      return Step.MORE;
+    }
     if (now.cursor.covers(end)) {
       filled = true;
       return Step.DONE;
@@ -270,11 +307,10 @@ public final class Indexer {
     if (ruling instanceof Ruling.Pin pin) {
       writer.pin(pin.rows());
     } else if (ruling instanceof Ruling.Uncredited owed) {
-      writer.periods.uncredited(owed.period().start(), owed.replacements());
-    } else if (ruling instanceof Ruling.Forget forget) {
-      writer.periods.forget(forget.period(), forget.traces());
+      writer.periods.uncredited(owed.period(), owed.replacements());
+
     } else if (ruling instanceof Ruling.Settle settle) {
-      now.settle(settle.period().start(), settle.cursor());
+      now.settle(settle.period(), settle.cursor(), source.removals().get().erasures());
       now.state = now.state.following(settle.statement(), settle.serial(), settle.compared());
     } else {
       outdated = true;

@@ -2,34 +2,45 @@ package io.parley.app.view.index;
 
 import io.parley.app.view.Correction;
 import io.parley.app.view.EntryReader;
-import io.parley.app.view.Fate;
 import io.parley.app.view.Reading;
+import io.parley.app.view.rows.Part;
+import io.parley.app.view.trace.Coverage;
+import io.parley.crdt.VersionVector;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /** Turns the entries of one step into rows, and takes note of those that are gone already. */
 final class Intake {
   private final Build build;
   private final RemovalSet removals;
   private final Function<Entry, IdWindow> windows;
+  private final LongSupplier unguarded;
   private final EntryReader reader;
   private final List<ViewRow> added = new ArrayList<>();
-  private final List<ViewRow> erased = new ArrayList<>();
-  private PeriodState state;
+  private final Map<ViewRow, ErasureCell> erased = new LinkedHashMap<>();
   private boolean uncounted;
 
-  Intake(Build build, RemovalSet removals, Function<Entry, IdWindow> windows) {
+  /**
+   * @param unguarded see {@link Indexer.Source#unguarded}
+   */
+  Intake(
+      Build build, RemovalSet removals, Function<Entry, IdWindow> windows, LongSupplier unguarded) {
     this.build = build;
     this.removals = removals;
     this.windows = windows;
+    this.unguarded = unguarded;
     this.reader = new EntryReader(build.view);
-    this.state = build.state;
   }
 
   /**
@@ -37,50 +48,74 @@ final class Intake {
    * row.
    */
   int take(Entry entry) {
-    boolean counts = entry.hasBody() && !removals.covers(entry);
-    boolean corrects = Correction.in(entry).isPresent();
-    if (corrects && !counts) {
-      added.add(ViewRow.ofCorrection(entry));
-    }
-    if (!counts && (build.view.period() == null || StatementStreams.includes(entry.stream()))) {
+    if (!entry.hasBody() || removals.covers(entry)) {
+      takeGone(entry);
       return 0;
     }
-    if (counts || (entry.hasBody() && removals.erasures().covers(entry))) {
-      Optional<Reading> reading = reader.read(entry);
-      reading.ifPresent(
-          one -> (counts ? added : erased).add(ViewRow.of(build.view, entry, one, windows)));
-      if (corrects && counts && reading.isEmpty()) {
-        added.add(ViewRow.ofCorrection(entry));
-      }
-      uncounted |= !counts || reading.isEmpty();
-      return reading.map(RowWriter::weightOf).orElse(0);
+    Optional<Reading> reading = reader.read(entry);
+    reading.ifPresent(one -> added.add(ViewRow.of(build.view, entry, one, windows)));
+    if (reading.isEmpty() && Correction.in(entry).isPresent()) {
+      added.add(ViewRow.ofCorrection(entry));
     }
-    Absence absence = entry.absence();
-    state =
-        absence != null && absence.cause() == Absence.Cause.ERASED
-            ? state.unread(entry.timestamp(), 0)
-            : state.unread(0, entry.timestamp());
-    return 0;
+    uncounted |= reading.isEmpty();
+    return reading.map(RowWriter::weightOf).orElse(0);
   }
 
-  /** Takes note that the log begins after what the view has read. */
-  void passCut() {
-    if (build.view.period() != null) {
-      state = state.unread(0, removals.expiries().latestOf(build.view, stream -> true));
+  private void takeGone(Entry entry) {
+    Part part = new Part(entry.origin(), entry.stream());
+    Correction correction = Correction.in(entry).orElse(null);
+    if (correction != null && !removals.expiries().covers(EntryRef.of(entry), entry.stream())) {
+      added.add(ViewRow.ofCorrection(entry));
+    } else if (correction != null
+        && correction.appended() <= unguarded.getAsLong()
+        && !build.traces().covers(Coverage.Removal.expiry(part), entry.version())) {
+      build.kept.keep(ViewRow.ofCorrection(entry), "");
     }
+    if (build.view.period() == null || StatementStreams.includes(entry.stream())) {
+      return;
+    }
+    uncounted = true;
+    ErasureCell erasure = entry.hasBody() ? removals.erasures().covering(entry).orElse(null) : null;
+    Absence absence = entry.absence();
+    if (erasure != null) {
+      reader
+          .read(entry)
+          .ifPresent(one -> erased.put(ViewRow.of(build.view, entry, one, windows), erasure));
+      build.tracing.erasedRead(entry.origin(), entry.version(), erasure.absence().time());
+    } else if (absence != null && absence.cause() == Absence.Cause.ERASED) {
+      build.tracing.erasedUnread(entry.stamp(), absence.time());
+    } else {
+      build.tracing.expiredUnread(part, Coverage.Gap.of(entry.stamp()));
+    }
+  }
+
+  /** Takes note that the logs begin here, after what the view has read. */
+  void passCut(VersionVector start) {
+    removals
+        .expiries()
+        .byPart
+        .forEach(
+            (part, expiry) -> {
+              long last = Math.min(expiry.upTo().version(), start.get(part.origin()));
+              if (build.view.period() != null
+                  && RemovalSet.Expiries.isOf(build.view, expiry)
+                  && last > build.cursor.get(part.origin())) {
+                uncounted = true;
+                build.tracing.expiredUnread(
+                    part,
+                    new Coverage.Gap(
+                        last, expiry.latest() == 0 ? expiry.timestamp() : expiry.latest()));
+              }
+            });
   }
 
   /** Whether it has read an entry of the view's streams that gets no row. */
   boolean hasUncounted() {
-    return uncounted || !state.equals(build.state);
+    return uncounted;
   }
 
   void writeTo(RowWriter writer) {
     writer.add(added);
-    erased.forEach(row -> writer.periods.gone(row, Fate.ERASED));
-  }
-
-  PeriodState state() {
-    return state;
+    erased.forEach((row, erasure) -> writer.periods.erased(row, erasure, false));
   }
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Keys {
   /**
    * Views that were built with another format are built again. Raise it when the encoding changes,
-   * or what is read from an entry.
+   * or what is read from an entry. The {@link TraceMigration} must then read an index of 1.0.0
+   * before it is discarded.
    */
   static final int FORMAT = 9;
 
@@ -42,26 +43,6 @@ final class Keys {
 
   static Key row(Stamp stamp) {
     return row(stamp.origin(), stamp.version());
-  }
-
-  /** The term of the {@link Trace}s of a period's entries that no statement had read. */
-  static Key traces(long period) {
-    return start('O').fixed(period).toKey();
-  }
-
-  /** As {@link #traces}, for erased entries that a statement may have billed. */
-  static Key erasedTraces(long period) {
-    return start('W').fixed(period).toKey();
-  }
-
-  /** As {@link #traces}, for billed events that have gone before their credit. */
-  static Key lostCredits(long period) {
-    return start('C').fixed(period).toKey();
-  }
-
-  /** The name of a trace with this term. */
-  static Key trace(Key term, Stamp stamp) {
-    return term.plus(row(stamp));
   }
 
   static Key part(Part part) {

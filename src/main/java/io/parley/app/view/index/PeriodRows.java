@@ -10,9 +10,9 @@ import io.parley.app.view.query.Slice;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Position;
+import io.parley.app.view.trace.Traces;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import java.io.IOException;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -40,7 +39,7 @@ public final class PeriodRows {
    * @param period its start
    * @param stream empty for the rows of any streams and sites that a final statement covers
    * @param present the rows by their statuses, whether a statement has read them or not
-   * @param gone the {@link Trace}s
+   * @param gone the entries that have left traces
    * @param first the least version
    * @param last the greatest version
    * @param earliest the least timestamp
@@ -64,15 +63,14 @@ public final class PeriodRows {
       return new Name(period, origin, stream, site);
     }
 
-    static Span of(
-        long period, Stamp stamp, String stream, @Nullable String site, Fates present, Fates gone) {
+    static Span of(long period, Stamp stamp, String stream, @Nullable String site, Fates present) {
       return new Span(
           period,
           stamp.origin(),
           stream,
           site,
           present,
-          gone,
+          Fates.NONE,
           stamp.version(),
           stamp.version(),
           stamp.timestamp(),
@@ -82,6 +80,11 @@ public final class PeriodRows {
     /** Without its stream and site. */
     Span joined() {
       return new Span(period, origin, "", null, present, gone, first, last, earliest, latest);
+    }
+
+    Span withoutGone() {
+      return new Span(
+          period, origin, stream, site, present, Fates.NONE, first, last, earliest, latest);
     }
 
     public Fates fates() {
@@ -169,6 +172,10 @@ public final class PeriodRows {
     return chunk -> action.accept(Documents.rows(chunk));
   }
 
+  public Traces traces() {
+    return build.traces();
+  }
+
   public PeriodState state() {
     return build.state;
   }
@@ -196,31 +203,13 @@ public final class PeriodRows {
     return found;
   }
 
-  /** The period of an entry that was gone before a final statement had read it. */
-  public Optional<Period> periodOfTrace(EntryRef entry) {
-    Key row = Keys.row(entry.origin(), entry.version());
-    return spans().stream()
-        .filter(span -> span.origin().equals(entry.origin()) && !span.gone().equals(Fates.NONE))
-        .map(Span::period)
-        .distinct()
-        .filter(
-            start ->
-                !build
-                    .index
-                    .read(
-                        scanned, snapshot -> snapshot.named(List.of(Keys.traces(start).plus(row))))
-                    .isEmpty())
-        .findFirst()
-        .map(build.view::periodAt);
-  }
-
   /** Of all periods, the earliest first. */
   public List<Span> spans() {
-    return build.spans();
+    return build.spans(Spans::all);
   }
 
   public List<Span> spans(Period period) {
-    return build.spans(period.start());
+    return build.spans(all -> all.of(period.start()));
   }
 
   /**
@@ -307,32 +296,6 @@ public final class PeriodRows {
             }
           });
     }
-  }
-
-  /** Reads the traces of the entries that were gone before a statement had read them, in chunks. */
-  public void forEachTrace(Period period, Consumer<List<Trace>> action) {
-    if (spans(period).stream().anyMatch(span -> !span.gone().equals(Fates.NONE))) {
-      traces(Keys.traces(period.start()), action);
-    }
-  }
-
-  /** Reads the traces of counted entries that were erased, unless by their key in the view. */
-  public void forEachErased(Period period, Consumer<List<Trace>> action) {
-    traces(Keys.erasedTraces(period.start()), action);
-  }
-
-  /** Reads the traces of the billed events that have gone before their credit, in chunks. */
-  public void forEachLostCredit(Period period, Consumer<List<Trace>> action) {
-    if (corrections(period).size() > 0) {
-      traces(Keys.lostCredits(period.start()), action);
-    }
-  }
-
-  private void traces(Key term, Consumer<List<Trace>> action) {
-    read(
-        snapshot ->
-            snapshot.forEachTrace(
-                term, chunk -> action.accept(chunk.stream().map(Trace::decode).toList())));
   }
 
   /** All copies of those rows that have any, by identity. */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a build of a view with periods knows besides its rows.
  *
- * @param unreadErased the greatest timestamp of an entry that was erased before it was read, or 0
+ * @param unreadErased the greatest timestamp of an entry that was erased before 1.0.0 had read it.
+ *     Only {@link TraceMigration} uses it
  * @param unreadExpired the same for entries that had expired
  * @param statement the id of the last final statement that the rows follow
  * @param serial of that statement; 0 if there is none

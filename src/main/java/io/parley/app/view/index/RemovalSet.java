@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -74,7 +75,11 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
 
     /** Whether one of them covers an entry, although its body is still here. */
     public boolean covers(Entry entry) {
-      return candidates(entry).stream().anyMatch(one -> one.covers(entry));
+      return covering(entry).isPresent();
+    }
+
+    Optional<ErasureCell> covering(Entry entry) {
+      return candidates(entry).stream().filter(one -> one.covers(entry)).findFirst();
     }
 
     /**
@@ -178,6 +183,10 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
           .max()
           .orElse(0);
     }
+  }
+
+  boolean isEmpty() {
+    return erasures.all.isEmpty() && expiries.byPart.isEmpty();
   }
 
   /** Whether a record covers an entry, although its body is still here. */

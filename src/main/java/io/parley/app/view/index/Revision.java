@@ -70,7 +70,7 @@ public record Revision(
     for (int i = 0; i < rows.size(); i++) {
       Correction correction = rows.get(i).correction();
       if (correction != null) {
-        covered.put(i, covered(correction, rows.get(i).stamp(), rows));
+        covered.put(i, covered(correction, rows.get(i), rows));
       }
     }
     covered.forEach(
@@ -133,9 +133,9 @@ public record Revision(
   }
 
   /** The positions of the rows that describe a correction's event. */
-  private static BitSet covered(Correction correction, Stamp stamp, List<ViewRow> rows) {
+  private static BitSet covered(Correction correction, ViewRow own, List<ViewRow> rows) {
     BitSet found = new BitSet();
-    Set<Long> events = new HashSet<>();
+    Set<Long> events = new HashSet<>(Objects.requireNonNull(own.revision()).corrected);
     for (int i = 0; i < rows.size(); i++) {
       ViewRow row = rows.get(i);
       if (row.correction() == null
@@ -150,7 +150,7 @@ public record Revision(
       ViewRow row = rows.get(i);
       if (row.identified() != null
           && events.contains(row.sighting().event())
-          && LOG_ORDER.compare(row.stamp(), stamp) < 0) {
+          && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0) {
         found.set(i);
       }
     }
@@ -162,6 +162,14 @@ public record Revision(
     return row.revised(
         change.apply(
             before == null ? new Revision(row.event(), null, List.of(), Set.of()) : before));
+  }
+
+  Revision correcting(Set<Long> events) {
+    return new Revision(
+        event,
+        correction,
+        voidedBy,
+        Stream.concat(corrected.stream(), events.stream()).collect(Collectors.toSet()));
   }
 
   private Revision voided(Stamp by) {

@@ -58,18 +58,48 @@ final class RowWriter {
   }
 
   void add(List<ViewRow> added) {
+    prepare(added);
+    added.forEach(row -> take(Copy.added(row)));
+    revise();
+  }
+
+  /** Adds the rows of {@link KeptCorrections}, or completes those that the index has. */
+  void restore(List<ViewRow> corrections) {
+    prepare(corrections);
+    for (ViewRow row : corrections) {
+      Copy known = Objects.requireNonNull(events.get(row.event())).get(row.stamp());
+      if (known == null) {
+        take(Copy.added(row));
+      } else {
+        known.row = known.row.knowing(row);
+      }
+    }
+    revise();
+    if (touched.stream().anyMatch(copy -> copy.isChanged() || copy.row.isUncreditedVoid())) {
+      build.compareAgain();
+    }
+  }
+
+  /** Reads the stored rows that these can change. */
+  private void prepare(List<ViewRow> added) {
     build.hasCorrections |= added.stream().anyMatch(row -> row.correction() != null);
     if (build.hasCorrections) {
       added.forEach(row -> events.putIfAbsent(row.event(), new LinkedHashMap<>()));
       loadOriginals(added);
     }
     load(added);
-    added.forEach(row -> take(Copy.added(row)));
+  }
+
+  private void revise() {
     for (Map<Stamp, Copy> event : events.values()) {
       if (event.size() > 1) {
         Iterator<ViewRow> revised =
             Revision.apply(event.values().stream().map(copy -> copy.row).toList()).iterator();
         event.values().forEach(copy -> copy.row = revised.next());
+        if (event.values().stream()
+            .anyMatch(copy -> copy.stored == null && copy.row.correction() == null)) {
+          build.kept.joined(event.values().stream().map(copy -> copy.row).toList());
+        }
       }
     }
     identities.values().forEach(Copies::decide);
@@ -104,11 +134,14 @@ final class RowWriter {
    *
    * @param unguarded see {@link Indexer.Source#unguarded}
    */
-  void remove(Collection<PendingRemovals.Removal> removed, long unguarded) {
+  void remove(
+      Collection<PendingRemovals.Removal> removed, RemovalSet.Expiries expiries, long unguarded) {
     // A row without copies needs no lookup.
     load(removed.stream().map(PendingRemovals.Removal::row).filter(ViewRow::copied).toList());
+    boolean keptAll = build.kept.removing(removed, periods, expiries, unguarded);
     for (PendingRemovals.Removal removal : removed) {
-      if (removal.erasure() != null && !removal.row().hasEvent()) {
+      ErasureCell erasure = removal.erasure();
+      if (erasure != null && !removal.row().hasEvent()) {
         continue;
       }
       Optional<Copies> copies = copiesOf(removal.row()).filter(all -> removal.row().copied());
@@ -120,24 +153,20 @@ final class RowWriter {
       ViewRow row = copy.row;
       copy.removed = true;
       copies.ifPresent(all -> all.remove(copy));
-      ErasureCell erasure = removal.erasure();
-      if (erasure == null && row.status() == Status.CORRECTION) {
-        continue;
-      }
-      boolean overrun = erasure == null && row.stamp().timestamp() <= unguarded;
-      Fate credit = overrun ? Fate.LOST : Fate.CONFLICT;
-      periods.leaving(
-          row, copies.filter(all -> all.hasVoidedRivalOf(row)).isEmpty() ? credit : null);
-      if (erasure == null) {
-        boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
-        periods.gone(row, repeated ? Fate.REPEATED : expired(row, overrun));
-      } else {
-        periods.erased(row, erasure);
+      boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
+      if (erasure != null) {
+        periods.erased(row, erasure, !repeated);
         if (row.correction() != null) {
           // Copies of its event may still arrive, and must stay voided.
           copy.removed = false;
           copy.row = row.withoutEvent(null);
         }
+      } else if (!keptAll && row.status() == Status.VOIDED && !repeated) {
+        // Nothing stops a retry any more.
+        periods.expired(row, Fate.LOST);
+      } else if (KeptCorrections.isConflict(row) ? !keptAll : row.hasEvent()) {
+        periods.expired(
+            row, repeated ? Fate.REPEATED : expired(row, row.stamp().timestamp() <= unguarded));
       }
     }
   }
@@ -150,10 +179,7 @@ final class RowWriter {
 
   /** The fate of a row that has expired before a statement has read it. */
   private static Fate expired(ViewRow row, boolean overrun) {
-    if (overrun && row.status() == Status.VOIDED && row.identity() != null) {
-      // No statement can list it any more, so a retry that outlives its corrections would count.
-      return Fate.LOST;
-    }
+
     if (row.status() != Status.COUNTED) {
       return row.status().fate();
     }
@@ -226,19 +252,22 @@ final class RowWriter {
         count(counts, stored, -1);
       }
       if (copy.isChanged() && !copy.removed) {
-        added.add(documents.of(copy.row, copy.pinned, wordsOf(copy)));
+        added.add(documents.of(copy.row, copy.pinned, wordsOf(copy), !build.kept.has(copy.row)));
         count(counts, copy.row, 1);
         if (copy.row.status() != Status.COUNTED) {
           build.upkeep.mayExpire();
         }
       }
     }
-    periods.addTo(deleted, added);
+
     build.upkeep.written(added.size(), deleted.size());
-    build.index.write(deleted, added);
-    counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));
-    counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
-    periods.finish();
+    build.write(
+        () -> {
+          build.index.write(deleted, added);
+          counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));
+          counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
+          periods.finish();
+        });
   }
 
   private @Nullable String wordsOf(Copy copy) {

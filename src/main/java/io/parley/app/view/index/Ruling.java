@@ -12,9 +12,6 @@ public sealed interface Ruling {
   /** Records that a period cannot credit the events whose replacements others have billed. */
   record Uncredited(Period period, List<ViewRow> replacements) implements Ruling {}
 
-  /** Deletes traces for which a statement accounts. */
-  record Forget(Period period, List<Trace> traces) implements Ruling {}
-
   /**
    * Records that the rows follow a statement.
    *

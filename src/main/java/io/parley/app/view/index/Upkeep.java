@@ -80,6 +80,11 @@ final class Upkeep {
     mayExpire = true;
   }
 
+  /** Takes note of traces, which the data of the next commit must have. */
+  void traced() {
+    changed = true;
+  }
+
   void expired() {
     expiredSince = Math.max(0, expiredSince);
   }

@@ -162,19 +162,56 @@ public record ViewRow(
 
   /** The row of a correction that gives the view no event. The entry needs no body. */
   public static ViewRow ofCorrection(Entry entry) {
-    return new ViewRow(
+    return ofCorrection(
         entry.stamp(),
         entry.sequence(),
         entry.stream(),
         FirstWrite.site(entry),
         entry.digest(),
+        Revision.of(entry));
+  }
+
+  static ViewRow ofCorrection(
+      Stamp stamp,
+      long sequence,
+      String stream,
+      @Nullable String site,
+      Hash digest,
+      @Nullable Revision revision) {
+    Reading none = unread(stamp.timestamp(), null);
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site,
+        digest,
         null,
         null,
         null,
         Status.CORRECTION,
         false,
-        unread(entry.timestamp(), null),
-        Revision.of(entry));
+        none,
+        revision);
+  }
+
+  /** The row of a correction, with what a trace of it adds to its header. */
+  ViewRow knowing(ViewRow traced) {
+    Revision both =
+        Objects.requireNonNull(revision)
+            .correcting(Objects.requireNonNull(traced.revision).corrected());
+    return new ViewRow(
+        stamp,
+        sequence,
+        stream,
+        site == null ? traced.site : site,
+        digest,
+        entryKey,
+        identity,
+        identified,
+        status,
+        copied,
+        reading,
+        both);
   }
 
   /**

@@ -62,6 +62,7 @@ public final class Views {
   private final CachedCells<ExpiryCell, RemovalSet.Expiries> expiries;
   private final Indexer.Source source;
   private final FreshEntries fresh;
+  private final TraceRecords traces;
   private volatile Runnable onBacklog = () -> {};
   private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
 
@@ -94,6 +95,7 @@ public final class Views {
         new CachedCells<>(store, generation, ErasureCell.KIND, RemovalSet.Erasures::new);
     this.expiries = new CachedCells<>(store, generation, ExpiryCell.KIND, RemovalSet.Expiries::new);
     this.fresh = new FreshEntries(generation, Runtime.getRuntime().maxMemory() / 16);
+    this.traces = new TraceRecords(writer, store, generation);
     this.source =
         new Indexer.Source(
             new Directory(segments),
@@ -103,6 +105,7 @@ public final class Views {
             this::isStillIn,
             writer::state,
             () -> new RemovalSet(erasures.get(), expiries.get()),
+            traces::get,
             view -> unguarded(view, log));
   }
 
@@ -121,6 +124,7 @@ public final class Views {
   public void committed(Changes changes) {
     erasures.committed(changes);
     expiries.committed(changes);
+    traces.committed(changes);
     if (views.isEmpty()) {
       fresh.clear();
     } else if (fresh.committed(changes)) {
@@ -203,6 +207,10 @@ public final class Views {
    * Retention waits only for a view that is defined, so its statements must know of other times.
    */
   private <T> Write<T> noting(String name, @Nullable ViewDefinition next, Write<T> write) {
+    // The index is about to be discarded, and only its rows can give the traces of recent removals.
+    Optional.ofNullable(views.get(name))
+        .filter(View::hasPeriods)
+        .ifPresent(view -> view.reach(VersionVector.EMPTY));
     return new Write<>(
         batch -> {
           ViewDefinition before = Overruns.withPeriods(batch, name);
@@ -313,7 +321,7 @@ public final class Views {
   boolean advance(boolean ticked) {
     List<Definition> now = refresh();
     if (isSame(now, cleared.withoutViews())) {
-      return false;
+      return traces.publish();
     }
     List<View> all = List.copyOf(views.values());
     RemovalSet.Erasures due = all.isEmpty() ? RemovalSet.Erasures.NONE : erasures.get();
@@ -326,6 +334,7 @@ public final class Views {
       more |= view.advance();
     }
     boolean endsRound = ticked && !more;
+    more |= traces.publish();
     for (View view : all) {
       more |= view.maintain(endsRound);
     }

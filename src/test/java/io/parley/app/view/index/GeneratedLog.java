@@ -7,6 +7,7 @@ import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.trace.TraceReplica;
 import io.parley.crdt.Origin;
 import io.parley.local.MemoryStore;
 import io.parley.merkle.Frontier;
@@ -64,6 +65,7 @@ final class GeneratedLog {
 
   void restart(Segments segments) {
     LogIndex log = new MemoryStore().index();
+    TraceReplica traces = new TraceReplica();
     indexer =
         new Indexer(
             "v",
@@ -77,6 +79,7 @@ final class GeneratedLog {
                 generation -> true,
                 () -> state,
                 () -> removals,
+                space -> traces,
                 name -> 0));
   }
 

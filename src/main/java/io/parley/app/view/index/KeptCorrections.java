@@ -1,0 +1,198 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Correction;
+import io.parley.app.view.Fate;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.Traces;
+import io.parley.merkle.Hash;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Stamp;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a correction in force after its entry, or the entry that it has voided, is gone.
+ *
+ * <p>Normally a statement lists a voided entry before either can expire, and that list stops a
+ * retry. If it has not, if a voided row outlives its correction, or if the correction is a
+ * conflict, the correction's header becomes a trace. Every build then gives it a row without an
+ * event, which never expires. For the writing thread.
+ */
+final class KeptCorrections {
+  private static final int AT_ONCE = 4096;
+
+  private final Build build;
+
+  /** The traces that have been queued. */
+  private Traces seen = Traces.NONE;
+
+  /** The corrections whose rows may lack what their traces say. */
+  private final Set<EntryRef> due = new LinkedHashSet<>();
+
+  KeptCorrections(Build build) {
+    this.build = build;
+  }
+
+  /**
+   * Traces the row of a correction, and returns false if there is no room.
+   *
+   * @param period the name of the one that lists it as a conflict, or empty
+   */
+  boolean keep(ViewRow row, String period) {
+    Revision revision = Objects.requireNonNull(row.revision());
+    Bytes.Writer header =
+        new Bytes.Writer()
+            .fixed(row.stamp().timestamp())
+            .natural(row.sequence())
+            .bytes(row.digest().bytes())
+            .bytes(Objects.requireNonNull(revision.correction()).encode());
+    revision.corrected().stream().sorted().forEach(header::fixed);
+    return build.tracing.add(
+        new Trace(
+            Trace.Kind.CORRECTION,
+            row.ref(),
+            new Trace.Facts(Fate.VOIDED, period, row.stream(), row.site(), header.toKey())),
+        1);
+  }
+
+  private static ViewRow rowOf(Trace trace) {
+    Bytes.Reader in = new Bytes.Reader(trace.facts().detail().bytes());
+    Stamp stamp = new Stamp(trace.ref().origin(), trace.ref().version(), in.fixed());
+    long sequence = in.natural();
+    Hash digest = Hash.of(in.key().bytes());
+    Correction correction = Correction.decode(in.key().bytes());
+    Set<Long> corrected = new HashSet<>();
+    while (in.hasMore()) {
+      corrected.add(in.fixed());
+    }
+    String stream = trace.facts().stream();
+    return ViewRow.ofCorrection(
+        stamp,
+        sequence,
+        stream,
+        trace.facts().site(),
+        digest,
+        new Revision(
+            Revision.eventOf(correction.subject(), stream), correction, List.of(), corrected));
+  }
+
+  /** Whether no expiry may remove this row. */
+  boolean has(ViewRow row) {
+    return row.correction() != null && !row.hasEvent() && !tracesOf(row.ref()).isEmpty();
+  }
+
+  private List<Trace> tracesOf(EntryRef correction) {
+    return build.traces().find(Trace.Kind.CORRECTION, correction);
+  }
+
+  /** Whether it is a correction that has lost its credit. Its kept row then accounts for it. */
+  static boolean isConflict(ViewRow row) {
+    return row.correction() != null && row.status() == ViewRow.Status.CONFLICT;
+  }
+
+  /** Takes the rows of an event that has got a new copy, which may rival one that is gone. */
+  void joined(List<ViewRow> versions) {
+    List<ViewRow> copies = versions.stream().filter(row -> row.correction() == null).toList();
+    if (copies.stream().anyMatch(Revision::isRival)
+        && copies.stream().allMatch(row -> row.voidedBy().isEmpty())) {
+      keepAll(versions);
+    }
+  }
+
+  private boolean keepAll(List<ViewRow> versions) {
+    return versions.stream().allMatch(row -> row.correction() == null || keep(row, ""));
+  }
+
+  /**
+   * Keeps the corrections that must outlast these removals, and returns false if some found no
+   * room.
+   *
+   * @param unguarded see {@link Indexer.Source#unguarded}
+   */
+  boolean removing(
+      Collection<PendingRemovals.Removal> removed,
+      PeriodWriter periods,
+      RemovalSet.Expiries expiries,
+      long unguarded) {
+    List<PendingRemovals.Removal> revised =
+        removed.stream()
+            .filter(one -> one.row().correction() != null || !one.row().voidedBy().isEmpty())
+            .toList();
+    if (revised.isEmpty()) {
+      return true;
+    }
+    Map<Key, List<ViewRow>> events =
+        new ViewReader(build)
+            .events(revised.stream().map(one -> one.row().event()).collect(Collectors.toSet()));
+    Set<EntryRef> leaving =
+        revised.stream().map(one -> one.row().ref()).collect(Collectors.toSet());
+    boolean keptAll = true;
+    for (PendingRemovals.Removal removal : revised) {
+      ViewRow row = removal.row();
+      List<ViewRow> versions = events.getOrDefault(row.event(), List.of());
+      Correction correction = row.correction();
+      boolean outlived =
+          versions.stream()
+              .filter(
+                  one ->
+                      one.correction() == null
+                          ? !one.voidedBy().isEmpty() || Revision.isRival(one)
+                          : one.voidedBy().contains(row.stamp()))
+              .anyMatch(
+                  one -> !leaving.contains(one.ref()) && !expiries.covers(one.ref(), one.stream()));
+      boolean expires = removal.erasure() == null;
+      // A rebuild could not tell the site of an erased correction, and a kept one must not outlast
+      // a later one.
+      if (outlived
+          || periods.awaitsStatement(row)
+          || (correction != null && (!expires || correction.appended() <= unguarded))
+          || versions.stream().anyMatch(this::has)) {
+        keptAll &= keepAll(versions);
+      }
+      if (isConflict(row) && expires) {
+        keptAll &= keep(row, periods.periodOf(row).name());
+      }
+      if (correction != null && !expires && row.hasEvent()) {
+        build.compareAgain();
+      }
+      if (!tracesOf(row.ref()).isEmpty()) {
+        due.add(row.ref());
+      }
+    }
+    return keptAll;
+  }
+
+  /** Writes some rows that the cursor has passed, and returns whether more are due. */
+  boolean restore() {
+    Traces now = build.traces();
+    if (!now.equals(seen)) {
+      now.since(seen, Trace.Kind.CORRECTION).forEach(trace -> due.add(trace.ref()));
+      // An original's period decides whether its correction is a conflict.
+      if (now.since(seen, Trace.Kind.ORIGINAL).findAny().isPresent()) {
+        build.compareAgain();
+      }
+      seen = now;
+    }
+    List<EntryRef> next =
+        due.stream().filter(ref -> ref.isCoveredBy(build.cursor)).limit(AT_ONCE).toList();
+    if (!next.isEmpty()) {
+      RowWriter writer = new RowWriter(build);
+      writer.restore(
+          next.stream()
+              .flatMap(ref -> tracesOf(ref).stream())
+              .map(KeptCorrections::rowOf)
+              .toList());
+      writer.finish();
+      next.forEach(due::remove);
+    }
+    return next.size() == AT_ONCE;
+  }
+}

@@ -1,0 +1,111 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Fates;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows.Span;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.Traces;
+import io.parley.crdt.VersionVector;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/** The {@link Span}s of a build's rows, or of its traces. Thread-safe. */
+final class Spans {
+  private static final Comparator<Span.Name> SPAN_ORDER =
+      Comparator.comparing(Span.Name::origin)
+          .thenComparing(Span.Name::stream)
+          .thenComparing(Span.Name::site, Comparator.nullsFirst(Comparator.naturalOrder()));
+
+  private final NavigableMap<Long, Map<Span.Name, Span>> spans = new TreeMap<>();
+
+  synchronized void change(Collection<Span> changes) {
+    for (Span change : changes) {
+      Map<Span.Name, Span> its = spansOf(change.period());
+      if (its.merge(change.name(), change, Span::plus).fates().equals(Fates.NONE)) {
+        its.remove(change.name());
+      }
+    }
+  }
+
+  /**
+   * Takes note of a period's statement. The spans that it covers are joined by origin, so that
+   * closed periods take no room for each stream and site.
+   */
+  synchronized void settle(long period, VersionVector upTo) {
+
+    List<Span> covered =
+        of(period).stream().filter(one -> one.last() <= upTo.get(one.origin())).toList();
+    covered.forEach(one -> spansOf(period).remove(one.name()));
+    change(covered.stream().map(Span::joined).toList());
+  }
+
+  /** The change of one row of a settled period, under the name of the span that counts it. */
+  synchronized Span placed(Span change) {
+
+    Map<Span.Name, Span> its = spansOf(change.period());
+    Span own = its.get(change.name());
+    Span joined = its.get(change.joined().name());
+    // A span that has begun again after it was joined has only later rows.
+    boolean isOwn = own != null && own.first() <= change.first();
+    return isOwn || joined == null || joined.last() < change.first() ? change : change.joined();
+  }
+
+  private Map<Span.Name, Span> spansOf(long period) {
+    return spans.computeIfAbsent(period, first -> new TreeMap<>(SPAN_ORDER));
+  }
+
+  /** Removes the counts of gone entries that 1.0.0 has kept for some periods. */
+  synchronized void forgetGone(LongPredicate periods) {
+    List<Span> before = all();
+    spans.clear();
+    change(
+        before.stream()
+            .map(span -> periods.test(span.period()) ? span.withoutGone() : span)
+            .toList());
+  }
+
+  /** The earliest period first. */
+  synchronized List<Span> all() {
+    return spans.values().stream().flatMap(its -> its.values().stream()).toList();
+  }
+
+  synchronized List<Span> of(long period) {
+    return List.copyOf(spans.getOrDefault(period, Map.of()).values());
+  }
+
+  /** Those of the traces that accounts count. A trace has no timestamp. */
+  static Spans ofTraces(Traces traces, ViewDefinition view) {
+    Map<String, Period> periods = new HashMap<>();
+    Spans spans = new Spans();
+    Stream.of(Trace.Kind.UNSETTLED, Trace.Kind.CREDIT)
+        .flatMap(traces::groups)
+        .forEach(
+            group -> {
+              Trace.Facts facts = group.facts();
+              long start = periods.computeIfAbsent(facts.period(), view::periodNamed).start();
+              Fates gone = Fates.of(facts.fate(), group.count());
+              spans.change(
+                  List.of(
+                      new Span(
+                          start,
+                          group.origin(),
+                          facts.stream(),
+                          facts.site(),
+                          Fates.NONE,
+                          gone,
+                          group.first(),
+                          group.last(),
+                          0,
+                          0)));
+            });
+    return spans;
+  }
+}

@@ -1,0 +1,248 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Part;
+import io.parley.app.view.trace.Coverage;
+import io.parley.app.view.trace.Coverage.Gap;
+import io.parley.app.view.trace.Coverage.Removal;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.TraceReplica;
+import io.parley.app.view.trace.Traces;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Collects what one build learns of entries that are gone, and shares it through the view's {@link
+ * TraceReplica}. Besides the traces, that is the {@link Coverage} of each removal. For the writing
+ * thread.
+ */
+final class Tracing {
+  final String space;
+  private final TraceReplica replica;
+  private final List<Trace> traces = new ArrayList<>();
+  private final List<Coverage> coverage = new ArrayList<>();
+
+  /** The last entry that had expired before this build could read it. */
+  private final Map<Part, Gap> expiredUnread = new HashMap<>();
+
+  /** The last entry that was gone for any reason. */
+  private final Map<Origin, Gap> unread = new HashMap<>();
+
+  /** The logs with a gap that the replica does not have yet. */
+  private final Set<Origin> unshared = new HashSet<>();
+
+  /** The erasures whose coverage is reported. */
+  private VersionVector erasures = VersionVector.EMPTY;
+
+  /** How far the coverage of each expiry is reported. */
+  private final Map<Part, Long> expiries = new HashMap<>();
+
+  /** The removals that need no further report. */
+  private RemovalSet reported = new RemovalSet(RemovalSet.Erasures.NONE, RemovalSet.Expiries.NONE);
+
+  Tracing(String space, TraceReplica replica) {
+    this.space = space;
+    this.replica = replica;
+  }
+
+  /**
+   * Definitions share their traces if they give an entry the same period, as with a new price.
+   *
+   * @param narrowed see {@link RemovalSet.Erasures#narrowed}
+   */
+  static String spaceOf(String name, ViewDefinition view, long narrowed) {
+    JsonObject json = view.json();
+    Bytes.Writer out = new Bytes.Writer().text(name).fixed(narrowed);
+    Stream.of("streams", "time", "zone", "period", "periodStart")
+        .forEach(member -> out.text(String.valueOf(json.get(member))));
+    return out.toHash(Long.BYTES).toString();
+  }
+
+  /** Returns false if the traces of this kind have taken this share of their room. */
+  boolean add(Trace trace, double share) {
+    return replica.all().fullness(trace.kind()) < share && traces.add(trace);
+  }
+
+  void add(Coverage range) {
+    coverage.add(range);
+  }
+
+  /** Drops the traces of which a final statement between these cursors tells enough. */
+  void settled(
+      Period period, VersionVector before, VersionVector upTo, RemovalSet.Erasures applied) {
+    Set<Long> known =
+        applied.all().stream()
+            .filter(one -> one.version() <= upTo.get(one.origin()))
+            .map(one -> one.absence().time())
+            .collect(Collectors.toSet());
+    Traces all = replica.all();
+    // The statement has left an entry out if it knew any erasure of it.
+    Predicate<Trace> leftOut =
+        trace ->
+            !trace.ref().isCoveredBy(before)
+                && all.find(trace.kind(), trace.ref()).stream()
+                    .anyMatch(one -> known.contains(Trace.Erased.in(one).time()));
+    replica.drop(
+        all.select(
+            facts -> facts.period().equals(period.name()),
+            trace ->
+                trace.ref().isCoveredBy(upTo)
+                    && switch (trace.kind()) {
+                      case UNSETTLED, CREDIT -> true;
+                      case ERASED -> trace.facts().fate() == Fate.ERASED && leftOut.test(trace);
+                      case ORIGINAL, CORRECTION -> false;
+                    }));
+  }
+
+  /** Takes note of an entry that has expired without a trace, although it may need one. */
+  void expiredUnread(Part part, Gap gap) {
+    expiredUnread.merge(part, gap, Gap::max);
+    unshared.add(part.origin());
+    unread.merge(part.origin(), gap, Gap::max);
+    reported = new RemovalSet(reported.erasures(), RemovalSet.Expiries.NONE);
+  }
+
+  /** The same for one that was erased at this time. */
+  void erasedUnread(Stamp entry, long time) {
+    unshared.add(entry.origin());
+    unread.merge(entry.origin(), Gap.of(entry), Gap::max);
+    add(new Coverage(new Removal(true, time, entry.origin()), Gap.of(entry), entry.version()));
+  }
+
+  /** Reports that it has read what the erasure of this time takes from a log, up to a version. */
+  void erasedRead(Origin origin, long version, long time) {
+    // Another node may blame this erasure for an entry that was gone here for another reason.
+    Gap own = unread.getOrDefault(origin, Gap.NONE);
+    Gap gap = unshared.contains(origin) ? own : own.min(replica.all().lastGap(origin));
+    if (gap.version() < version) {
+      add(new Coverage(new Removal(true, time, origin), gap, version));
+    }
+  }
+
+  /** Call it when these removals cover no row, both before and after the cursor moves. */
+  void applied(RemovalSet removals, ViewDefinition view, VersionVector cursor, ReplicaState logs) {
+    if (!removals.erasures().equals(reported.erasures())) {
+      reportErasures(removals.erasures(), cursor, logs);
+    }
+    boolean whole =
+        removals.expiries().equals(reported.expiries())
+            || reportExpiries(removals.expiries(), view, cursor);
+    reported = whole ? removals : new RemovalSet(removals.erasures(), RemovalSet.Expiries.NONE);
+  }
+
+  private void reportErasures(
+      RemovalSet.Erasures applied, VersionVector cursor, ReplicaState logs) {
+    VersionVector before = erasures;
+    for (ErasureCell erasure : applied.all()) {
+      if (erasure.scope() == null && erasure.version() > before.get(erasure.origin())) {
+        EntryRef entry = erasure.entry();
+        cursor
+            .asMap()
+            .forEach(
+                (origin, version) -> {
+                  if (entry == null
+                      ? logs.of(origin).log().size() > 0
+                      : entry.origin().equals(origin)) {
+                    erasedRead(
+                        origin,
+                        entry == null ? version : Math.min(version, entry.version()),
+                        erasure.absence().time());
+                  }
+                });
+        erasures = erasures.merge(VersionVector.EMPTY.with(erasure.origin(), erasure.version()));
+      }
+    }
+  }
+
+  /** Returns whether the cursor has passed all that has expired. */
+  private boolean reportExpiries(
+      RemovalSet.Expiries applied, ViewDefinition view, VersionVector cursor) {
+    boolean whole = true;
+    for (Map.Entry<Part, ExpiryCell> expiry : applied.byPart.entrySet()) {
+      Part part = expiry.getKey();
+      if (RemovalSet.Expiries.isOf(view, expiry.getValue())) {
+        Gap gap = expiredUnread.getOrDefault(part, Gap.NONE);
+        EntryRef last = expiry.getValue().upTo();
+        long upTo = Math.max(gap.version(), Math.min(last.version(), cursor.get(part.origin())));
+        whole &= last.isCoveredBy(cursor);
+        if (upTo > expiries.getOrDefault(part, 0L)) {
+          expiries.put(part, upTo);
+          add(new Coverage(Removal.expiry(part), gap, upTo));
+        }
+      }
+    }
+    return whole;
+  }
+
+  /** Shares what it has collected since the last call, and returns that. */
+  Traces share() {
+    if (traces.isEmpty() && coverage.isEmpty()) {
+      return Traces.NONE;
+    }
+    Traces found = Traces.of(traces, coverage);
+    traces.clear();
+    coverage.clear();
+    unshared.clear();
+    replica.add(found);
+    return found;
+  }
+
+  /** For the index's commit, which must not lose a row without its trace. */
+  Bytes.Writer write() {
+    Traces unpublished = replica.unpublished();
+    List<String> names = unpublished.names();
+    Bytes.Writer out = new Bytes.Writer().text(space).natural(names.size());
+    names.forEach(name -> out.text(name).bytes(unpublished.encode(name)));
+    out.vector(erasures).natural(unread.size());
+    unread.forEach(
+        (origin, gap) -> out.origin(origin).natural(gap.version()).natural(gap.timestamp()));
+    expiredUnread.forEach(
+        (part, gap) -> part.write(out).natural(gap.version()).natural(gap.timestamp()));
+    return out;
+  }
+
+  /**
+   * Takes the unpublished traces from a commit, which may be of an index that is about to be
+   * discarded.
+   */
+  void recover(Bytes.Reader in) {
+    boolean fits = in.name().equals(space);
+    Map<String, List<byte[]>> records = new HashMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      records.put(in.name(), List.of(in.key().bytes()));
+    }
+    if (fits) {
+      replica.add(Traces.decode(records));
+    }
+  }
+
+  /** Continues from a commit. */
+  void read(Bytes.Reader in) {
+    recover(in);
+    erasures = in.vector();
+    for (int left = in.count(); left > 0; left--) {
+      unread.put(in.origin(), new Gap(in.natural(), in.natural()));
+    }
+    while (in.hasMore()) {
+      expiredUnread.put(Part.read(in), new Gap(in.natural(), in.natural()));
+    }
+  }
+}

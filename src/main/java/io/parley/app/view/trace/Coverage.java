@@ -1,0 +1,124 @@
+package io.parley.app.view.trace;
+
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Part;
+import io.parley.crdt.Origin;
+import io.parley.replica.Stamp;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Says that a view had read the entries of one log before a removal took them, so that those which
+ * need a trace have one. It holds for the versions after a <b>gap</b>, which is the last entry that
+ * may have gone unread.
+ *
+ * <p>A view that is built later finds all of these entries gone, and reports a late gap. Its range
+ * then touches that of the view which has read them, and the merge keeps the earlier gap. So a gap
+ * remains only if no node has read the entry.
+ *
+ * @param upTo the last version of the range
+ */
+public record Coverage(Removal removal, Gap gap, long upTo) {
+  /** Begins the names of the records. */
+  static final String PREFIX = "READ/";
+
+  /** A change rewrites only one of so many records. */
+  private static final int RECORDS = 251;
+
+  /**
+   * An erasure or a stream's expiry, as far as it concerns one log.
+   *
+   * @param id the time of the erasure, or a hash of the stream
+   */
+  public record Removal(boolean isErasure, long id, Origin origin) {
+    static final Comparator<Removal> ORDER =
+        Comparator.comparing(Removal::isErasure)
+            .thenComparingLong(Removal::id)
+            .thenComparing(Removal::origin);
+
+    public static Removal expiry(Part part) {
+      byte[] hash = new Bytes.Writer().text(part.stream()).toHash(Long.BYTES).bytes();
+      return new Removal(false, ByteBuffer.wrap(hash).getLong(), part.origin());
+    }
+
+    String recordName() {
+      return PREFIX
+          + (isErasure ? "erased/" : "expired/")
+          + origin
+          + "/"
+          + Math.floorMod(id, RECORDS);
+    }
+  }
+
+  /** An entry that was gone before it was read. */
+  public record Gap(long version, long timestamp) {
+    public static final Gap NONE = new Gap(0, 0);
+
+    public static Gap of(Stamp stamp) {
+      return new Gap(stamp.version(), stamp.timestamp());
+    }
+
+    private boolean isBefore(Gap other) {
+      return version < other.version || (version == other.version && timestamp < other.timestamp);
+    }
+
+    public Gap min(Gap other) {
+      return isBefore(other) ? this : other;
+    }
+
+    public Gap max(Gap other) {
+      return isBefore(other) ? other : this;
+    }
+  }
+
+  /** Of two ranges that do not touch it keeps the later, because only the last gap matters. */
+  Coverage merge(Coverage other) {
+    if (upTo < other.upTo) {
+      return other.merge(this);
+    }
+    return gap.version() <= other.upTo ? new Coverage(removal, gap.min(other.gap), upTo) : this;
+  }
+
+  /** Leaves one for each removal. The result does not depend on their order. */
+  static List<Coverage> merge(Stream<Coverage> all) {
+    Map<Removal, Coverage> merged = new TreeMap<>(Removal.ORDER);
+    all.sorted(Comparator.comparingLong(Coverage::upTo).reversed())
+        .forEachOrdered(
+            one -> merged.merge(one.removal, one, (later, earlier) -> later.merge(earlier)));
+    return List.copyOf(merged.values());
+  }
+
+  /** For those of one record, of which there must be at least one. */
+  static byte[] encode(List<Coverage> all) {
+    Removal shared = all.get(0).removal;
+    Bytes.Writer out =
+        new Bytes.Writer().natural(shared.isErasure() ? 1 : 0).origin(shared.origin());
+    for (Coverage one : all) {
+      out.fixed(one.removal.id())
+          .natural(one.gap.version())
+          .natural(one.gap.timestamp())
+          .natural(one.upTo);
+    }
+    return out.toBytes();
+  }
+
+  static List<Coverage> decode(byte[] bytes) {
+    Bytes.Reader in = new Bytes.Reader(bytes);
+    boolean isErasure = in.count() == 1;
+    Origin origin = in.origin();
+    List<Coverage> all = new ArrayList<>();
+    while (in.hasMore()) {
+      all.add(
+          new Coverage(
+              new Removal(isErasure, in.fixed(), origin),
+              new Gap(in.natural(), in.natural()),
+              in.natural()));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,91 @@
+package io.parley.app.view.trace;
+
+import io.parley.app.view.Fate;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.replica.EntryRef;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fact about an entry that was erased or has expired. It has no key, time or amount of the event.
+ */
+public record Trace(Kind kind, EntryRef ref, Facts facts) {
+  /** Why the entry is remembered. The names are stored. */
+  public enum Kind {
+    /**
+     * No final statement had read it. The next one counts it in its account, which ends the trace.
+     */
+    UNSETTLED,
+    /** It was erased, and a statement's line may have it. Its detail is an {@link Erased}. */
+    ERASED,
+    /** It was voided, and has no id by which a statement could tell its period. */
+    ORIGINAL,
+    /** It is a correction that must stay in force. Its detail is what its header has said. */
+    CORRECTION,
+    /** It is a replacement that was billed before its credit, which is now lost. */
+    CREDIT
+  }
+
+  /**
+   * What many entries can share.
+   *
+   * @param period its name; empty for a correction that no period reports
+   */
+  public record Facts(Fate fate, String period, String stream, @Nullable String site, Key detail) {
+    /**
+     * Nodes can see removals in different orders. The greatest then wins, so a loss is never
+     * hidden.
+     */
+    static final Comparator<Facts> ORDER =
+        Comparator.comparing(Facts::fate)
+            .thenComparing(Facts::period)
+            .thenComparing(Facts::stream)
+            .thenComparing(Facts::site, Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparing(Facts::detail);
+
+    private static final Key NO_DETAIL = new Key(new byte[0]);
+
+    public Facts(Fate fate, String period, String stream, @Nullable String site) {
+      this(fate, period, stream, site, NO_DETAIL);
+    }
+
+    public Facts with(Key other) {
+      return new Facts(fate, period, stream, site, other);
+    }
+
+    void write(Bytes.Writer out) {
+      out.text(fate.name()).text(period).text(stream).text(site).bytes(detail.bytes());
+    }
+
+    static Facts read(Bytes.Reader in) {
+      return new Facts(Fate.valueOf(in.name()), in.name(), in.name(), in.text(), in.key());
+    }
+  }
+
+  /**
+   * Finds an erased entry in a statement.
+   *
+   * @param group a short hash of its group in a line
+   * @param definition {@linkplain #hashOf of} the definition that has given that group
+   * @param time of the erasure
+   */
+  public record Erased(int group, int definition, long time) {
+    /** For the definition of one period. */
+    public static int hashOf(ViewDefinition definition) {
+      return definition.withoutGrace().json().toString().hashCode();
+    }
+
+    public static Erased in(Trace trace) {
+      ByteBuffer in = ByteBuffer.wrap(trace.facts.detail.bytes());
+      return new Erased(in.getInt(), in.getInt(), in.getLong());
+    }
+
+    public Key encode() {
+      return new Key(
+          ByteBuffer.allocate(16).putInt(group).putInt(definition).putLong(time).array());
+    }
+  }
+}

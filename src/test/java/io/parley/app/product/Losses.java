@@ -1,0 +1,87 @@
+package io.parley.app.product;
+
+import io.parley.app.product.Model.Copy;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Knows for each entry whether a step has allowed it to go before a statement had read it. */
+final class Losses {
+  private final Model model;
+
+  /** The clusters that have had a hard limit. */
+  private final Set<String> limited = new HashSet<>();
+
+  private final Map<Copy, String> causes = new HashMap<>();
+  private final Set<Copy> goneInRebuild = new HashSet<>();
+  private final Set<Copy> gone = new HashSet<>();
+
+  private boolean wasEverDeleted;
+
+  // These tell what has happened since the last comparison.
+  private boolean deleted;
+  private boolean rebuilt;
+
+  Losses(Model model) {
+    this.model = model;
+  }
+
+  void hardLimitAt(String cluster) {
+    limited.add(cluster);
+  }
+
+  void viewDeleted() {
+    deleted = true;
+  }
+
+  void viewRebuilt() {
+    rebuilt = true;
+  }
+
+  /** A backup brings entries back, and may be of a time at which the view was deleted. */
+  void restored() {
+    gone.clear();
+    rebuilt = true;
+    deleted = wasEverDeleted || deleted;
+  }
+
+  /** Call it at rest. An entry that was gone at the previous rest gets no new excuse. */
+  void update(Set<Copy> present) {
+    for (Copy copy : model.copies) {
+      if (present.contains(copy) && copy.stored < 2) {
+        gone.remove(copy);
+      } else if (present.contains(copy) || gone.add(copy)) {
+        if (!copy.site.equals(Company.HQ) && limited.contains(copy.site) && copy.stored == 0) {
+          causes.put(copy, "a shop's hard limit");
+        } else if (limited.contains(Company.HQ)) {
+          causes.put(copy, "a hard limit");
+        } else if (deleted) {
+          causes.put(copy, "a deleted view");
+        } else if (rebuilt) {
+          goneInRebuild.add(copy);
+        }
+      }
+    }
+    wasEverDeleted |= deleted;
+    deleted = false;
+    rebuilt = false;
+  }
+
+  /** Empty if retention had to wait for a statement. */
+  Optional<String> causeOf(Copy copy) {
+    return Optional.ofNullable(causes.get(copy));
+  }
+
+  /** Why no view may know the period of an entry that is gone. */
+  Optional<String> whyUnread(Copy copy) {
+    if (copy.state != Model.State.LIVE) {
+      return Optional.of("an erasure");
+    }
+    return causeOf(copy)
+        .or(
+            () ->
+                Optional.of("an expiry in a rebuild").filter(any -> goneInRebuild.contains(copy)));
+  }
+}
