@@ -2,6 +2,7 @@ package io.parley.bench.metering;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.bench.Deadline;
 import io.parley.bench.ServerNode;
 import io.parley.bench.metering.UsageEvents.Total;
 import io.parley.run.Database;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,15 +26,26 @@ import java.util.stream.Stream;
 record MeteredCluster(ServerNode server, Path folder, Database database, int nodes)
     implements Target, AutoCloseable {
   private static final String VIEW = "/views/usage";
-  private static final Pattern JDBC_URL = Pattern.compile("jdbc:postgresql:\\S+");
+  private static final Pattern JDBC_URL = Pattern.compile("(?<!jdbc/dwh: )jdbc:postgresql:\\S+");
+  private static final Pattern SINKS_URL = Pattern.compile("(?<=jdbc/dwh: )[^,]+");
 
   /** Returns before the nodes are ready. */
   static MeteredCluster launch(Path folder, Path war, Database database, int nodes)
       throws IOException {
+    return launch(folder, war, database, nodes, false);
+  }
+
+  /** The same, and on request with a PostgreSQL server for sinks. */
+  static MeteredCluster launch(Path folder, Path war, Database database, int nodes, boolean sinks)
+      throws IOException {
     Map<String, String> settings =
         Map.of(
-            "parley.run.database", database.name().toLowerCase(Locale.ROOT),
-            "parley.run.nodes", Integer.toString(nodes));
+            "parley.run.database",
+            database.name().toLowerCase(Locale.ROOT),
+            "parley.run.nodes",
+            Integer.toString(nodes),
+            "parley.run.dwh",
+            sinks ? "postgresql" : "none");
     return new MeteredCluster(ServerNode.launch(folder, war, settings), folder, database, nodes);
   }
 
@@ -128,6 +141,40 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
     }
   }
 
+  /** Defines a sink for the view, and returns the seconds until its table has this many events. */
+  double fillTable(long events) throws IOException, InterruptedException, SQLException {
+    long start = System.nanoTime();
+    server.put(
+        "/sinks/dwh",
+        "{\"view\":\"usage\",\"sql\":{\"dataSource\":\"jdbc/dwh\",\"table\":\"usage\"}}");
+    Deadline deadline = new Deadline("the sink's table", Duration.ofHours(6));
+    JsonObject sink;
+    do {
+      deadline.pause(Duration.ofSeconds(1));
+      sink = get(0, "/sinks/dwh");
+      if (sink.getString("state").equals("failing")) {
+        throw new AssertionError("The sink fails: " + sink);
+      }
+    } while (sink.getJsonObject("lag").getInt("entries") > 0);
+    double seconds = Load.secondsSince(start);
+    try (Connection connection = connect(SINKS_URL);
+        var query = connection.createStatement();
+        var count = query.executeQuery("SELECT COUNT(*) FROM usage")) {
+      count.next();
+      if (count.getLong(1) != events) {
+        throw new AssertionError("rows: got %d, want %d".formatted(count.getLong(1), events));
+      }
+    }
+    server.sendUntilDone(server.request(0, "/sinks/dwh?force=true").DELETE());
+    return seconds;
+  }
+
+  private Connection connect(Pattern printed) throws IOException, SQLException {
+    String url = printed.matcher(server.output()).results().findFirst().orElseThrow().group();
+    String password = Files.readString(folder.resolve("postgresql-password")).strip();
+    return DriverManager.getConnection(url, "parley", password);
+  }
+
   JsonObject get(int node, String path) throws IOException, InterruptedException {
     return ServerNode.json(server.sendUntilDone(server.request(node, path)));
   }
@@ -140,9 +187,7 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
         return files.mapToLong(file -> file.toFile().length()).sum();
       }
     }
-    String url = JDBC_URL.matcher(server.output()).results().findFirst().orElseThrow().group();
-    String password = Files.readString(folder.resolve("postgresql-password")).strip();
-    try (Connection connection = DriverManager.getConnection(url, "parley", password)) {
+    try (Connection connection = connect(JDBC_URL)) {
       return PlainTable.bytesOfTables(connection);
     }
   }

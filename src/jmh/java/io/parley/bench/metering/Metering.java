@@ -86,8 +86,14 @@ public final class Metering {
           cluster.server().awaitReady();
           emptyStart = Load.secondsSince(start);
           cluster.defineView();
-          load(cluster);
+          double rate = load(cluster);
           query(cluster);
+          atLeast(
+              "rows of a new table in PostgreSQL, beside the node's events",
+              events.count() / cluster.fillTable(events.count()),
+              rate,
+              "/s",
+              0.34);
         }
         restart(emptyStart);
       } catch (Exception | AssertionError e) {
@@ -97,10 +103,11 @@ public final class Metering {
     }
 
     private MeteredCluster launch() throws Exception {
-      return MeteredCluster.launch(folder, war, database, options.nodes());
+      return MeteredCluster.launch(folder, war, database, options.nodes(), true);
     }
 
-    private void load(MeteredCluster cluster) throws Exception {
+    /** Returns the events a second. */
+    private double load(MeteredCluster cluster) throws Exception {
       ServerNode server = cluster.server();
       AtomicLong earlyHeap = new AtomicLong();
       System.out.printf("%s: sending events to process %d%n", name, server.server().pid());
@@ -129,6 +136,7 @@ public final class Metering {
       } else {
         alone("live heap", heap, " MiB");
       }
+      return load.rate();
     }
 
     private void query(MeteredCluster cluster) throws Exception {

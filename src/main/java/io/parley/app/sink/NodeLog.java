@@ -1,14 +1,13 @@
 package io.parley.app.sink;
 
-import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.internal.IdWindow;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,9 +16,6 @@ import java.util.function.Function;
 /** Port: what a table asks its node about the log. Thread-safe. */
 public interface NodeLog {
   ReplicaState state();
-
-  /** The bounds that the view's closed periods keep although its zone's rules have changed. */
-  ClosedBounds closedBounds();
 
   /** Whether no node has the origin's versions after this node's, up to this one. */
   boolean hasLost(Origin origin, long upTo);
@@ -35,6 +31,9 @@ public interface NodeLog {
    */
   <T> T read(Function<ViewReader, T> query);
 
+  /** Those of the view's corrections whose event stays billed. Call it within {@link #read}. */
+  List<ViewRow> lackingCredit(ViewReader rows, List<ViewRow> corrections);
+
   /** An entry above the cut, perhaps without its body. */
   Optional<Entry> header(EntryRef ref);
 
@@ -44,16 +43,13 @@ public interface NodeLog {
   /** The entries above the cut that have one of these identities. */
   List<Entry> withIdentities(Set<Hash> identities);
 
-  /** The id window that an entry was appended under. */
-  IdWindow windowOf(Entry entry);
+  /** An origin's first entries between two versions, also from the archive. */
+  List<Entry> entries(Origin origin, long after, long upTo);
 
   /** As {@link #header}, but also from the archive. */
   Optional<Entry> anyHeader(EntryRef ref);
 
-  /** The first entry above the cut that was appended after a time, up to a version. */
-  Optional<Entry> firstAfter(Origin origin, long time, long upTo);
-
-  /** As {@link #firstAfter}, but also from the archive if the cut is later than that time. */
+  /** The first entry that was appended after a time, up to a version, also from the archive. */
   Optional<Entry> anyFirstAfter(Origin origin, long time, long upTo);
 
   /** The version of the cut, or where the archive begins if the cut is later than a time. */

@@ -2,6 +2,7 @@ package io.parley.app.sink;
 
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.internal.MovedRanges;
 import java.util.List;
@@ -20,6 +21,15 @@ public interface Target {
    * @param erasures whether it was just found to have had erasures that the log has lost
    */
   record Loss(long rows, boolean erasures) {}
+
+  /**
+   * A page of entries that a table needs again.
+   *
+   * @param behind whether they must wait for writes that the table has had and this node lacks
+   */
+  record Stale(List<Entry> entries, boolean more, boolean behind) {
+    public static final Stale NONE = new Stale(List.of(), false, false);
+  }
 
   /** The most messages of one {@link #send}. */
   int batch();
@@ -74,6 +84,22 @@ public interface Target {
    * @param past has no erasure that covers one of them
    */
   void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException;
+
+  /**
+   * The next entries before the cursor that must be sent again, because their view now judges or
+   * reads them differently.
+   *
+   * @param past the one that {@link #open} got
+   * @param sendable the others are given up
+   * @param onOverrun runs before it gives up a row whose entry has expired meanwhile
+   */
+  default Stale stale(Past past, Predicate<Entry> sendable, Runnable onOverrun)
+      throws TargetException {
+    return Stale.NONE;
+  }
+
+  /** Tells the least timestamp of the entries that the sink was ever asked to deliver. */
+  default void startedAt(long timestamp) {}
 
   /** Takes note of an entry that the group has parked, before the cursor passes it. */
   default void parked(EntryRef entry) {}

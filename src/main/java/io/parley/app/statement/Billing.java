@@ -159,7 +159,7 @@ public final class Billing {
   }
 
   /** See {@link MissedCredits#periodOf}. */
-  Optional<Period> owing(ViewRow correction) {
+  public Optional<Period> owing(ViewRow correction) {
     return missed == null ? Optional.empty() : missed.periodOf(correction);
   }
 

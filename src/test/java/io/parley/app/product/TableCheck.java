@@ -9,22 +9,42 @@ import io.parley.app.product.Model.Copy;
 import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
 import io.parley.app.sink.service.SinkStatus;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Compares the table with the model. The sink's status must report each difference. */
+/**
+ * Compares the table with the totals, event by event. A difference needs a cause that concerns this
+ * very event, and the product must have reported that cause.
+ */
 final class TableCheck {
+  private static final String TABLE = "the table";
+
   private final Company company;
   private final Model model;
   private final Comparison comparison;
 
-  /** Whether the sink has said that it has passed entries. A rewind resets its status. */
-  private boolean hasReportedGap;
+  /** The sales that have been seen in this table, so that the sink cannot have missed them. */
+  private final Set<Integer> delivered = new HashSet<>();
 
-  /** Whether a restore may have brought back entries that the sink had reported as gone. */
-  private boolean restoredGap;
+  /** The copies that were gone when the sink showed an overrun. A rewind resets its status. */
+  private final Set<Copy> overrun = new HashSet<>();
+
+  /** The copies before the start of a rewind that has reported skipped entries. */
+  private final Set<Copy> skipped = new HashSet<>();
+
+  /** The copies that were gone when someone filled a dropped table anew. */
+  private final Set<Copy> dropped = new HashSet<>();
+
+  /** Those of the above whose report a restore may have undone. */
+  private final Set<Copy> restored = new HashSet<>();
+
+  // These are as of the comparison that is under way.
+  private Set<Copy> present;
+  private long skipsLeft;
 
   TableCheck(Company company, Model model, Comparison comparison) {
     this.company = company;
@@ -32,59 +52,169 @@ final class TableCheck {
     this.comparison = comparison;
   }
 
-  void noteReports() {
+  private void noteReports() {
     for (Server node : company.hq.nodes()) {
       SinkStatus status = node.sinks.status(Company.SINK);
-      hasReportedGap |= status.overrun() > 0 || status.skipped().entries() > 0;
+      if (status.overrun() > 0) {
+        goneAt(node).filter(copy -> copy.appended <= status.overrun()).forEach(overrun::add);
+      }
+      if (status.skipped().entries() > 0) {
+        model.copies.stream()
+            .filter(copy -> copy.stored > 0 && copy.appended < status.group().definition().from())
+            .forEach(skipped::add);
+      }
+    }
+    if (company.hasTable()) {
+      company.table().forEach(row -> delivered.add(row.sale()));
     }
   }
 
-  /** Whoever fills a dropped table anew expects only what the log still has. */
+  private Stream<Copy> goneAt(Server node) {
+    Set<Copy> kept = NodeLog.sales(node, Company.HQ, model).keySet();
+    return model.copies.stream().filter(copy -> copy.stored > 0 && !kept.contains(copy));
+  }
+
+  void dropping() {
+    delivered.clear();
+  }
+
   void rewinding() {
     noteReports();
-    hasReportedGap |= !company.hasTable();
+    if (!company.hasTable()) {
+      company.hq.nodes().stream().flatMap(this::goneAt).forEach(dropped::add);
+    }
   }
 
   void restoring() {
     noteReports();
-    restoredGap |= hasReportedGap;
+    List.of(overrun, skipped, dropped).forEach(restored::addAll);
   }
 
   /** The copies are those whose bodies the log still has. */
-  void check(Set<Copy> present, CorrectionCheck corrections) {
+  void check(Set<Copy> withBodies, CorrectionCheck corrections) {
     noteReports();
     SinkStatus status = company.hq.first().sinks.status(Company.SINK);
+    present = withBodies;
+    skipsLeft = status.skipped().entries();
     List<Item> rows = new ArrayList<>(company.table());
     List<Item> lost = rows.stream().filter(this::isUndone).toList();
     unless(lost.size() <= status.loss().rows(), "the sink reports lost rows", lost, status.loss());
     rows.removeAll(lost);
-    comparison.requireKnown(rows, "the table");
-    List<List<Copy>> stale = corrections.staleRows(rows);
-    unless(stale.isEmpty() || hasReportedGap, "the table has no voided sale", stale);
-    List<List<Copy>> skipped = new ArrayList<>();
+    comparison.requireKnown(rows, TABLE);
+    List<List<Copy>> voided = corrections.staleRows(rows);
+    List<Item> totals = Answers.items(new Answers(company.hq.first()).totals("by=sale,key,site"));
     for (List<Copy> event : model.events()) {
-      Optional<Sale> sale = counted(event, rows, "the table");
-      if (sale.isPresent()) {
+      Sale row = counted(event, rows, TABLE).orElse(null);
+      Sale total = counted(event, totals, "a total").orElse(null);
+      if (row != null) {
+        List<Copy> copies = copiesOf(event, row);
         unless(
-            copiesOf(event, sale.get()).stream().anyMatch(one -> one.state != State.ERASED),
+            copies.stream().anyMatch(copy -> copy.state != State.ERASED),
             "the table has no erased sale",
             event);
-      } else if (comparison.mustCount(event) && !comparison.isHeldBack(event)) {
-        if (comparison.isDeliverable(event)) {
-          skipped.add(event);
+        if (row.equals(total)) {
+          unless(
+              amount(row, rows).compareTo(amount(row, totals)) == 0 || mayKeepOldPrice(copies),
+              "the table has the amount of the totals",
+              event,
+              rows,
+              totals);
+        } else if (voided.contains(event)) {
+          unless(
+              hasMissedCorrection(copies),
+              "the table has no voided sale",
+              model.versionsOf(event.get(0)));
         } else {
           unless(
-              hasReportedGap || comparison.isInReportedGap(event),
-              "the sink reports what was gone",
+              total == null && mayOutliveTotals(copies),
+              "the table has only what the totals count",
+              row,
+              "of",
               event);
         }
+      } else if (total != null) {
+        unless(
+            mayLack(copiesOf(event, total)),
+            "the table has what the totals count",
+            event,
+            status.skipped());
+      } else if (comparison.mustCount(event) && !comparison.isHeldBack(event)) {
+        unless(
+            isMissed(event) || excuse(comparison.isInReportedGap(event), "lost at its shop", event),
+            "the sink reports what was gone",
+            event);
       }
     }
-    unless(
-        restoredGap || skipped.size() <= status.skipped().entries(),
-        "the table has every event",
-        skipped,
-        status.skipped());
+  }
+
+  private static BigDecimal amount(Sale sale, List<Item> items) {
+    return items.stream()
+        .filter(item -> item.sale() == sale.number())
+        .map(Item::amount)
+        .reduce(BigDecimal.ZERO, BigDecimal::add);
+  }
+
+  private boolean excuse(boolean applies, String reason, List<Copy> event) {
+    return applies && comparison.excuses.use("table: " + reason, event);
+  }
+
+  private boolean isGone(Copy copy) {
+    return copy.stored > 0 && !present.contains(copy);
+  }
+
+  private boolean mayKeepOldPrice(List<Copy> copies) {
+    return excuse(
+        copies.stream().anyMatch(copy -> isGone(copy) && overrun.contains(copy)),
+        "expired before its new price was written",
+        copies);
+  }
+
+  /** The table is right here, and the check of the totals demands that they report their gap. */
+  private boolean mayOutliveTotals(List<Copy> copies) {
+    return excuse(
+        model.allowsLoss && copies.stream().anyMatch(this::isGone),
+        "keeps a sale that the totals have lost",
+        copies);
+  }
+
+  /** The view cannot void an expired row, so only the delivery of the correction would. */
+  private boolean hasMissedCorrection(List<Copy> copies) {
+    return excuse(
+        copies.stream().anyMatch(this::isGone)
+            && model.arrivalsOf(copies.get(0)).stream()
+                .map(Model.Arrival::correction)
+                .filter(correction -> !copies.contains(correction))
+                .allMatch(skipped::contains),
+        "a rewind has skipped the correction of an expired row",
+        copies);
+  }
+
+  private boolean mayLack(List<Copy> copies) {
+    return excuse(
+            copies.stream().anyMatch(copy -> isGone(copy) && copy.state != State.LIVE),
+            "erased, but a statement keeps it in the totals",
+            copies)
+        || isMissed(copies)
+        || excuse(
+            model.isVoided(copies.get(0)) && copies.stream().anyMatch(this::isGone),
+            "voided, and then gone before its credit",
+            copies);
+  }
+
+  /** Whether the sink has never written these copies, and has said so. */
+  private boolean isMissed(List<Copy> copies) {
+    List<Copy> unwritten =
+        copies.stream().filter(copy -> !delivered.contains(copy.sale.number())).toList();
+    List<Copy> gone = unwritten.stream().filter(this::isGone).toList();
+    return excuse(gone.stream().anyMatch(overrun::contains), "overrun", copies)
+        || excuse(gone.stream().anyMatch(dropped::contains), "dropped after the expiry", copies)
+        || excuse(
+            unwritten.stream().anyMatch(restored::contains), "missed before a restore", copies)
+        || excuse(
+            gone.stream().anyMatch(skipped::contains)
+                || (unwritten.stream().anyMatch(skipped::contains) && skipsLeft-- > 0),
+            "skipped by a rewind",
+            copies);
   }
 
   private boolean isUndone(Item row) {

@@ -153,6 +153,7 @@ final class World implements AutoCloseable {
       case SHORT_REWIND -> rewind(node, company.clock.now() - HOUR);
       case DROP_TABLE -> {
         say("drop the table");
+        comparison.table.dropping();
         company.dropTable();
       }
       case TABLE_OUTAGE -> {

@@ -38,9 +38,7 @@ final class Checks {
     TableCheck.Progress progress =
         new TableCheck.Progress(
             parts.past().moved().correct(partition.latest().cursor()),
-            Math.min(
-                group.definition().from(),
-                Math.min(rewinds.earliest(), rewinds.skipped().oldest())),
+            rewinds.firstStart(group),
             partition.parked().stream().map(FailedEntry::ref).collect(Collectors.toSet()),
             parts.lag().of(group).total().entries() > 0);
     return new TableCheck(

@@ -58,7 +58,7 @@ final class Delivery {
   private final BooleanSupplier wanted;
   private final Partition partition;
   private final Set<EntryRef> replayed = new HashSet<>();
-  private final long deadline;
+  private long deadline;
   private MovedRanges moved = MovedRanges.NONE;
   private VersionVector cursor = VersionVector.EMPTY;
   private boolean overrun;
@@ -122,26 +122,21 @@ final class Delivery {
         rewinds.earliest() < group.definition().from()
             ? moved.correct(rewinds.delivered()).minimum(rewinds.delivered())
             : VersionVector.EMPTY);
+    target.startedAt(rewinds.firstStart(group));
     VersionVector start = target.open(group.cell().began(), acknowledged, past);
     if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
       // The cursor may be of a side that this node has yet to take over.
       obstacle = "It waits until a fork is resolved";
       return false;
     }
+    cursor = start;
     Set<EntryRef> requested = refs(partition.toReplay());
     VersionVector passed = start.merge(acknowledged);
     List<EntryRef> replay = requested.stream().filter(ref -> ref.isCoveredBy(passed)).toList();
     VersionVector known = parts.writer().state().version();
     PollService.Result page = read(start, replay);
     if (page.behind()) {
-      obstacle =
-          "It waits for writes of %s that its target has and this node lacks. Start or remove that node"
-              .formatted(
-                  start.above(known).keySet().stream()
-                      .map(Origin::node)
-                      .distinct()
-                      .sorted()
-                      .collect(Collectors.joining(", ")));
+      awaitWrites(known);
     }
     if (page.items().isEmpty() && !page.more() && storeIdle) {
       target.caughtUp();
@@ -151,12 +146,12 @@ final class Delivery {
         && !page.more()
         && partition.toDiscard().isEmpty()
         && !storeIdle) {
-      return false;
+      return sendStale(past);
     }
     overrun =
         hasExpired(start, group.definition().from(), group.cell().began())
             || page.replayed().size() > page.items().stream().filter(Item::replay).count();
-    cursor = start;
+
     Set<EntryRef> parked = refs(partition.latest().parked());
     List<Item> items =
         page.items().stream()
@@ -170,22 +165,64 @@ final class Delivery {
             .toList(),
         message -> parts.views().removals().erasures().coversFirstWrite(message.entry()));
     try {
-      for (int from = 0; from < items.size(); ) {
-        // A target that is down then gets only one request.
-        int to = Math.min(items.size(), from + (searching && delivered == 0 ? 1 : target.batch()));
-        if (!send(items.subList(from, to))) {
-          return true;
-        }
-        from = to;
+      if (!sendInBatches(items)) {
+        return true;
       }
       advance(List.of(), Objects.requireNonNull(page.cursors().get(0)), past);
       replayed.addAll(page.replayed());
-      return page.more() && !page.behind();
+      boolean more = page.more() && !page.behind();
+      // A backlog goes first, because it may have the very entries that have changed the verdicts.
+      return ((!more || storeIdle) && sendStale(past)) || more;
     } finally {
       if (progressed) {
         acknowledge(acknowledged);
       }
     }
+  }
+
+  private void awaitWrites(VersionVector known) {
+    String nodes =
+        cursor.above(known).keySet().stream()
+            .map(Origin::node)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    obstacle =
+        "It waits for writes of %s that its target has and this node lacks. Start or remove that node"
+            .formatted(nodes.isEmpty() ? "another node" : nodes);
+  }
+
+  /** Sends a page of the entries that the target needs again, and returns whether more is due. */
+  private boolean sendStale(Target.Past past) throws TargetException {
+    Set<EntryRef> parked = refs(partition.latest().parked());
+    Target.Stale stale =
+        target.stale(
+            past,
+            entry ->
+                !parked.contains(EntryRef.of(entry))
+                    && (isDeliverable(entry, past) || voidOf(entry).isPresent()),
+            this::reportOverrun);
+    // The search may have used up the time, and must not be in vain.
+    deadline = parts.time().getAsLong() + MAX_MICROS;
+    if (stale.behind()) {
+      awaitWrites(parts.writer().state().version());
+    }
+    return !sendInBatches(
+            stale.entries().stream().map(entry -> new Item(entry, 0, false, true)).toList())
+        || stale.more();
+  }
+
+  /** Returns false if it has stopped early. */
+  private boolean sendInBatches(List<Item> items) throws TargetException {
+    for (int from = 0; from < items.size(); ) {
+      // A target that is down then gets only one request.
+      int to = Math.min(items.size(), from + (searching && delivered == 0 ? 1 : target.batch()));
+      if (!send(items.subList(from, to))) {
+        return false;
+      }
+      from = to;
+    }
+    return true;
   }
 
   /** Rewinds the sink to its earliest start, because its table has lost rows from back then. */
@@ -248,7 +285,7 @@ final class Delivery {
             absence.cause() == Absence.Cause.LOST
                 || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
       }
-      if (absence == null && !past.erasures().coversFirstWrite(entry) && isSelected(entry)) {
+      if (isDeliverable(entry, past)) {
         messages.add(messageOf(item));
       } else {
         voidOf(entry).ifPresent(messages::add);
@@ -296,6 +333,10 @@ final class Delivery {
     return true;
   }
 
+  private boolean isDeliverable(Entry entry, Target.Past past) {
+    return entry.absence() == null && !past.erasures().coversFirstWrite(entry) && isSelected(entry);
+  }
+
   private boolean isSelected(Entry entry) {
     return !StatementStreams.isUnnamed(entry.stream(), group.definition().streams())
         && (target.corrections() != Target.Corrections.SKIPPED || Correction.in(entry).isEmpty());
@@ -339,13 +380,17 @@ final class Delivery {
       throws TargetException {
     if (overrun) {
       // Before the cursor passes the entries, so that no crash can hide it.
-      parts.commit(batch -> Notes.overrun(batch, sink));
+      reportOverrun();
       overrun = false;
     }
     target.send(messages, next, past);
     cursor = next;
     progressed = true;
     delivered += (int) messages.stream().filter(one -> !one.voidsOnly()).count();
+  }
+
+  private void reportOverrun() {
+    parts.commit(batch -> Notes.overrun(batch, sink));
   }
 
   private void park(EntryRef entry, String error) throws TargetException {

@@ -73,6 +73,11 @@ public record Rewinds(long earliest, VersionVector delivered, Skipped skipped, l
         more.entries() > 0 ? start : Math.min(start, skippedBefore));
   }
 
+  /** The least timestamp of the entries that the sink was ever asked to deliver. */
+  long firstStart(Group group) {
+    return Math.min(group.definition().from(), Math.min(earliest, skipped.oldest()));
+  }
+
   /** With further skipped entries, all of which are before a time. */
   Rewinds plus(Skipped more, long before) {
     return new Rewinds(earliest, delivered, skipped.plus(more), Math.max(skippedBefore, before));

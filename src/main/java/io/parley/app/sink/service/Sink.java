@@ -4,24 +4,16 @@ import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
 import io.parley.app.view.index.RemovalSet;
-import io.parley.app.view.service.ViewBehindException;
 import io.parley.concurrent.SerialTask;
 import io.parley.group.Group;
-import io.parley.group.GroupRefusedException;
-import io.parley.group.Partition;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.SoleLease;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.StoreException;
 import io.parley.replica.internal.Patterns;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,24 +24,16 @@ final class Sink {
   private static final System.Logger LOG = System.getLogger(Sink.class.getName());
 
   private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
-  private static final long MAX_BACKOFF = 60 * SECOND;
-
-  /** How often an idle sink stores its cursor, and a failed erasure is tried again. */
-  private static final long IDLE = 5 * SECOND;
 
   /** After so many failures a node lets the others try first, because the fault may be its own. */
   private static final int TRIES_AT_ONE_NODE = 3;
 
   private static final long HEAD_START = 3 * SECOND;
 
-  /** A shorter wait for peers, the view or the log is normal, and is not reported. */
-  private static final long MAX_STALL = 30 * SECOND;
-
   private final Sinks.Parts parts;
   private final String name;
   private final SerialTask task;
-  private final AtomicLong delivered = new AtomicLong();
-  private final AtomicLong failures = new AtomicLong();
+  private final DeliveryAttempts attempts;
   private volatile Setup setup;
   private volatile boolean sending;
   private volatile boolean retired;
@@ -68,21 +52,14 @@ final class Sink {
   private final SoleLease lease;
 
   // For the task alone.
-  private long nextIdle;
+
   private long nextErasure;
-
-  /** The first and the latest of the runs in a row that could not go on; 0 without any. */
-  private long stalledSince;
-
-  private long stalledAt;
-
-  /** The log's entries and the group when nothing was left to deliver. */
-  private List<?> idleAt = List.of();
 
   Sink(Sinks.Parts parts, Setup setup, Executor threads) {
     this.parts = parts;
     this.name = setup.stored().name();
     this.setup = setup;
+    this.attempts = new DeliveryAttempts(parts, name, () -> retired);
     this.lease = new SoleLease(parts::submit);
     // Readiness reports a store that fails and a node that takes no writes.
     this.task =
@@ -194,7 +171,7 @@ final class Sink {
   /** Every node erases, because only it knows that it will not send those entries any more. */
   private void erase() {
     Target target = setup.target();
-    if (target == null || retired || !needsUpkeep() || !isDue(nextErasure)) {
+    if (target == null || retired || !needsUpkeep() || !attempts.isDue(nextErasure)) {
       return;
     }
     Target.Past past = parts.past();
@@ -206,7 +183,7 @@ final class Sink {
     } catch (TargetException e) {
       erasureProblem =
           hasErasuresToApply() ? "This node cannot erase rows. " + e.getMessage() : null;
-      nextErasure = parts.time().getAsLong() + IDLE;
+      nextErasure = parts.time().getAsLong() + DeliveryAttempts.IDLE;
     }
     recordLoss(target);
   }
@@ -218,12 +195,6 @@ final class Sink {
         .ifPresent(loss -> parts.commit(batch -> Notes.lost(batch, name, loss)));
   }
 
-  /** Also if the clock has gone back. */
-  private boolean isDue(long time) {
-    long now = parts.time().getAsLong();
-    return now >= time || now < time - IDLE;
-  }
-
   private boolean deliver() {
     Setup used = setup;
     Target target = used.target();
@@ -232,122 +203,16 @@ final class Sink {
       return false;
     }
     Notes notes = notes(group);
-    Optional<SinkStatus.Failure> outage = notes.outage();
     if (notes.paused()
         || !group.placement().owner(0).equals(Optional.of(parts.self()))
         || notes.backoff(used.stored()).filter(one -> group.now() < one.retry()).isPresent()) {
       return false;
     }
-    boolean storeIdle = isDue(nextIdle);
-    List<?> seen = List.of(parts.writer().state().entries(), group.cell().stamp());
-    Partition partition = group.partition(0);
-    if (!storeIdle
-        && seen.equals(idleAt)
-        && partition.toReplay().isEmpty()
-        && partition.toDiscard().isEmpty()) {
-      return false;
-    }
-    idleAt = List.of();
-    nextIdle = storeIdle ? group.now() + IDLE : nextIdle;
-    Delivery delivery =
-        new Delivery(parts, name, group, notes, target, () -> isSending() && setup.equals(used));
     try {
-      boolean more = delivery.run(storeIdle);
-      idleAt = more ? List.of() : seen;
-      if (delivery.obstacle().isPresent() && delivery.delivered() == 0) {
-        stalled(delivery.obstacle().get(), outage);
-        return false;
-      }
-      stalledSince = 0;
-      // Unless it was stopped before its first request.
-      if (!more || delivery.delivered() > 0) {
-        outage.ifPresent(this::recovered);
-      }
-      return more;
-    } catch (TargetException e) {
-      if (e.kind() == TargetException.Kind.EMPTIED) {
-        delivery.refill();
-      } else if (e.kind() != TargetException.Kind.OVERTAKEN) {
-        failed(
-            e.getMessage(),
-            e.retryAfter(),
-            outage.filter(one -> delivery.delivered() == 0),
-            delivery.blocker());
-      } else {
-        stalled(e.getMessage() + ", or has writes that this node lacks", outage);
-      }
-    } catch (ViewBehindException e) {
-      stalled("It waits for its view, whose status says why", outage);
-    } catch (GroupRefusedException e) {
-      // The group has changed meanwhile.
-      throw e;
-    } catch (ReplicationException | StoreException e) {
-      stalled("It cannot read or write at its node: " + e.getMessage(), outage);
-      throw e;
-    } catch (RuntimeException e) {
-      if (outage.isEmpty()) {
-        LOG.log(System.Logger.Level.WARNING, "Sink " + name + " has failed", e);
-      }
-      failed(
-          Objects.toString(e.getMessage(), e.toString()),
-          Duration.ZERO,
-          outage,
-          delivery.blocker());
+      return attempts.run(group, notes, target, () -> isSending() && setup.equals(used));
     } finally {
-      if (delivery.delivered() > 0) {
-        stalledSince = 0;
-      }
-      delivered.addAndGet(delivery.delivered());
       recordLoss(target);
     }
-    return false;
-  }
-
-  private void failed(
-      String message,
-      Duration retryAfter,
-      Optional<SinkStatus.Failure> before,
-      SinkStatus.@Nullable Blocker entry) {
-    if (retired) {
-      return;
-    }
-    failures.incrementAndGet();
-    long now = parts.time().getAsLong();
-    long tries = before.map(SinkStatus.Failure::tries).orElse(0L) + 1;
-    long wait =
-        Math.max(
-            Math.min(MAX_BACKOFF, SECOND << Math.min(tries - 1, 10)),
-            TimeUnit.MICROSECONDS.convert(retryAfter));
-    long since = before.map(SinkStatus.Failure::since).orElse(now);
-    record(new SinkStatus.Failure(message, parts.self(), now, since, tries, now + wait, entry));
-  }
-
-  /**
-   * Reports a lasting wait as a failure. It needs no backoff, because the target is not at fault.
-   */
-  private void stalled(String cause, Optional<SinkStatus.Failure> reported) {
-    long now = parts.time().getAsLong();
-    if (stalledSince == 0 || now - stalledAt > MAX_STALL) {
-      stalledSince = now;
-    }
-    stalledAt = now;
-    if (!retired
-        && now - stalledSince >= MAX_STALL
-        && reported
-            .filter(one -> one.message().equals(cause) || now - one.time() < MAX_STALL)
-            .isEmpty()) {
-      failures.incrementAndGet();
-      record(new SinkStatus.Failure(cause, parts.self(), now, stalledSince, 1, now, null));
-    }
-  }
-
-  private void recovered(SinkStatus.Failure last) {
-    record(
-        new SinkStatus.Failure(last.message(), last.node(), last.time(), last.since(), 0, 0, null));
-  }
-
-  private void record(SinkStatus.Failure failure) {
-    parts.commit(batch -> Notes.fail(batch, name, failure));
   }
 
   boolean hasApplied(ErasureCell erasure) {
@@ -407,8 +272,8 @@ final class Sink {
         notes.overrun(),
         notes.rewinds().skipped(),
         notes.loss(),
-        delivered.get(),
-        failures.get());
+        attempts.delivered(),
+        attempts.failures());
   }
 
   /** Lets the request that is under way end, and begins no other. */

@@ -2,20 +2,19 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.Message;
 import io.parley.app.sink.NodeLog;
-import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.Correction;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.node.state.EventLog;
 import io.parley.replica.ArchiveStartCell;
-import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.internal.IdWindow;
 import io.parley.retention.internal.Originals;
 import java.util.List;
 import java.util.Objects;
@@ -45,17 +44,30 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   }
 
   @Override
-  public ReplicaState state() {
-    return parts.writer().state();
+  public List<ViewRow> lackingCredit(ViewReader rows, List<ViewRow> corrections) {
+    return parts
+        .reads()
+        .lackingCredit(parts.views().get(Objects.requireNonNull(view)), rows, corrections);
   }
 
   @Override
-  public ClosedBounds closedBounds() {
-    return parts.views().all().stream()
-        .filter(one -> one.name().equals(view) && one.isServed())
-        .findFirst()
-        .map(one -> one.definition().closed())
-        .orElse(ClosedBounds.NONE);
+  public List<Entry> entries(Origin origin, long after, long upTo) {
+    LogIndex index = parts.groups().log().index();
+    long start = Math.max(after, index.cuts(state(), EntryFilter.ALL).get(origin));
+    return start >= upTo
+        ? List.of()
+        : index.entries(
+            EntryFilter.ALL,
+            origin,
+            start,
+            upTo,
+            Math.toIntExact(upTo - start),
+            EventLog.PAGE_BYTES);
+  }
+
+  @Override
+  public ReplicaState state() {
+    return parts.writer().state();
   }
 
   @Override
@@ -130,12 +142,6 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
   }
 
   @Override
-  public Optional<Entry> firstAfter(Origin origin, long time, long upTo) {
-    EntryFilter later = new EntryFilter(List.of(), null, time + 1, Long.MAX_VALUE);
-    return first(later, origin, state().cuts().get(origin), upTo);
-  }
-
-  @Override
   public Optional<Entry> anyFirstAfter(Origin origin, long time, long upTo) {
     EntryFilter later = new EntryFilter(List.of(), null, time + 1, Long.MAX_VALUE);
     long start = startSince(origin, time);
@@ -178,11 +184,6 @@ record SinkLog(Sinks.Parts parts, @Nullable String view) implements NodeLog {
             .stream()
             .findFirst()
         : header(ref);
-  }
-
-  @Override
-  public IdWindow windowOf(Entry entry) {
-    return new Deduplicator(parts.groups().log().index()).windows().apply(entry);
   }
 
   private Optional<Entry> first(EntryFilter filter, Origin origin, long after, long upTo) {

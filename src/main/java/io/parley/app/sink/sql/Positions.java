@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * One table's rows in {@code parley_sinks}, within the caller's transaction. Each epoch of the sink
@@ -56,10 +57,19 @@ record Positions(Session session, String table) {
   /** The kinds of further records. Their names are stored. */
   enum Annex {
     VOIDS,
-    VIEW
+    VIEW,
+    LEFT_OUT,
+    STALE,
+    MIRRORED
   }
 
-  record State(Owner owner, SortedMap<Long, Cursor> cursors) {}
+  record State(Owner owner, SortedMap<Long, Cursor> cursors) {
+
+    /** Whether a node with these versions has all that any sender has delivered. */
+    boolean isCoveredBy(VersionVector known) {
+      return cursors.values().stream().allMatch(cursor -> known.covers(cursor.reached()));
+    }
+  }
 
   /** Older releases ignore the owner's {@code refused} and a cursor's {@code sink}. */
   private record Row(
@@ -140,7 +150,49 @@ record Positions(Session session, String table) {
   }
 
   void putView(String stored) throws SQLException {
-    annex(Annex.VIEW).put(new Row(OWNER, stored, VersionVector.EMPTY, VersionVector.EMPTY, 0));
+    annex(Annex.VIEW).putText(OWNER, stored);
+  }
+
+  /** The number of transactions that have mirrored entries of a view. */
+  long mirrored() throws SQLException {
+    return Long.parseLong(annex(Annex.MIRRORED).texts(List.of(OWNER)).getOrDefault(OWNER, "0"));
+  }
+
+  void putMirrored(long count) throws SQLException {
+    annex(Annex.MIRRORED).putText(OWNER, Long.toString(count));
+  }
+
+  /** The texts of an annex that have these numbers. */
+  Map<Long, String> texts(List<Long> numbers) throws SQLException {
+    return numbers.isEmpty()
+        ? Map.of()
+        : textsWhere(
+            numbers.stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", "epoch IN (", ")")));
+  }
+
+  Map<Long, String> textsFrom(long number, int max) throws SQLException {
+    return textsWhere("epoch >= %s ORDER BY epoch FETCH FIRST %s ROWS ONLY".formatted(number, max));
+  }
+
+  private Map<Long, String> textsWhere(String condition) throws SQLException {
+    return session
+        .query(
+            sql("SELECT epoch, sink FROM # WHERE target = ? AND " + condition),
+            row -> Map.entry(row.getLong(1), row.getString(2)),
+            table)
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** An empty text deletes the record. */
+  void putText(long number, String text) throws SQLException {
+    if (text.isEmpty()) {
+      session.update(sql("DELETE FROM # WHERE target = ? AND epoch = ?"), table, number);
+    } else {
+      put(new Row(number, text, VersionVector.EMPTY, VersionVector.EMPTY, 0));
+    }
   }
 
   /** Sets the cursors back, so that each origin's entries come again from a version on. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.app.sink.Message;
 import io.parley.app.sink.SinkDefinition;
-import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.Correction;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.EventTime;
@@ -13,14 +12,17 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewRow;
-import io.parley.app.view.index.ViewRow.Identified;
 import io.parley.entry.FirstWrite;
 import io.parley.json.DefinitionJson;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Identity;
+import io.parley.replica.Stamp;
 import io.parley.replica.internal.IdWindow;
+import io.parley.replica.internal.MovedRanges;
+import io.parley.replica.internal.Provenance;
 import io.parley.retention.Erasures;
 import io.parley.retention.internal.Originals;
 import java.math.BigDecimal;
@@ -28,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +41,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of a sink's table, and their values for an entry. */
@@ -61,6 +65,12 @@ final class Rows {
   /** They identify an entry whose body is gone. A table of an earlier release lacks them. */
   static final Set<String> OPTIONAL = Set.of(CONTENT, ORIGINAL, WRITTEN);
 
+  static final Comparator<Stamp> LOG_ORDER =
+      Comparator.comparingLong(Stamp::timestamp).thenComparing(Stamp::origin);
+
+  /** The length of a {@link Message#id}, with which the other kinds of id begin. */
+  static final int ID_CHARS = 32;
+
   private static final Pattern FURTHER_ID = Pattern.compile("([0-9a-f]{32})[0-9a-f]{16}");
   private static final Pattern REPLACEMENT_ID = Pattern.compile("[0-9a-f]{32}c[0-9a-f]{8}");
 
@@ -78,13 +88,9 @@ final class Rows {
       @Nullable Identity identity,
       Reading reading,
       @Nullable String text) {
-    /** A rejected entry gets no row, but can be the rival of one that has a row. */
-    boolean isReadable() {
-      return reading.rejection() == null;
-    }
 
-    Source withId(String other) {
-      return new Source(other, entry, event, identity, reading, text);
+    static Source ofView(String id, Entry entry, Reading reading) {
+      return new Source(id, entry, entry, null, reading, null);
     }
 
     Source withIdentity(@Nullable Identity other) {
@@ -98,16 +104,13 @@ final class Rows {
   private final Map<String, Function<Reading, @Nullable Object>> read = new LinkedHashMap<>();
 
   final @Nullable ViewDefinition view;
-  private @Nullable ViewDefinition bounded;
-  private @Nullable EntryReader reader;
 
   /**
    * @param view null: whole entries
    */
   Rows(@Nullable ViewDefinition view) {
     this.view = view;
-    this.bounded = view;
-    this.reader = view == null ? null : new EntryReader(view);
+
     addRead(
         TIME,
         Column.Type.TIME,
@@ -136,21 +139,6 @@ final class Rows {
         Column.Type.NAME,
         row -> Originals.of(row.entry()).map(one -> one.digest().hex()).orElse(null));
     add(WRITTEN, Column.Type.INTEGER, row -> Originals.firstWritten(row.entry()).orElse(null));
-  }
-
-  /**
-   * Reads entries as the view does, because an entry's period decides which definition applies.
-   *
-   * @return the view's definition with these bounds
-   */
-  ViewDefinition follow(ClosedBounds bounds) {
-    ViewDefinition present = Objects.requireNonNull(bounded);
-    if (!present.closed().byName().equals(bounds.byName())) {
-      present = present.with(new ClosedBounds(bounds.byName(), present.closed().versions()));
-      bounded = present;
-      reader = new EntryReader(present);
-    }
-    return present;
   }
 
   private void add(String name, Column.Type type, Function<Source, @Nullable Object> value) {
@@ -219,8 +207,8 @@ final class Rows {
     return texts.isEmpty() ? null : texts.get(0);
   }
 
-  /** Empty for a void, and for an entry that does not meet the view's conditions. */
-  Optional<Source> of(Message message) {
+  /** The row of a whole entry; empty for a void. */
+  static Optional<Source> of(Message message) {
     Entry entry = message.entry();
     Entry event = message.voidsOnly() ? null : EntryReader.event(entry).orElse(null);
     if (event == null) {
@@ -229,13 +217,9 @@ final class Rows {
     String id =
         Correction.in(entry)
             .map(correction -> replacementId(message.idInView(), correction))
-            .orElseGet(() -> reader == null ? message.id() : message.idInView());
+            .orElseGet(message::id);
     Identity identity = event.attributes().identity();
-    if (reader != null) {
-      return reader
-          .read(entry)
-          .map(reading -> new Source(id, entry, event, identity, reading, null));
-    }
+
     Reading reading =
         new Reading(FirstWrite.time(event), entry.attributes().key(), List.of(), List.of(), null);
     return Optional.of(new Source(id, entry, event, identity, reading, asText(event.payload())));
@@ -252,6 +236,49 @@ final class Rows {
     return idInView + "c" + HexFormat.of().toHexDigits(telling);
   }
 
+  /**
+   * The identities that the corrections of an entry's event can have. Each cluster that the event
+   * has passed gives its corrections another.
+   */
+  static List<Hash> correctionIdentities(Entry entry) {
+    String stream = entry.stream();
+    Correction correction = Correction.in(entry).orElse(null);
+    Identity own =
+        Correction.identityOf(correction == null ? Originals.subject(entry) : correction.subject());
+    List<Hash> all = new ArrayList<>(List.of(own.hash(stream)));
+    Provenance from = entry.attributes().from();
+    if (correction != null) {
+      Stream.ofNullable(entry.header().identity()).forEach(all::add);
+    } else if (from != null) {
+      Originals.of(entry).stream()
+          .flatMap(original -> correctionIdentities(original).stream())
+          .forEach(sent -> all.add(Originals.identity(from.site(), sent).hash(stream)));
+    }
+    return all;
+  }
+
+  /** The ids under which a table may have the replacement of an entry's event. */
+  static List<String> replacementIds(Entry entry) {
+    Correction event = Correction.in(entry).orElseGet(() -> Correction.of(entry, IdWindow.EMPTY));
+    return correctionIdentities(entry).stream()
+        .map(identity -> replacementId(Message.idInView(identity, entry.stream()), event))
+        .distinct()
+        .toList();
+  }
+
+  /** The place of a correction's event, unless a fork may have given that to another entry. */
+  static Optional<EntryRef> originalOf(Correction correction, MovedRanges moved) {
+    return Optional.ofNullable(correction.original())
+        .filter(
+            place ->
+                moved.all().stream()
+                    .map(MovedRanges.Recorded::range)
+                    .noneMatch(
+                        range ->
+                            range.origin().equals(place.origin())
+                                && range.includes(place.version())));
+  }
+
   static boolean isReplacement(Stored row) {
     return REPLACEMENT_ID.matcher(row.id()).matches();
   }
@@ -265,28 +292,15 @@ final class Rows {
     return view != null && !view.earlier().isEmpty();
   }
 
-  /** Whether other entries can decide if the view counts this one. */
-  boolean hasRivals(Source source) {
-    return view != null && source.entry().header().identity() != null;
-  }
-
-  /** What the view had of an entry that has left it. */
-  @Nullable Identified identified(Source source, IdWindow window) {
-    return ViewRow.of(Objects.requireNonNull(view), source.entry(), source.reading())
-        .within(window)
-        .identified();
-  }
-
   /** The id of an event whose identity's own id is taken by another event. It must never change. */
-  String furtherId(String idInView, Reading reading) {
-    return idInView
-        + HexFormat.of().toHexDigits(Sighting.eventOf(Objects.requireNonNull(view), reading));
+  static String furtherId(String idInView, ViewRow event) {
+    return idInView + HexFormat.of().toHexDigits(event.sighting().event());
   }
 
   /** Whether a row has a further id that was made from another reading of its entry. */
-  boolean hasOtherFurtherId(Stored row, Reading reading) {
+  static boolean hasOtherFurtherId(Stored row, ViewRow event) {
     Matcher further = FURTHER_ID.matcher(row.id());
-    return further.matches() && !row.id().equals(furtherId(further.group(1), reading));
+    return further.matches() && !row.id().equals(furtherId(further.group(1), event));
   }
 
   /** As {@link Sighting#eventOf} tells events apart, but by a row's columns. */
@@ -295,14 +309,6 @@ final class Rows {
     List<String> telling =
         read.keySet().stream().filter(name -> name.equals(TIME) == timed).toList();
     return row.differences(new Stored(valuesOf(reading)), telling).isEmpty();
-  }
-
-  /** In a view without a time, a repeat may be read by another definition than the row was. */
-  boolean isRepeatedBy(Stored row, Source source) {
-    return haveVersions()
-        && Erasures.contentOf(source.entry())
-            .filter(content -> content.hex().equals(row.text(CONTENT)))
-            .isPresent();
   }
 
   private Map<String, @Nullable Object> valuesOf(Reading reading) {
@@ -335,7 +341,7 @@ final class Rows {
             Collections.nCopies(view.fields().size(), List.of("sample")),
             Collections.nCopies(view.values().size(), List.of("1")),
             null);
-    return new Source(message.id(), message.entry(), message.entry(), null, reading, null);
+    return Source.ofView(message.id(), message.entry(), reading);
   }
 
   /** PostgreSQL's text cannot hold a NUL. */

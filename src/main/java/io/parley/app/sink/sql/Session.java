@@ -112,6 +112,17 @@ final class Session implements AutoCloseable {
     }
   }
 
+  /**
+   * Makes this transaction use indexes. PostgreSQL would scan a table that is small or has no
+   * statistics yet, and keep that plan while the table grows.
+   */
+  void preferIndexes() throws SQLException {
+    if (postgres) {
+      // A scan that cannot be avoided now looks so costly that it would be compiled.
+      update("SET LOCAL enable_seqscan = off; SET LOCAL jit = off");
+    }
+  }
+
   @Override
   public void close() throws SQLException {
     try (connection) {

@@ -8,8 +8,7 @@ import io.parley.app.sink.TargetException;
 import io.parley.app.sink.sql.Positions.Cursor;
 import io.parley.app.sink.sql.Positions.State;
 import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.index.ViewRow;
-import io.parley.app.view.rows.Key;
+import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -39,23 +39,22 @@ public final class SqlTarget implements Target {
     DataSource get(String name) throws NamingException;
   }
 
-  /**
-   * What one transaction writes.
-   *
-   * @param copies the view's rows with the identities of the events
-   * @param revisions null if no correction concerns the table
-   */
-  private record Batch(
-      List<Rows.Source> events,
-      List<Message> corrections,
-      Map<Key, List<ViewRow>> copies,
-      @Nullable Revisions revisions) {}
+  /** Writes the rows of one transaction, and commits it. Returns false if it must be repeated. */
+  private interface Batch {
+    boolean commit(Session session, State state) throws SQLException, TargetException;
+  }
 
   private final SinkDefinition.Sql sql;
   private final TableAccess access;
   private final Rows rows;
   private final NodeLog log;
   private final Restores restores;
+  private final StaleEntries staleEntries;
+  private final StaleReader staleReader;
+  private long start;
+
+  /** As of before the page was read that is being sent. */
+  private RemovalSet.Expiries expiries = new RemovalSet.Expiries(List.of());
 
   private long epoch;
   private Cursor expected =
@@ -97,6 +96,8 @@ public final class SqlTarget implements Target {
     this.access = new TableAccess(name, sql, rows, sources);
     this.log = log;
     this.restores = new Restores(log);
+    this.staleEntries = new StaleEntries(access, rows, log);
+    this.staleReader = new StaleReader(access, rows, log);
   }
 
   @Override
@@ -120,20 +121,30 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public void startedAt(long timestamp) {
+    start = timestamp;
+  }
+
+  @Override
   public VersionVector open(long epoch, VersionVector acknowledged, Past past)
       throws TargetException {
     this.epoch = epoch;
+    expiries = log.removals().expiries();
     expected =
         access.connected(
             session -> {
               State state = access.open(session);
-              uniqueIds = Schema.primaryKey(session, sql.table()).size() == 1;
+              uniqueIds = !rows.areOfView() && Schema.primaryKey(session, sql.table()).size() == 1;
               state = keepUp(session, state, past);
               if (!state.cursors().containsKey(epoch)) {
                 state = beginEpoch(session, past);
               }
-              state = followView(session, state);
+              staleEntries.markChangedPeriods(session);
               Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
+              if (!cursor.equals(expected)) {
+                staleEntries.reset();
+                staleReader.reset();
+              }
               if (detached || !cursor.equals(expected)) {
                 countDetached(session, state);
               }
@@ -157,8 +168,7 @@ public final class SqlTarget implements Target {
       state = followRestores(session, state, past);
     }
     while (!Upkeep.isDone(state, past)) {
-      Upkeep.step(
-          access.locked(session), past, access.table(session), positions, log, rows.areOfView());
+      Upkeep.step(access.locked(session), past, access.table(session), positions, log);
       state = positions.read().orElseThrow();
       session.connection.commit();
       if (detached || !past.moved().all().isEmpty()) {
@@ -185,37 +195,6 @@ public final class SqlTarget implements Target {
     }
     countDetached(session, state);
     return state;
-  }
-
-  /** Goes back to the entries that a change of the view concerns. Returns the new state. */
-  private State followView(Session session, State state) throws SQLException, TargetException {
-    if (!rows.areOfView()) {
-      return state;
-    }
-    ViewDefinition view = rows.follow(log.closedBounds());
-    ViewDefinition before = access.outdated(session).orElse(null);
-    if (before == null) {
-      return state;
-    }
-    Rewriting rewriting = new Rewriting(before, view, rows, log);
-    // Before the lock is taken, because the view has to fill again.
-    if (rewriting.firstEntries().entrySet().stream()
-        .anyMatch(first -> first.getValue() <= deliveredEarlier.get(first.getKey()))) {
-      throw new TargetException(
-          TargetException.Kind.EMPTIED, access.about("has rows to rewrite from before a rewind"));
-    }
-    VersionVector here = log.state().version();
-    if (!access.locked(session).cursors().values().stream()
-            .allMatch(one -> here.covers(one.reached()))
-        || !access.outdated(session).equals(Optional.of(before))) {
-      throw access.overtaken();
-    }
-    Positions positions = access.positions(session);
-    rewriting.run(access.table(session), positions);
-    positions.putView(view.stored());
-    State next = positions.read().orElseThrow();
-    session.connection.commit();
-    return next;
   }
 
   private void countDetached(Session session, State state) throws SQLException {
@@ -273,6 +252,19 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public Stale stale(Past past, Predicate<Entry> sendable, Runnable onOverrun)
+      throws TargetException {
+    if (!rows.areOfView()) {
+      return Stale.NONE;
+    }
+    return access.connected(
+        session -> {
+          staleEntries.markChangedVerdicts(session, past.erasures());
+          return staleReader.next(session, expected.reached(), sendable, onOverrun);
+        });
+  }
+
+  @Override
   public void parked(EntryRef entry) {
     refused = refused.merge(VersionVector.EMPTY.with(entry.origin(), entry.version()));
   }
@@ -284,7 +276,7 @@ public final class SqlTarget implements Target {
       return;
     }
     // Before the lock is taken, because the view may have to catch up.
-    Batch batch = batchOf(messages);
+    Batch batch = batchOf(messages, next.reached(), past);
     expected =
         access.connected(
             session -> {
@@ -295,7 +287,14 @@ public final class SqlTarget implements Target {
             });
   }
 
-  private Batch batchOf(List<Message> messages) throws TargetException {
+  private Batch batchOf(List<Message> messages, VersionVector cursor, Past past)
+      throws TargetException {
+    if (messages.isEmpty()) {
+      return (session, state) -> {
+        session.connection.commit();
+        return true;
+      };
+    }
     // The table may have had a later correction that this node lacks.
     VersionVector reached = expected.reached();
     if (corrected
@@ -304,39 +303,79 @@ public final class SqlTarget implements Target {
             .anyMatch(one -> one.isCorrection() || EntryRef.of(one.entry()).isCoveredBy(reached))) {
       throw access.overtaken();
     }
-    List<Message> corrections = messages.stream().filter(Message::isCorrection).toList();
+    corrected |= messages.stream().anyMatch(Message::isCorrection);
+    return rows.areOfView() ? viewBatch(messages, cursor, past) : rawBatch(messages, cursor, past);
+  }
+
+  private Batch viewBatch(List<Message> messages, VersionVector cursor, Past past)
+      throws TargetException {
+    List<ViewEvent> events = staleEntries.readView(reader -> ViewEvent.read(reader, log, messages));
+    RemovalSet removals = log.removals();
+    if (events.stream().anyMatch(event -> event.hasExpiredBetween(expiries, removals.expiries()))) {
+      // The view may lack the entry, and only the next read of the log reports that as an overrun.
+      throw new TargetException(
+          TargetException.Kind.OVERTAKEN, access.about("is sent entries that have just expired"));
+    }
+    return (session, state) -> {
+      Positions positions = access.positions(session);
+      Mirror mirror = new Mirror(access.table(session), rows, removals, cursor, start);
+      mirror.write(events, new EventLookup(rows, removals, past.moved(), corrected), positions);
+      if (mirror.hasMetRetainedRival()
+          && !Upkeep.isDone(state, new Past(past.moved(), removals.erasures()))) {
+        throw new TargetException(
+            TargetException.Kind.OVERTAKEN, access.about("must have an erasure first"));
+      }
+      if (corrected) {
+        new Voids(positions).begin();
+      }
+      staleEntries.commit(session, mirror, past);
+      return true;
+    };
+  }
+
+  private Batch rawBatch(List<Message> messages, VersionVector cursor, Past past) {
     List<Rows.Source> events =
         messages.stream()
             .filter(one -> !one.isCorrection())
-            .flatMap(one -> rows.of(one).stream())
+            .flatMap(one -> Rows.of(one).stream())
             .toList();
-    List<Entry> identified =
-        events.stream().filter(rows::hasRivals).map(Rows.Source::entry).toList();
-    Map<Key, List<ViewRow>> copies =
-        identified.isEmpty() ? Map.of() : log.read(reader -> reader.copies(identified));
-    corrected |=
-        !corrections.isEmpty()
-            || copies.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(row -> !row.voidedBy().isEmpty());
-    Revisions revisions = null;
-    if (corrected && !messages.isEmpty()) {
-      revisions =
-          rows.areOfView() ? Revisions.inView(log, messages) : Revisions.inLog(log, messages);
-    }
-    return new Batch(events, corrections, copies, revisions);
-  }
-
-  private VersionVector timesOf(VersionVector cursor) {
-    ReplicaState here = log.state();
-    Map<Origin, Long> times = cursor.above(expected.reached());
-    times.replaceAll((origin, version) -> here.of(origin).timestamp());
-    return expected.times().merge(VersionVector.of(times));
+    LoggedCorrections logged = corrected ? LoggedCorrections.read(log, messages) : null;
+    return (session, state) -> {
+      Table table = access.table(session);
+      RawWrite write = logged == null ? null : new RawWrite(table, logged, past.moved());
+      if (!insertRaw(table, write == null ? events : write.admit(events))) {
+        return false;
+      }
+      if (write != null) {
+        write.apply(messages.stream().filter(Message::isCorrection).toList(), cursor);
+        new Voids(access.positions(session)).add(Objects.requireNonNull(logged));
+      }
+      session.connection.commit();
+      return true;
+    };
   }
 
   /** Returns false if it must be repeated. Looking up ids first would slow the usual case. */
+  private boolean insertRaw(Table table, List<Rows.Source> events) throws SQLException {
+    if (overlaps || !uniqueIds) {
+      overlaps = RawWrite.upsert(table, events);
+      return true;
+    }
+    try {
+      table.insert(events);
+      return true;
+    } catch (SQLException e) {
+      if (!SqlErrors.isDuplicateKey(e)) {
+        throw e;
+      }
+      overlaps = true;
+      return false;
+    }
+  }
+
   private boolean write(Session session, Batch batch, Cursor next, Past past)
       throws SQLException, TargetException {
+    session.preferIndexes();
     State state = access.locked(session);
     if (!expected.equals(state.cursors().get(epoch))
         || restores.isOverdue(state)
@@ -345,44 +384,23 @@ public final class SqlTarget implements Target {
     }
     access.positions(session).put(epoch, next);
     Upkeep.inserting(state.owner(), past, access.positions(session));
-    Table table = access.table(session);
-    boolean careful = overlaps || !uniqueIds || batch.events().stream().anyMatch(rows::hasRivals);
-    Revisions revisions = batch.revisions();
-    Correcting correcting =
-        revisions == null ? null : new Correcting(table, rows, revisions, past.moved());
     try {
-      List<Rows.Source> all =
-          correcting == null ? batch.events() : correcting.admit(batch.events());
-      if (careful) {
-        Placing placing = new Placing(table, rows, log, batch.copies(), next.reached());
-        overlaps = placing.write(all);
-        // The row that has kept an entry out may be one that an erasure is about to delete.
-        if (placing.hasOverruledView()
-            && !Upkeep.isDone(state, new Past(past.moved(), log.removals().erasures()))) {
-          throw new TargetException(
-              TargetException.Kind.OVERTAKEN, access.about("must have an erasure first"));
-        }
-      } else {
-        table.insert(all.stream().filter(Rows.Source::isReadable).toList());
-      }
-      if (correcting != null) {
-        correcting.apply(batch.corrections(), next.reached());
-        new Voids(access.positions(session)).add(Objects.requireNonNull(revisions));
-      }
-      // Deferred constraints are checked only now.
-      session.connection.commit();
-      return true;
+      return batch.commit(session, state);
     } catch (SQLException e) {
-      if (!careful && SqlErrors.isDuplicateKey(e)) {
-        overlaps = true;
-        return false;
-      }
+      // A deferred constraint refuses a row only in the commit.
       if (SqlErrors.isRefusal(e)) {
         throw new TargetException(
             TargetException.Kind.REFUSED, SqlErrors.describe(e), Duration.ZERO, e);
       }
       throw e;
     }
+  }
+
+  private VersionVector timesOf(VersionVector cursor) {
+    ReplicaState here = log.state();
+    Map<Origin, Long> times = cursor.above(expected.reached());
+    times.replaceAll((origin, version) -> here.of(origin).timestamp());
+    return expected.times().merge(VersionVector.of(times));
   }
 
   @Override

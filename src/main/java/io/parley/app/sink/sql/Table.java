@@ -5,9 +5,9 @@ import static io.parley.app.sink.sql.Session.quoted;
 import io.parley.crdt.Origin;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.Stamp;
 import io.parley.replica.internal.Patterns;
 import java.math.BigDecimal;
+import java.sql.Array;
 import java.sql.PreparedStatement;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -21,9 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +40,7 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   static final long MOVED = -1;
 
   private static final int LOOKUP_VALUES = 200;
+  private static final int ROWS_OF_AN_INSERT = 50;
 
   /** What ties a row to its entry. */
   record Mark(long version, @Nullable String digest, String stream, long appended) {}
@@ -66,9 +64,26 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     return session.query("SELECT 1 FROM " + target() + " FETCH FIRST ROW ONLY", row -> 1).isEmpty();
   }
 
+  boolean differs(Stored row, Rows.Source wanted) {
+    return !row.differences(Stored.of(wanted, columns), names()).isEmpty();
+  }
+
   void insert(Collection<Rows.Source> rows) throws SQLException {
-    String sql = "INSERT INTO %s (%s) VALUES (%s)";
-    write(sql.formatted(target(), names(columns, ""), marks(columns.size())), columns, rows);
+    List<Rows.Source> all = List.copyOf(rows);
+    // PostgreSQL spends more on starting a statement than on a row.
+    int grouped = session.postgres ? all.size() - all.size() % ROWS_OF_AN_INSERT : 0;
+    insert(all.subList(0, grouped), ROWS_OF_AN_INSERT);
+    insert(all.subList(grouped, all.size()), 1);
+  }
+
+  private void insert(List<Rows.Source> rows, int together) throws SQLException {
+    String values =
+        String.join(", ", Collections.nCopies(together, "(" + marks(columns.size()) + ")"));
+    write(
+        "INSERT INTO %s (%s) VALUES %s".formatted(target(), names(columns, ""), values),
+        columns,
+        rows,
+        together);
   }
 
   /** Sets the sink's columns in the rows with these ids. */
@@ -77,14 +92,15 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     write(
         "UPDATE %s SET %s WHERE %s = ?".formatted(target(), names(set, " = ?"), quoted(Rows.ID)),
         Stream.concat(set.stream(), columns.stream().filter(one -> !set.contains(one))).toList(),
-        rows);
+        rows,
+        1);
   }
 
   private static String names(List<Column> some, String suffix) {
     return some.stream().map(one -> quoted(one.name()) + suffix).collect(Collectors.joining(", "));
   }
 
-  private void write(String sql, List<Column> bound, Collection<Rows.Source> rows)
+  private void write(String sql, List<Column> bound, Collection<Rows.Source> rows, int together)
       throws SQLException {
     if (rows.isEmpty()) {
       return;
@@ -92,12 +108,16 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
     List<Schema.Found> types =
         bound.stream().map(one -> Objects.requireNonNull(found.get(one.name()))).toList();
     try (PreparedStatement statement = session.prepare(sql)) {
+      int parameters = 0;
       for (Rows.Source row : rows) {
         for (int i = 0; i < bound.size(); i++) {
           Column column = bound.get(i);
-          bind(statement, i + 1, column.type(), types.get(i), column.value().apply(row));
+          bind(statement, ++parameters, column.type(), types.get(i), column.value().apply(row));
         }
-        statement.addBatch();
+        if (parameters == together * bound.size()) {
+          statement.addBatch();
+          parameters = 0;
+        }
       }
       statement.executeBatch();
     }
@@ -131,24 +151,40 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
 
   /** The rows with these ids. */
   List<Stored> find(Collection<String> ids) throws SQLException {
-    return selectIn("", List.of(), Rows.ID, List.copyOf(ids));
+    return session.postgres && !ids.isEmpty()
+        ? select(quoted(Rows.ID) + " = ANY (?)", texts(ids))
+        : selectIn("", List.of(), Rows.ID, List.copyOf(ids));
   }
 
-  /** The ids of all events of an identity. */
-  List<String> idsBeginning(String idInView) throws SQLException {
-    return session.query(
-        "SELECT %1$s FROM %2$s WHERE %1$s BETWEEN ? AND ? AND %1$s LIKE ?"
-            .formatted(quoted(Rows.ID), target()),
-        row -> row.getString(1),
-        idInView,
-        idInView + "g",
-        idInView + "%");
-  }
-
-  /** The rows whose ids {@link #idsBeginning} gives. */
+  /** The rows of all events of an identity. */
   List<Stored> withIdBeginning(String idInView) throws SQLException {
     String where = "%1$s BETWEEN ? AND ? AND %1$s LIKE ?".formatted(quoted(Rows.ID));
     return select(where, idInView, idInView + "g", idInView + "%");
+  }
+
+  /** As {@link #withIdBeginning} for several identities, in one query. */
+  List<Stored> withIdsBeginning(Collection<String> prefixes) throws SQLException {
+    if (prefixes.isEmpty()) {
+      return List.of();
+    }
+    // Both forms make the database search the primary key once for each prefix.
+    String sql =
+        session.postgres
+            ? "SELECT t.* FROM UNNEST(?) p(_prefix), LATERAL (SELECT %1$s FROM %2$s WHERE %3$s OFFSET 0) t WHERE %4$s"
+            : "SELECT %1$s FROM UNNEST(CAST(? AS VARCHAR ARRAY)) p(_prefix) LEFT JOIN %2$s ON %3$s WHERE %4$s";
+    String id = quoted(Rows.ID);
+    return session.query(
+        sql.formatted(
+            names(columns, ""),
+            target(),
+            id + " BETWEEN p._prefix AND p._prefix || 'g'",
+            "LEFT(%s, %s) = p._prefix".formatted(id, Rows.ID_CHARS)),
+        row -> Stored.read(row, columns, found),
+        texts(prefixes));
+  }
+
+  private Array texts(Collection<String> all) throws SQLException {
+    return session.connection.createArrayOf("varchar", all.toArray(String[]::new));
   }
 
   /** The rows of these entries. */
@@ -223,10 +259,8 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   /**
    * Deletes the rows whose entries {@link ErasureCell#covers} would name. A key goes by the time of
    * a copy's original.
-   *
-   * @param deleted is told their entries
    */
-  void erase(ErasureCell erasure, @Nullable Consumer<Stamp> deleted) throws SQLException {
+  void erase(ErasureCell erasure) throws SQLException {
     EntryRef entry = erasure.entry();
     String hash = erasure.target().hex();
     String where;
@@ -248,28 +282,10 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
           && (entry != null || erasure.stream() == null || one.equals(erasure.stream()))) {
         String ofStream = rows + " AND " + stream + " = ?";
         Object[] all = Stream.concat(Arrays.stream(values), Stream.of(one)).toArray();
-        if (deleted != null) {
-          stamps(ofStream, all).forEach(deleted);
-        }
+
         session.update("DELETE" + ofStream, all);
       }
     }
-  }
-
-  private List<Stamp> stamps(String from, Object... values) throws SQLException {
-    List<Column> naming =
-        columns.stream()
-            .filter(one -> Set.of(Rows.ORIGIN, Rows.VERSION, Rows.APPENDED).contains(one.name()))
-            .toList();
-    Map<String, Schema.Found> types = Schema.read(session, name);
-    return session
-        .query(
-            "SELECT %s%s ORDER BY 1, 2".formatted(names(naming, ""), from),
-            row -> Stored.read(row, naming, types).stamp(),
-            values)
-        .stream()
-        .flatMap(Optional::stream)
-        .toList();
   }
 
   /**
@@ -320,6 +336,20 @@ record Table(Session session, String name, List<Column> columns, Map<String, Sch
   }
 
   void delete(String id) throws SQLException {
-    session.update("DELETE FROM %s WHERE %s = ?".formatted(target(), quoted(Rows.ID)), id);
+    delete(List.of(id));
+  }
+
+  void delete(Collection<String> ids) throws SQLException {
+    if (ids.isEmpty()) {
+      return;
+    }
+    try (PreparedStatement statement =
+        session.prepare("DELETE FROM %s WHERE %s = ?".formatted(target(), quoted(Rows.ID)))) {
+      for (String id : ids) {
+        statement.setString(1, id);
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    }
   }
 }

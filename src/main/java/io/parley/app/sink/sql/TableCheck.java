@@ -66,8 +66,11 @@ public final class TableCheck {
   private final Tally extra = new Tally();
   private final Tally different = new Tally();
 
-  /** How far the rows follow a view that was changed from a period on; null for other views. */
-  private @Nullable VersionVector rewritten;
+  /** Whether the sink has yet to notice that its view was changed from a period on. */
+  private boolean outdated;
+
+  /** The entries that were waiting to be mirrored again when the check began. */
+  private final EntrySet stale = new EntrySet();
 
   private long matching;
   private long expired;
@@ -93,8 +96,9 @@ public final class TableCheck {
     return access.connected(
         session -> {
           Table table = access.existing(session).orElse(null);
-          if (table != null && rows.haveVersions()) {
-            rewritten = rewritten(session);
+          if (table != null && access.positions(session).readIfCreated().isPresent()) {
+            outdated = access.outdated(session).isPresent();
+            StoredEntrySet.stale(access.positions(session)).readInto(stale);
           }
           findEntries(table);
           if (table != null) {
@@ -112,15 +116,8 @@ public final class TableCheck {
         });
   }
 
-  private VersionVector rewritten(Session session) throws SQLException {
-    State state = access.positions(session).readIfCreated().orElse(null);
-    return state == null || state.cursors().isEmpty() || access.outdated(session).isPresent()
-        ? VersionVector.EMPTY
-        : Objects.requireNonNull(state.cursors().get(state.cursors().lastKey())).reached();
-  }
-
   private boolean awaitsRewriting(EntryRef entry) {
-    return rewritten != null && !entry.isCoveredBy(rewritten);
+    return outdated || stale.contains(entry);
   }
 
   private void findEntries(@Nullable Table table) throws SQLException {
@@ -175,39 +172,30 @@ public final class TableCheck {
       parked++;
     } else if (!entry.ref().isCoveredBy(progress.cursor()) || awaitsRewriting(entry.ref())) {
       pending++;
-    } else if (table == null
-        || !(hasExpiredRival(entry, table) || hasExpiredReplacement(entry, table))) {
+    } else if (table == null || !hasExpiredRival(entry, table)) {
       missing.add(new Example(entry.ref(), entry.sequence(), entry.stream(), null, List.of()));
     }
   }
 
-  /** A view counts a repeat once the first entry has expired, but the table keeps the first. */
-  private boolean hasExpiredRival(ViewRow entry, Table table) throws SQLException {
-    String id =
-        entry.identity() == null
-            ? null
-            : log.header(entry.ref()).map(one -> new Message(one, false).idInView()).orElse(null);
-    if (id == null) {
+  /** A view counts a repeat once its rival or correction has expired, but the table keeps those. */
+  private boolean hasExpiredRival(ViewRow counted, Table table) throws SQLException {
+    EntryRef ref = counted.ref();
+    RemovalSet removals = log.removals();
+    if (removals.expiries().latest(cell -> cell.name().equals(counted.stream())) == 0) {
       return false;
     }
-    RemovalSet removals = log.removals();
-    return table.find(List.of(id, rows.furtherId(id, entry.reading()))).stream()
-        .filter(row -> row.hasExpired(removals))
-        .anyMatch(
-            row ->
-                rows.isSameEvent(row, entry.reading()) || Placing.isRival(row, entry.identified()));
-  }
-
-  /** A view also counts a repeat once its correction has expired, but the table keeps that. */
-  private boolean hasExpiredReplacement(ViewRow entry, Table table) throws SQLException {
-    RemovalSet removals = log.removals();
-    List<String> ids =
-        log.entry(entry.ref())
-            .filter(Entry::hasBody)
-            .map(Revisions::replacementIds)
-            .orElse(List.of());
-    return entry.correction() == null
-        && table.find(ids).stream().anyMatch(row -> row.hasExpired(removals));
+    for (Entry entry : log.entries(ref.origin(), ref.version() - 1, ref.version())) {
+      Message message = new Message(entry, false);
+      List<Stored> found = new ArrayList<>(table.withIdBeginning(message.idInView()));
+      found.addAll(table.find(Rows.replacementIds(entry)));
+      if (found.stream()
+          .filter(row -> row.hasExpired(removals))
+          .map(row -> new RetainedRow(rows, row))
+          .anyMatch(row -> row.isRivalOf(message, counted) && row.beats(message, counted))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void findRows(Table table, Positions positions) throws SQLException {

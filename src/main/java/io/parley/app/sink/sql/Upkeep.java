@@ -41,8 +41,7 @@ final class Upkeep {
   }
 
   /** Call it under the lock. */
-  static void step(
-      State state, Target.Past past, Table table, Positions positions, NodeLog log, boolean ofView)
+  static void step(State state, Target.Past past, Table table, Positions positions, NodeLog log)
       throws SQLException {
     List<MovedRange> givenUp = new ArrayList<>();
     for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
@@ -77,21 +76,16 @@ final class Upkeep {
             .sorted(Comparator.comparingLong(ErasureCell::version))
             .limit(ERASURES_AT_ONCE)
             .toList();
-    Successors successors = new Successors(log);
+
     for (ErasureCell erasure : due) {
       if (erasure.scope() == null) {
-        table.erase(erasure, ofView ? successors::add : null);
+        table.erase(erasure);
       } else {
         new SiteRows(table, erasure, erasure.scope()).delete();
       }
       eraseDetached(erasure, past, table, log);
-      EntryRef entry = erasure.entry();
-      if (ofView && entry != null) {
-        // A rejected entry has no row, but can have kept a rival out.
-        log.header(entry).map(Entry::stamp).ifPresent(successors::add);
-      }
     }
-    successors.rewind(positions);
+
     positions.put(
         new Owner(
             owner.sink(),

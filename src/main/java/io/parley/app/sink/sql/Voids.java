@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.Map;
 
 /**
- * Remembers which entries corrections keep out of a table. If the log loses those corrections, the
- * entries count again, but nothing else would say where they are.
+ * Remembers which entries corrections keep out of a table of whole entries. If the log loses those
+ * corrections, the entries count again, but nothing else would say where they are.
  *
  * <p>Each write has a record in the form of a cursor: {@code reached} has its last corrections, and
  * {@code refused} its first voided entries.
@@ -24,13 +24,19 @@ record Voids(Positions positions) {
     return records().lastEpoch() > 0;
   }
 
+  /** Makes {@link #exist} true, which is all that a view's table needs. Call it under the lock. */
+  void begin() throws SQLException {
+    if (!exist()) {
+      records().put(1, new Cursor(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY));
+    }
+  }
+
   /** Call it under the lock. */
-  void add(Revisions revisions) throws SQLException {
-    VersionVector corrections = revisions.lastCorrections();
+  void add(LoggedCorrections logged) throws SQLException {
+    VersionVector corrections = logged.lastCorrections();
     long last = records().lastEpoch();
     if (last == 0 || corrections.size() > 0) {
-      records()
-          .put(last + 1, new Cursor(corrections, revisions.firstVoided(), VersionVector.EMPTY));
+      records().put(last + 1, new Cursor(corrections, logged.firstVoided(), VersionVector.EMPTY));
     }
   }
 

@@ -1,11 +1,14 @@
 package io.parley.app.statement.service;
 
 import io.parley.access.Caller;
+import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Overruns;
@@ -167,6 +170,16 @@ public final class Statements implements BilledPeriods, StatementHolds {
     }
     Ledger ledger = ledger(view);
     return ledger.read(chain(ledger), partial, query);
+  }
+
+  @Override
+  public List<ViewRow> lackingCredit(View view, ViewReader rows, List<ViewRow> corrections) {
+    Ledger ledger = ledger(view);
+    Billing billing =
+        ledger
+            .history(chain(ledger).sealed())
+            .billing(new PeriodRows(rows), each -> each.accept(corrections), view.cursor());
+    return corrections.stream().filter(row -> billing.owing(row).isPresent()).toList();
   }
 
   @Override

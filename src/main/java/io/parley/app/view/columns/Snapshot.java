@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.NumericDocValues;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Snapshot {
   private static final int CHUNK = 2048;
+  private static final LongPredicate ROWS = kind -> kind != Kind.TRACE.code;
 
   final List<Segment> segments;
 
@@ -92,7 +94,20 @@ public final class Snapshot {
   public void forEachRow(Match match, long from, long to, Consumer<List<byte[]>> action)
       throws IOException {
     for (Segment segment : segments) {
-      read(segment, segment.matching(match), new TimeRange(from, to), false, action);
+      read(segment, segment.matching(match), new TimeRange(from, to), ROWS, action);
+    }
+  }
+
+  /** Reads the rows that do not count, in chunks. */
+  public void forEachUncounted(Consumer<List<byte[]>> action) throws IOException {
+    TimeRange always = new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
+    for (Segment segment : segments) {
+      read(
+          segment,
+          DocIdSetIterator.all(segment.reader.maxDoc()),
+          always,
+          kind -> kind == Kind.UNCOUNTED.code,
+          action);
     }
   }
 
@@ -100,7 +115,7 @@ public final class Snapshot {
   public void forEachTrace(Key term, Consumer<List<byte[]>> action) throws IOException {
     TimeRange always = new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
     for (Segment segment : segments) {
-      read(segment, segment.matching(List.of(term)), always, true, action);
+      read(segment, segment.matching(List.of(term)), always, ROWS.negate(), action);
     }
   }
 
@@ -123,7 +138,7 @@ public final class Snapshot {
         postings = names.postings(postings, PostingsEnum.NONE);
         drain(postings, docs::set);
       }
-      read(segment, new BitSetIterator(docs, 0), range, false, action);
+      read(segment, new BitSetIterator(docs, 0), range, ROWS, action);
     }
   }
 
@@ -131,7 +146,7 @@ public final class Snapshot {
       Segment segment,
       @Nullable DocIdSetIterator docs,
       TimeRange range,
-      boolean traces,
+      LongPredicate ofKind,
       Consumer<List<byte[]>> action)
       throws IOException {
     NumericDocValues kinds = segment.numbers(Columns.KIND);
@@ -143,7 +158,7 @@ public final class Snapshot {
         segment.reader.maxDoc(),
         range,
         (doc, time) -> {
-          if (kinds.advanceExact(doc) && (kinds.longValue() == Kind.TRACE.code) == traces) {
+          if (kinds.advanceExact(doc) && ofKind.test(kinds.longValue())) {
             chunk[count[0]++] = doc;
           }
           if (count[0] == chunk.length) {

@@ -50,6 +50,7 @@ final class Build {
   final ViewDefinition view;
   final PendingRemovals removals;
   final Upkeep upkeep;
+  final StatusChanges statusChanges = new StatusChanges();
   final Map<Part, Counts> counts = new ConcurrentHashMap<>();
 
   /** By a period's start, the cursor of its last statement that the rows follow. */

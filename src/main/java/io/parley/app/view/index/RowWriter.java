@@ -236,6 +236,11 @@ final class RowWriter {
     periods.addTo(deleted, added);
     build.upkeep.written(added.size(), deleted.size());
     build.index.write(deleted, added);
+    for (Copy copy : touched) {
+      if (!copy.removed) {
+        build.statusChanges.written(copy.stored, copy.row);
+      }
+    }
     counts.forEach((part, change) -> build.counts.merge(part, change, Counts::plus));
     counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
     periods.finish();

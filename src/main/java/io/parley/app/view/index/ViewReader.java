@@ -208,13 +208,6 @@ public final class ViewReader {
             .getOrDefault(identity, List.of());
   }
 
-  /** As {@link #copies(Entry)} for several entries, by {@link ViewRow#identity}. */
-  public Map<Key, List<ViewRow>> copies(List<Entry> entries) {
-    return new PeriodRows(this)
-        .withIdentities(
-            entries.stream().flatMap(entry -> Stream.ofNullable(ViewRow.identityOf(entry))));
-  }
-
   /**
    * The rows that corrections concern among those of these {@link ViewRow#event}s, and their
    * copies.

@@ -2,9 +2,11 @@ package io.parley.app.view.service;
 
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,12 @@ public interface BilledPeriods {
    * billed.
    */
   <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query);
+
+  /**
+   * Those of some corrections whose event stays in the totals, because it was billed and is gone
+   * without its credit. Call it within {@link #read}, for a view with a period.
+   */
+  List<ViewRow> lackingCredit(View view, ViewReader rows, List<ViewRow> corrections);
 
   /** For a view with a period. */
   Totals totals(View view, TotalsQuery query);

@@ -274,6 +274,63 @@ class CorrectedTablesTest {
       assertEquals(List.of(), a.sinks.warnings());
     }
 
+    private void closeJanuary() {
+      var closing = a.node.apps.statements().close(a.node.views.get("v"), "2027-01", true, "ann");
+      for (int i = 0; i < 20 && !closing.isDone(); i++) {
+        a.node.apps.statements().advance();
+        run();
+      }
+      assertTrue(closing.getNow(null).statement().isSealed());
+    }
+
+    @Test
+    void aBilledRowStaysIfItsCorrectionCannotBeCredited() {
+      Entry replaced = sell("1", 91);
+      Entry voided = sell("2", 92);
+      Entry unreadable = sell("3", 93);
+      closeJanuary();
+      expireUpTo(unreadable);
+      correct(replaced, 19);
+      correct(voided, null);
+      Entry last = a.node.correct(Correction.of(unreadable, IdWindow.EMPTY), unreadable, "k", "{}");
+      assertViewsTable(91, 92, 93);
+      assertEquals(2, a.node.views.get("v").status(stream -> true).counts().conflicts());
+      expireUpTo(last);
+      a.rewind("dwh");
+      assertViewsTable(91, 92, 93);
+    }
+
+    @Test
+    void aReplacementLosesItsRowWhenTheCreditIsLost() {
+      Entry billed = sell("1", 91);
+      closeJanuary();
+      correct(billed, 19);
+      assertViewsTable(19);
+      expireUpTo(billed);
+      run();
+      assertViewsTable();
+    }
+
+    @Test
+    void aNewPriceReachesManyRowsAndParksOneThatIsRefused() {
+      database.sql("ALTER TABLE `t` ADD CONSTRAINT picky CHECK (`n` <> 130)");
+      a.node.write(a.sinks.deleting("raw", true));
+      a.node.append("sales", "k", "refused", sale(2, 13));
+      for (int i = 0; i < 1100; i++) {
+        a.node.append("sales", "k", "id" + i, sale(2, 1));
+      }
+      run();
+      changeFromFebruary();
+      run();
+      String counts = "SELECT `n`, COUNT(*) FROM `t` GROUP BY `n` ORDER BY 1";
+      assertEquals(List.of("10 1100", "13 1"), database.sql(counts));
+      assertEquals(1, a.parked("dwh").size());
+      database.sql("ALTER TABLE `t` DROP CONSTRAINT picky");
+      a.settleParked("dwh", false);
+      run();
+      assertEquals(List.of("10 1100", "130 1"), database.sql(counts));
+    }
+
     private void changeFromFebruary() {
       ViewDefinition next = ViewDefinition.parse(CHANGED.replace('\'', '"'));
       a.node.define(

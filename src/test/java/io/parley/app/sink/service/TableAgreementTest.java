@@ -25,6 +25,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
+import io.parley.replica.StoreException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A view's table agrees with the view, or the sink says how it differs. */
 class TableAgreementTest {
@@ -229,6 +232,46 @@ class TableAgreementTest {
       erase(rejected);
       a.rewind(SINK, "beginning");
       assertAgreesOn(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVerdictThatChangesWithoutANewEntryReachesTheTable(boolean restarts) {
+      define(VIEW);
+      a.node.append("sales", "ann", "1001", "{'t':'2027-01-01T10:00:00Z'}");
+      sell("bob", "1001", 1, 5);
+      run(3);
+      assertEquals(List.of(), amounts());
+      pause(true);
+      a.node.erase("ann");
+      run(3);
+      if (restarts) {
+        a.restart();
+      }
+      pause(false);
+      run(8);
+      assertEquals(List.of(5), amounts());
+    }
+
+    @Test
+    void aSinkWhoseReadsKeepFailingNamesTheCauseAndRecovers() {
+      define(VIEW);
+      sell(1);
+      a.node.reading =
+          () -> {
+            throw new StoreException("the disk is broken", null);
+          };
+      run(3);
+      assertEquals(List.of(), a.sinks.warnings());
+      run(35);
+      assertTrue(
+          a.sinks.warnings().toString().contains("the disk is broken"),
+          a.sinks.warnings().toString());
+      a.node.reading = () -> {};
+      assertEquals(SinkStatus.State.FAILING, a.sinks.status(SINK).state());
+      run(3);
+      assertEquals(SinkStatus.State.RUNNING, a.sinks.status(SINK).state());
+      assertEquals(List.of(1), amounts());
     }
 
     @Test

@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -95,6 +96,9 @@ public final class ViewNode implements Writes {
   /** Runs before each search of the log. */
   Runnable searching = () -> {};
 
+  /** Runs before each read of the log's entries. */
+  public Runnable reading = () -> {};
+
   /** Null unless the node is in memory. */
   MemoryPages pages;
 
@@ -133,6 +137,9 @@ public final class ViewNode implements Writes {
             (proxy, method, arguments) -> {
               if (method.getName().equals("search")) {
                 searching.run();
+              }
+              if (Set.of("search", "entries").contains(method.getName())) {
+                reading.run();
               }
               return method.getName().equals("generation")
                   ? (Object) loads

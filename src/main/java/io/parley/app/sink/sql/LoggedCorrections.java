@@ -3,7 +3,6 @@ package io.parley.app.sink.sql;
 import io.parley.app.sink.Message;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.view.Correction;
-import io.parley.app.view.Reading;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
 import io.parley.crdt.Origin;
@@ -11,13 +10,8 @@ import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
-import io.parley.replica.Identity;
 import io.parley.replica.Stamp;
-import io.parley.replica.internal.IdWindow;
-import io.parley.replica.internal.Provenance;
-import io.parley.retention.internal.Originals;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,22 +22,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries of some events corrections have voided. A view's table asks the view, and a table
- * of whole entries asks the log. Neither knows expired entries.
+ * Which entries of some events the corrections in the log have voided. A table without a view asks
+ * it.
  */
-final class Revisions {
-  static final Comparator<Stamp> LOG_ORDER =
-      Comparator.comparingLong(Stamp::timestamp).thenComparing(Stamp::origin);
+final class LoggedCorrections {
 
   /**
    * An entry of an event, or one of its corrections.
    *
    * @param voidedBy the corrections that take its place
-   * @param reading the view's; null for a correction, and without a view
-   * @param entry null for a correction, and with a view
+   * @param entry null for a correction
    */
-  record Known(
-      EntryRef ref, List<Stamp> voidedBy, @Nullable Reading reading, @Nullable Entry entry) {
+  record Known(EntryRef ref, List<Stamp> voidedBy, @Nullable Entry entry) {
     boolean isVoidedAt(VersionVector cursor) {
       return voidedBy.stream().anyMatch(one -> one.version() <= cursor.get(one.origin()));
     }
@@ -52,24 +42,9 @@ final class Revisions {
   private final Map<Key, List<Known>> events = new HashMap<>();
   private final Map<EntryRef, Known> entries = new HashMap<>();
 
-  private Revisions() {}
+  private LoggedCorrections() {}
 
-  static Revisions inView(NodeLog log, List<Message> messages) {
-    Set<Key> wanted =
-        messages.stream().map(one -> ViewRow.eventOf(one.entry())).collect(Collectors.toSet());
-    Revisions found = new Revisions();
-    log.read(reader -> reader.events(wanted))
-        .forEach(
-            (event, rows) -> {
-              for (ViewRow row : rows) {
-                Reading reading = row.correction() == null ? row.reading() : null;
-                found.add(event, new Known(row.ref(), row.voidedBy(), reading, null));
-              }
-            });
-    return found;
-  }
-
-  static Revisions inLog(NodeLog log, List<Message> messages) {
+  static LoggedCorrections read(NodeLog log, List<Message> messages) {
     Map<Stamp, Entry> all = new HashMap<>();
     Set<Hash> subjects = new HashSet<>();
     for (Message message : messages) {
@@ -85,10 +60,10 @@ final class Revisions {
     log.withIdentities(subjects).forEach(one -> all.putIfAbsent(one.stamp(), one));
     Set<Hash> ofCorrections =
         all.values().stream()
-            .flatMap(one -> correctionIdentities(one).stream())
+            .flatMap(one -> Rows.correctionIdentities(one).stream())
             .collect(Collectors.toSet());
     log.withIdentities(ofCorrections).forEach(one -> all.putIfAbsent(one.stamp(), one));
-    Revisions found = new Revisions();
+    LoggedCorrections found = new LoggedCorrections();
     all.values().stream().collect(Collectors.groupingBy(ViewRow::eventOf)).forEach(found::addEvent);
     return found;
   }
@@ -107,13 +82,13 @@ final class Revisions {
           (stamp, correction) -> {
             if (own == null
                 ? entry.hasBody() && correction.covers(entry)
-                : LOG_ORDER.compare(entry.stamp(), stamp) < 0
+                : Rows.LOG_ORDER.compare(entry.stamp(), stamp) < 0
                     && (correction.isOfEventOf(own) || own.isOfEventOf(correction))) {
               voidedBy.add(stamp);
             }
           });
       if (own != null || entry.hasBody()) {
-        add(event, new Known(EntryRef.of(entry), voidedBy, null, own == null ? entry : null));
+        add(event, new Known(EntryRef.of(entry), voidedBy, own == null ? entry : null));
       }
     }
   }
@@ -121,36 +96,6 @@ final class Revisions {
   private void add(Key event, Known known) {
     events.computeIfAbsent(event, first -> new ArrayList<>()).add(known);
     entries.put(known.ref(), known);
-  }
-
-  /**
-   * The identities that the corrections of an entry's event can have. Each cluster that the event
-   * has passed gives its corrections another.
-   */
-  static List<Hash> correctionIdentities(Entry entry) {
-    String stream = entry.stream();
-    Correction correction = Correction.in(entry).orElse(null);
-    Identity own =
-        Correction.identityOf(correction == null ? Originals.subject(entry) : correction.subject());
-    List<Hash> all = new ArrayList<>(List.of(own.hash(stream)));
-    Provenance from = entry.attributes().from();
-    if (correction != null) {
-      Stream.ofNullable(entry.header().identity()).forEach(all::add);
-    } else if (from != null) {
-      Originals.of(entry).stream()
-          .flatMap(original -> correctionIdentities(original).stream())
-          .forEach(sent -> all.add(Originals.identity(from.site(), sent).hash(stream)));
-    }
-    return all;
-  }
-
-  /** The ids under which a table may have the replacement of an entry's event. */
-  static List<String> replacementIds(Entry entry) {
-    Correction event = Correction.in(entry).orElseGet(() -> Correction.of(entry, IdWindow.EMPTY));
-    return correctionIdentities(entry).stream()
-        .map(identity -> Rows.replacementId(Message.idInView(identity, entry.stream()), event))
-        .distinct()
-        .toList();
   }
 
   boolean has(EntryRef entry) {

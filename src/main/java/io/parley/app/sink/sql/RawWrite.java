@@ -3,7 +3,6 @@ package io.parley.app.sink.sql;
 import io.parley.app.sink.Message;
 import io.parley.app.view.Correction;
 import io.parley.app.view.EventTime;
-import io.parley.app.view.Sighting;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -27,13 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a table follow corrections. The rows of a corrected event go, and its last replacement gets
- * a row with an id of its own. For one transaction.
+ * Writes whole entries, which have no view to mirror. Equal copies share one row. The rows of a
+ * corrected event go, and its last replacement gets a row with an id of its own. For one
+ * transaction.
  */
-final class Correcting {
+final class RawWrite {
   private final Table table;
-  private final Rows rows;
-  private final Revisions revisions;
+
+  private final LoggedCorrections logged;
   private final MovedRanges moved;
 
   private final Set<String> deleted = new TreeSet<>();
@@ -43,10 +43,10 @@ final class Correcting {
 
   private final Map<String, Rows.Source> written = new LinkedHashMap<>();
 
-  Correcting(Table table, Rows rows, Revisions revisions, MovedRanges moved) {
+  RawWrite(Table table, LoggedCorrections logged, MovedRanges moved) {
     this.table = table;
-    this.rows = rows;
-    this.revisions = revisions;
+
+    this.logged = logged;
     this.moved = moved;
   }
 
@@ -55,18 +55,13 @@ final class Correcting {
    * the log has lost the correction.
    */
   List<Rows.Source> admit(List<Rows.Source> events) throws SQLException {
-    List<List<String>> ids =
-        events.stream().map(one -> Revisions.replacementIds(one.entry())).toList();
+    List<List<String>> ids = events.stream().map(one -> Rows.replacementIds(one.entry())).toList();
     Map<String, Stored> found = byId(table.find(ids.stream().flatMap(List::stream).toList()));
     List<Rows.Source> admitted = new ArrayList<>();
     for (int i = 0; i < events.size(); i++) {
       Rows.Source event = events.get(i);
       List<Stored> replaced = ids.get(i).stream().map(found::get).filter(Objects::nonNull).toList();
-      boolean voided = revisions.isVoided(event.entry());
-      if (voided && rows.hasRivals(event)) {
-        // It gets no row, but it may beat an entry that has one.
-        admitted.add(event);
-      } else if (voided) {
+      if (logged.isVoided(event.entry())) {
         table.delete(event.id());
       } else if (replaced.stream().allMatch(Stored::isDetached)) {
         for (Stored row : replaced) {
@@ -79,6 +74,32 @@ final class Correcting {
   }
 
   /**
+   * Writes rows whose ids may be taken, and returns whether one was. Of two equal entries the
+   * earlier one stays, and an entry that is sent again mends its own row.
+   */
+  static boolean upsert(Table table, List<Rows.Source> events) throws SQLException {
+    Map<String, Rows.Source> earliest = new LinkedHashMap<>();
+    events.forEach(
+        event ->
+            earliest.merge(
+                event.id(),
+                event,
+                (one, other) -> one.entry().timestamp() < other.entry().timestamp() ? one : other));
+    List<Rows.Source> updated = new ArrayList<>();
+    for (Stored row : table.find(earliest.keySet())) {
+      Rows.Source event = earliest.remove(row.id());
+      if (event != null
+          && (row.isDetached() || row.number(Rows.APPENDED) >= event.entry().timestamp())
+          && table.differs(row, event)) {
+        updated.add(event);
+      }
+    }
+    table.update(updated);
+    table.insert(earliest.values());
+    return earliest.size() < events.size();
+  }
+
+  /**
    * Call it after the events of the same write have their rows.
    *
    * @param cursor the table's position after the write
@@ -88,7 +109,7 @@ final class Correcting {
     replacements.putAll(
         byId(
             table.find(
-                entries.stream().flatMap(one -> Revisions.replacementIds(one).stream()).toList())));
+                entries.stream().flatMap(one -> Rows.replacementIds(one).stream()).toList())));
     Set<String> stored = Set.copyOf(replacements.keySet());
     Map<Stamp, List<Stored>> unknown = unknownRows(entries);
     for (Message correction : corrections) {
@@ -96,8 +117,9 @@ final class Correcting {
       covered.forEach(row -> deleted.add(row.id()));
       replace(correction, covered);
     }
-    List<Revisions.Known> due = revisions.voided().filter(one -> one.isVoidedAt(cursor)).toList();
-    rowsOf(due.stream().map(Revisions.Known::ref).toList())
+    List<LoggedCorrections.Known> due =
+        logged.voided().filter(one -> one.isVoidedAt(cursor)).toList();
+    rowsOf(due.stream().map(LoggedCorrections.Known::ref).toList())
         .values()
         .forEach(row -> deleted.add(row.id()));
     // The row of a whole entry may have been written for an equal one that has expired.
@@ -106,9 +128,7 @@ final class Correcting {
         .forEach(entry -> deleted.add(new Message(entry, false).id()));
     stored.stream().filter(id -> !replacements.containsKey(id)).forEach(deleted::add);
     deleted.removeAll(written.keySet());
-    for (String id : deleted) {
-      table.delete(id);
-    }
+    table.delete(deleted);
     table.update(written.values().stream().filter(row -> stored.contains(row.id())).toList());
     table.insert(written.values().stream().filter(row -> !stored.contains(row.id())).toList());
   }
@@ -117,14 +137,14 @@ final class Correcting {
   private void replace(Message correction, List<Stored> covered) {
     Entry entry = correction.entry();
     List<Stored> others =
-        Revisions.replacementIds(entry).stream()
+        Rows.replacementIds(entry).stream()
             .map(replacements::get)
             .filter(Objects::nonNull)
             .toList();
     // A correction that comes again after it has expired must not delete its own row.
     if (others.stream()
         .flatMap(row -> row.stamp().stream())
-        .map(stamp -> Revisions.LOG_ORDER.compare(stamp, entry.stamp()))
+        .map(stamp -> Rows.LOG_ORDER.compare(stamp, entry.stamp()))
         .anyMatch(order -> order > 0 || (order == 0 && correction.voidsOnly()))) {
       return;
     }
@@ -132,15 +152,14 @@ final class Correcting {
       replacements.remove(row.id());
       written.remove(row.id());
     }
-    Rows.Source source = rows.of(correction).filter(Rows.Source::isReadable).orElse(null);
-    if (source != null && !revisions.isVoided(entry)) {
+    Rows.Source source = Rows.of(correction).orElse(null);
+    if (source != null && !logged.isVoided(entry)) {
       Optional<Identity> identity =
           Stream.concat(
-                  revisions.voidedBy(entry).stream()
+                  logged.voidedBy(entry).stream()
                       .flatMap(one -> Stream.ofNullable(one.entry()))
                       .flatMap(one -> Stream.ofNullable(one.attributes().identity())),
                   Stream.concat(covered.stream(), others.stream())
-                      .filter(row -> !rows.areOfView())
                       .flatMap(row -> row.identity().stream()))
               .findFirst();
       Rows.Source row = source.withIdentity(identity.orElse(null));
@@ -149,67 +168,33 @@ final class Correcting {
     }
   }
 
-  /** By correction, the rows that it covers although the view or the log lacks their entries. */
+  /** By correction, the rows that it covers although the log lacks their entries. */
   private Map<Stamp, List<Stored>> unknownRows(List<Entry> corrections) throws SQLException {
     Map<EntryRef, Stored> originals =
         rowsOf(
             corrections.stream()
                 .flatMap(one -> Stream.ofNullable(eventOf(one).original()))
-                .filter(ref -> !revisions.has(ref))
+                .filter(ref -> !logged.has(ref))
                 .toList());
     Map<Stamp, List<Stored>> all = new HashMap<>();
     List<Entry> unmatched = new ArrayList<>();
     for (Entry entry : corrections) {
       List<Stored> covered = new ArrayList<>();
       all.put(entry.stamp(), covered);
-      EntryRef original = eventOf(entry).original();
-      if (original != null && originals.containsKey(original) && !isMoved(original)) {
-        covered.add(originals.get(original));
-      }
+      Rows.originalOf(eventOf(entry), moved).map(originals::get).ifPresent(covered::add);
       covered.addAll(table.find(Message.idOfPlainEvent(entry).stream().toList()));
-      if (rows.areOfView()) {
-        table.withIdBeginning(Message.idInView(eventOf(entry).subject(), entry.stream())).stream()
-            .filter(row -> row.ref().filter(revisions::has).isEmpty() && covers(entry, row))
-            .forEach(covered::add);
-      } else if (covered.isEmpty()
-          && revisions.voidedBy(entry).stream().allMatch(one -> one.entry() == null)) {
+      if (covered.isEmpty()
+          && logged.voidedBy(entry).stream().allMatch(one -> one.entry() == null)) {
         unmatched.add(entry);
       }
     }
     // No index finds a whole entry by its identity, so this is the last resort.
-    for (Stored row : table.atTimes(unmatched.stream().map(Correcting::timeOf).toList())) {
+    for (Stored row : table.atTimes(unmatched.stream().map(RawWrite::timeOf).toList())) {
       unmatched.stream()
           .filter(entry -> isOriginal(row, entry))
           .forEach(entry -> Objects.requireNonNull(all.get(entry.stamp())).add(row));
     }
     return all;
-  }
-
-  /** After a fork, the place may be that of another entry. */
-  private boolean isMoved(EntryRef place) {
-    return moved.all().stream()
-        .map(MovedRanges.Recorded::range)
-        .anyMatch(
-            range -> range.origin().equals(place.origin()) && range.includes(place.version()));
-  }
-
-  /** Whether a view's row with the event's identity is of that event. A row lacks the content. */
-  private boolean covers(Entry correction, Stored row) {
-    Correction event = eventOf(correction);
-    if (revisions.voidedBy(correction).stream()
-        .flatMap(one -> Stream.ofNullable(one.reading()))
-        .anyMatch(reading -> reading.rejection() == null && rows.isSameEvent(row, reading))) {
-      return true;
-    }
-    long written = row.number(row.number(Rows.WRITTEN) > 0 ? Rows.WRITTEN : Rows.APPENDED);
-    if (row.text(Rows.SITE) != null) {
-      // The times are by two clocks, but a site uses an id again only after its retention.
-      return Math.abs(written - event.appended()) <= event.retention() / 2;
-    }
-    return row.stamp()
-        .map(stamp -> new Sighting(0, ~event.content(), stamp.origin().node().hashCode(), written))
-        .map(event::covers)
-        .orElse(written == event.appended());
   }
 
   private static boolean isOriginal(Stored row, Entry correction) {

@@ -1,0 +1,116 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.Message;
+import io.parley.app.view.Correction;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.ViewRow;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.internal.MovedRanges;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a table's rows of some events, with a few queries for all of them. The first row of an
+ * identity has {@link Message#idInView} as its id, each reuse a {@link Rows#furtherId} that begins
+ * with that, and a replacement a {@link Rows#replacementId}. For one use.
+ */
+final class EventLookup {
+  private final MovedRanges moved;
+  private final boolean corrected;
+  private final long expiredUpTo;
+
+  // Each has the position of the event that asks for it.
+  private final Map<String, Integer> ids = new HashMap<>();
+  private final Map<String, Integer> prefixes = new HashMap<>();
+  private final Map<EntryRef, Integer> entries = new HashMap<>();
+
+  /**
+   * @param corrected whether the table can have rows of replacements
+   */
+  EventLookup(Rows rows, RemovalSet removals, MovedRanges moved, boolean corrected) {
+    this.moved = moved;
+    this.corrected = corrected;
+    this.expiredUpTo =
+        removals.expiries().latestOf(Objects.requireNonNull(rows.view), stream -> true);
+  }
+
+  /** For each event, its rows by their ids. */
+  List<Map<String, Stored>> find(Table table, List<ViewEvent> events, EntrySet stale)
+      throws SQLException {
+    List<Map<String, Stored>> found = new ArrayList<>();
+    for (ViewEvent event : events) {
+      add(found.size(), event, stale);
+      found.add(new TreeMap<>());
+    }
+    BiConsumer<Stored, @Nullable Integer> take =
+        (row, position) -> found.get(Objects.requireNonNull(position)).put(row.id(), row);
+    table.find(ids.keySet()).forEach(row -> take.accept(row, ids.get(row.id())));
+    table
+        .withIdsBeginning(prefixes.keySet())
+        .forEach(row -> take.accept(row, prefixes.get(row.id().substring(0, Rows.ID_CHARS))));
+    table
+        .rowsOf(List.copyOf(entries.keySet()))
+        .forEach((ref, own) -> own.forEach(row -> take.accept(row, entries.get(ref))));
+    return found;
+  }
+
+  private void add(int position, ViewEvent event, EntrySet stale) {
+    event
+        .delivered()
+        .forEach(
+            (ref, message) -> {
+              ViewRow version = event.versions().get(ref);
+              if (version == null && !stale.contains(ref)) {
+                return;
+              }
+              if (corrected) {
+                Rows.replacementIds(message.entry()).forEach(id -> ids.put(id, position));
+              }
+              if (message.isCorrection()) {
+                addOriginals(position, message.entry());
+              } else if (version == null || stale.contains(ref) || mayHaveExpiredRival(version)) {
+                prefixes.put(message.idInView(), position);
+              } else {
+                addCopies(position, message.idInView(), event);
+              }
+            });
+    for (ViewRow version : event.versions().values()) {
+      if (version.identity() == null && version.revision() != null) {
+        entries.put(version.ref(), position);
+      }
+    }
+  }
+
+  /** A prefix would also find all expired rows of an id that is reused every day. */
+  private void addCopies(int position, String id, ViewEvent event) {
+    if (ids.put(id, position) == null) {
+      for (ViewRow version : event.versions().values()) {
+        if (version.identified() != null) {
+          ids.put(Rows.furtherId(id, version), position);
+        }
+      }
+    }
+  }
+
+  private void addOriginals(int position, Entry entry) {
+    Correction correction = Correction.in(entry).orElseThrow();
+    prefixes.put(Message.idInView(correction.subject(), entry.stream()), position);
+    Message.idOfPlainEvent(entry).ifPresent(id -> ids.put(id, position));
+    Rows.originalOf(correction, moved).ifPresent(ref -> entries.putIfAbsent(ref, position));
+  }
+
+  private boolean mayHaveExpiredRival(ViewRow version) {
+    ViewRow.Identified identified = version.identified();
+    return identified != null
+        && expiredUpTo > 0
+        && version.stamp().timestamp() - expiredUpTo <= identified.window().retention();
+  }
+}

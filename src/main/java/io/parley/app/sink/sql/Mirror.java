@@ -1,0 +1,251 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.Message;
+import io.parley.app.view.Correction;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Verdicts;
+import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Makes the rows of some events in a table equal to the view's counted rows (I28). The view alone
+ * decides what counts, and with which values, after it has followed its final statements.
+ *
+ * <p>The <b>versions</b> of an event are the view's rows of its copies and corrections. Each of the
+ * event's rows in the table is one of these:
+ *
+ * <ul>
+ *   <li><b>current</b>, if the view counts its entry;
+ *   <li><b>obsolete</b>, if the view has read its entry and does not count it;
+ *   <li><b>retained</b>, if the view lacks its entry, which has expired, was lost in a restore, or
+ *       has yet to reach this node.
+ * </ul>
+ *
+ * <p>Each delivered entry that counts gets its row, and obsolete rows are deleted. A new row takes
+ * over an obsolete one where it can, because the user's own columns and foreign keys depend on that
+ * row. The versions that are left out are recorded in the same transaction, so that {@link
+ * StaleEntries} can notice when a verdict changes, and have the entry delivered again. Mirroring an
+ * event twice does no harm, so a rewind needs nothing else.
+ *
+ * <p>These are the hard cases:
+ *
+ * <ul>
+ *   <li>A view can count a repeat once the first entry has expired. The table keeps only one of the
+ *       two rows; see {@link RetainedRow#beats}.
+ *   <li>A correction deletes a retained row, unless that was billed and can no longer be credited.
+ *       The totals then keep it too, and list the correction as a conflict.
+ *   <li>The view is ahead of the sink. An obsolete row waits for a successor that is about to be
+ *       delivered, and is marked as stale in case that never comes.
+ * </ul>
+ *
+ * <p>For one transaction.
+ */
+final class Mirror {
+  private final Table table;
+  private final Rows rows;
+  private final RemovalSet removals;
+  private final VersionVector cursor;
+  private final long start;
+
+  private final List<String> deleted = new ArrayList<>();
+  private final List<Rows.Source> updated = new ArrayList<>();
+  private final List<Rows.Source> inserted = new ArrayList<>();
+
+  // These are the changes to the two stored sets.
+  private final Map<EntryRef, Boolean> leftOut = new HashMap<>();
+  private final Map<EntryRef, Boolean> stale = new HashMap<>();
+
+  private EntrySet staleBefore = new EntrySet();
+  private boolean metRetainedRival;
+
+  /**
+   * @param removals as of after the view was read
+   * @param cursor the table's position after the write
+   * @param start a stale entry before this timestamp gets no new row, because nobody has asked for
+   *     it
+   */
+  Mirror(Table table, Rows rows, RemovalSet removals, VersionVector cursor, long start) {
+    this.table = table;
+    this.rows = rows;
+    this.removals = removals;
+    this.cursor = cursor;
+    this.start = start;
+  }
+
+  /** Call it under the lock. */
+  void write(List<ViewEvent> events, EventLookup lookup, Positions positions) throws SQLException {
+    List<EntryRef> entries = new ArrayList<>();
+    for (ViewEvent event : events) {
+      entries.addAll(event.delivered().keySet());
+      entries.addAll(event.versions().keySet());
+    }
+    staleBefore = StoredEntrySet.stale(positions).around(entries);
+    List<Map<String, Stored>> found = lookup.find(table, events, staleBefore);
+    for (int i = 0; i < events.size(); i++) {
+      new EventRows(events.get(i), found.get(i)).mirror();
+    }
+    table.delete(deleted);
+    table.update(updated);
+    table.insert(inserted);
+    StoredEntrySet.leftOut(positions).change(leftOut);
+    StoredEntrySet.stale(positions).change(stale);
+  }
+
+  /** Whether the outcome depends on a retained row, which an erasure may delete. */
+  boolean hasMetRetainedRival() {
+    return metRetainedRival;
+  }
+
+  /** The table's rows of one event. */
+  private final class EventRows {
+    private final ViewEvent event;
+    private final Map<String, Stored> found;
+    private final Map<EntryRef, String> current = new HashMap<>();
+    private final Map<String, Stored> obsolete = new TreeMap<>();
+    private final List<RetainedRow> retained = new ArrayList<>();
+    private boolean hasNewRow;
+
+    EventRows(ViewEvent event, Map<String, Stored> found) {
+      this.event = event;
+      this.found = found;
+    }
+
+    void mirror() {
+      found.values().forEach(this::classify);
+      event.versions().values().stream()
+          .filter(Verdicts::isLeftOut)
+          .forEach(version -> leftOut.put(version.ref(), true));
+      event.delivered().forEach(this::deliver);
+      obsolete.values().forEach(this::deleteOrDefer);
+    }
+
+    private void classify(Stored row) {
+      EntryRef ref = row.ref().orElse(null);
+      ViewRow version = event.versions().get(ref);
+      boolean delivered = event.delivered().containsKey(ref);
+      if (version != null && version.status() == ViewRow.Status.COUNTED) {
+        // A new definition can change a further id, and a later repeat must find the row under it.
+        if (delivered && Rows.hasOtherFurtherId(row, version)) {
+          obsolete.put(row.id(), row);
+        } else {
+          current.put(version.ref(), row.id());
+        }
+      } else if ((version != null && version.hasEvent())
+          || ((version != null || delivered) && !row.hasExpired(removals))) {
+        obsolete.put(row.id(), row);
+      } else {
+        retained.add(new RetainedRow(rows, row));
+      }
+    }
+
+    private void deliver(EntryRef ref, Message message) {
+      if (staleBefore.contains(ref)) {
+        stale.put(ref, false);
+      }
+      if (message.isCorrection()) {
+        retained.stream()
+            .filter(kept -> kept.row().isDetached() || !event.uncredited().contains(ref))
+            .filter(kept -> kept.isVoidedBy(message.entry(), event))
+            .toList()
+            .forEach(this::giveUp);
+      }
+      ViewRow version = event.versions().get(ref);
+      if (version != null && !Verdicts.isLeftOut(version)) {
+        leftOut.put(ref, false);
+        if (version.status() == ViewRow.Status.COUNTED && !message.voidsOnly()) {
+          place(message, version);
+        }
+      }
+    }
+
+    private void giveUp(RetainedRow kept) {
+      retained.remove(kept);
+      obsolete.put(kept.row().id(), kept.row());
+      // A restore can bring its entry back, and lose what has replaced it.
+      kept.row().ref().ifPresent(ref -> leftOut.put(ref, true));
+    }
+
+    private void place(Message message, ViewRow version) {
+      EntryRef ref = version.ref();
+      String id = current.get(ref);
+      if (id == null) {
+        boolean unwanted =
+            found.isEmpty() && staleBefore.contains(ref) && version.stamp().timestamp() < start;
+        if (unwanted || !displaceRivals(message, version)) {
+          return;
+        }
+        id = newId(message, version);
+        obsolete.remove(id);
+        current.put(ref, id);
+        hasNewRow = true;
+      }
+      Rows.Source source = Rows.Source.ofView(id, message.entry(), version.reading());
+      Stored before = found.get(id);
+      if (before == null) {
+        inserted.add(source);
+      } else if (table.differs(before, source)) {
+        updated.add(source);
+      }
+    }
+
+    /** Returns false if a retained row stays in the entry's place. */
+    private boolean displaceRivals(Message message, ViewRow version) {
+      List<RetainedRow> rivals =
+          retained.stream().filter(kept -> kept.isRivalOf(message, version)).toList();
+      metRetainedRival |= !rivals.isEmpty();
+      for (RetainedRow rival : rivals) {
+        if (rival.beats(message, version)) {
+          leftOut.put(version.ref(), true);
+          // Unless the rival has expired, it will either arrive or turn out to be lost.
+          stale.put(version.ref(), !rival.row().hasExpired(removals));
+          return false;
+        }
+      }
+      rivals.forEach(this::giveUp);
+      return true;
+    }
+
+    private String newId(Message message, ViewRow version) {
+      String first = message.idInView();
+      Correction correction = version.correction();
+      if (correction != null) {
+        return Rows.replacementId(first, correction);
+      }
+      if (version.identified() == null) {
+        return first;
+      }
+      String further = Rows.furtherId(first, version);
+      boolean taken =
+          current.containsValue(first)
+              || (found.containsKey(first) && !obsolete.containsKey(first));
+      return taken || obsolete.containsKey(further) ? further : first;
+    }
+
+    private void deleteOrDefer(Stored row) {
+      ViewRow version = row.ref().map(event.versions()::get).orElse(null);
+      if (version != null
+          && !hasNewRow
+          && !version.isVoidedAt(cursor)
+          && event.versions().values().stream().anyMatch(this::isAwaited)) {
+        stale.put(version.ref(), true);
+      } else {
+        deleted.add(row.id());
+      }
+    }
+
+    private boolean isAwaited(ViewRow version) {
+      EntryRef ref = version.ref();
+      return version.status() == ViewRow.Status.COUNTED
+          && !current.containsKey(ref)
+          && !event.delivered().containsKey(ref)
+          && (!ref.isCoveredBy(cursor) || staleBefore.contains(ref));
+    }
+  }
+}

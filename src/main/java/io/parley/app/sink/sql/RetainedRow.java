@@ -1,0 +1,112 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.Message;
+import io.parley.app.view.Correction;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.retention.Erasures;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A row of a view's table whose entry the view lacks, mostly because it has expired. The view has
+ * no verdict on it, so its columns must tell which entries describe the same event.
+ */
+record RetainedRow(Rows rows, Stored row) {
+
+  /** Whether the table must not have both this row and that of a counted entry of its identity. */
+  boolean isRivalOf(Message message, ViewRow counted) {
+    if (Rows.isReplacement(row) || message.isCorrection()) {
+      return Rows.replacementIds(message.entry()).contains(row.id());
+    }
+    ViewRow.Identified identified = counted.identified();
+    return identified == null
+        || row.id().equals(Rows.furtherId(message.idInView(), counted))
+        || rows.isSameEvent(row, counted.reading())
+        || hasContentOf(message.entry())
+        || isWithinIdWindow(identified);
+  }
+
+  /** A site's id counts as reused, because a row does not say which of its nodes has written it. */
+  private boolean isWithinIdWindow(ViewRow.Identified entry) {
+    Sighting own = entry.sighting();
+    return row.text(Rows.SITE) == null
+        && row.stamp()
+            .map(
+                stamp ->
+                    new Sighting(
+                        ~own.event(),
+                        ~own.content(),
+                        stamp.origin().node().hashCode(),
+                        stamp.timestamp()))
+            .filter(other -> entry.status(List.of(other)) != ViewRow.Status.COUNTED)
+            .isPresent();
+  }
+
+  /** Whether this row stays in place of a rival that the view counts. */
+  boolean beats(Message rival, ViewRow counted) {
+    Entry entry = rival.entry();
+    if (row.isDetached()) {
+      return false;
+    }
+    if (Rows.isReplacement(row)) {
+      return !rival.isCorrection() || !isBefore(entry);
+    }
+    // Statements remember what they have billed, so a rival that counts is the one on the bill.
+    ViewDefinition view = Objects.requireNonNull(rows.view);
+    boolean billable =
+        view.period() != null && !view.excludes(view.periodAt(counted.reading().time()));
+    return isBefore(entry) && (!billable || hasContentOf(entry));
+  }
+
+  /** Whether a correction of its event takes this row's place. */
+  boolean isVoidedBy(Entry entry, ViewEvent event) {
+    if (Rows.isReplacement(row)) {
+      return Rows.replacementIds(entry).contains(row.id()) && (row.isDetached() || isBefore(entry));
+    }
+    Correction correction = Correction.in(entry).orElseThrow();
+    boolean identified =
+        row.id().startsWith(Message.idInView(correction.subject(), entry.stream()));
+    VersionVector upTo = VersionVector.EMPTY.with(entry.origin(), entry.version());
+    return !identified
+        || isCopyOf(correction)
+        || event.versions().values().stream()
+            .filter(version -> version.correction() == null && version.isVoidedAt(upTo))
+            .map(ViewRow::reading)
+            .anyMatch(reading -> reading.rejection() == null && rows.isSameEvent(row, reading));
+  }
+
+  /** As {@link Correction#covers}, without the content. */
+  private boolean isCopyOf(Correction event) {
+    long written = row.number(row.number(Rows.WRITTEN) > 0 ? Rows.WRITTEN : Rows.APPENDED);
+    if (written == event.appended()
+        || row.ref().filter(ref -> ref.equals(event.original())).isPresent()) {
+      return true;
+    }
+    if (row.text(Rows.SITE) != null) {
+      // The times are by two clocks, but a site uses an id again only after its retention.
+      return Math.abs(written - event.appended()) <= event.retention() / 2;
+    }
+    return row.stamp()
+        .filter(
+            stamp ->
+                event.covers(
+                    new Sighting(0, ~event.content(), stamp.origin().node().hashCode(), written)))
+        .isPresent();
+  }
+
+  private boolean isBefore(Entry entry) {
+    return row.stamp()
+        .filter(stamp -> Rows.LOG_ORDER.compare(stamp, entry.stamp()) < 0)
+        .isPresent();
+  }
+
+  private boolean hasContentOf(Entry entry) {
+    return Erasures.contentOf(entry)
+        .filter(hash -> hash.hex().equals(row.text(Rows.CONTENT)))
+        .isPresent();
+  }
+}

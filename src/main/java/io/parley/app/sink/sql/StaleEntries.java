@@ -1,0 +1,226 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Verdicts;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.service.ViewBehindException;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the entries that a table must mirror again, although its cursor has passed them.
+ *
+ * <p>A verdict can change without a new entry of its event: a statement becomes final, a rival is
+ * erased, or a restore loses a correction. The cause does not matter here. The table's database has
+ * the entries that {@link Mirror} has left out, and an entry is <b>stale</b> if the view now says
+ * otherwise. Usually only the view's latest changes are compared. Those are unknown after a
+ * restart, a rebuild or another sender, and then both sets of left-out entries are compared whole.
+ * Neither way reads the table.
+ *
+ * <p>A new definition also changes values, so it makes all entries of its periods stale.
+ *
+ * <p>Stale entries are stored until they are mirrored, so any sender can go on. For one thread.
+ */
+final class StaleEntries {
+  private static final int PAGE = 1000;
+
+  private final TableAccess access;
+  private final Rows rows;
+  private final NodeLog log;
+
+  /** How far the view's changes are compared; null if everything must be. */
+  private Verdicts.@Nullable Bookmark compared;
+
+  /** What {@link Positions#mirrored} is unless another sender has written. */
+  private long mirrored;
+
+  /** The erasures as of which a retained row has kept an entry out; null if none has. */
+  private RemovalSet.@Nullable Erasures keptOutAt;
+
+  StaleEntries(TableAccess access, Rows rows, NodeLog log) {
+    this.access = access;
+    this.rows = rows;
+    this.log = log;
+  }
+
+  /** Asks the view, whose definition must be the one that the table's rows follow. */
+  <T> T readView(Function<ViewReader, T> query) {
+    return log.read(
+        reader -> {
+          if (!new Verdicts(reader).definition().forTables().equals(rows.view)) {
+            throw new ViewBehindException("The sink's view has just been changed");
+          }
+          return query.apply(reader);
+        });
+  }
+
+  /** Makes the next comparison a whole one. */
+  void reset() {
+    compared = null;
+  }
+
+  /** Commits a transaction that has mirrored entries. */
+  void commit(Session session, Mirror mirror, Target.Past past) throws SQLException {
+    Positions positions = access.positions(session);
+    noticeOtherSenders(positions);
+    positions.putMirrored(mirrored + 1);
+    session.connection.commit();
+    mirrored++;
+    if (keptOutAt == null && mirror.hasMetRetainedRival()) {
+      keptOutAt = past.erasures();
+    }
+  }
+
+  private void noticeOtherSenders(Positions positions) throws SQLException {
+    long stored = positions.mirrored();
+    if (stored != mirrored) {
+      mirrored = stored;
+      reset();
+    }
+  }
+
+  /** Marks the entries whose verdicts have changed. The table must have had these erasures. */
+  void markChangedVerdicts(Session session, RemovalSet.Erasures erasures)
+      throws SQLException, TargetException {
+    Positions positions = access.positions(session);
+    noticeOtherSenders(positions);
+    if (keptOutAt != null && !keptOutAt.includes(erasures)) {
+      keptOutAt = null;
+      reset();
+    }
+    Verdicts.Bookmark since = compared;
+    var latest =
+        readView(
+            reader -> {
+              Verdicts verdicts = new Verdicts(reader);
+              return Map.entry(
+                  verdicts.bookmark(), Optional.ofNullable(since).flatMap(verdicts::changesSince));
+            });
+    StoredEntrySet leftOut = StoredEntrySet.leftOut(positions);
+    Map<EntryRef, Boolean> changes = latest.getValue().orElse(null);
+    EntrySet stale = changes == null ? compareAll(leftOut) : compare(changes, leftOut);
+    if (!stale.blocks().isEmpty()) {
+      access.locked(session);
+      StoredEntrySet.stale(positions).addAll(stale);
+      session.connection.commit();
+    }
+    compared = latest.getKey();
+  }
+
+  private static EntrySet compare(Map<EntryRef, Boolean> changes, StoredEntrySet leftOut)
+      throws SQLException {
+    EntrySet stored = leftOut.around(changes.keySet());
+    return EntrySet.of(
+        changes.entrySet().stream()
+            .filter(change -> stored.contains(change.getKey()) != change.getValue())
+            .map(Map.Entry::getKey)
+            .toList());
+  }
+
+  private EntrySet compareAll(StoredEntrySet leftOut) throws SQLException {
+    EntrySet differing = new EntrySet();
+    VersionVector read =
+        readView(
+            reader -> {
+              Verdicts verdicts = new Verdicts(reader);
+              VersionVector cursor = verdicts.cursor();
+              verdicts.forEachLeftOut(differing::add);
+              return cursor;
+            });
+    long next = 0;
+    for (EntrySet stored = leftOut.from(next);
+        !stored.blocks().isEmpty();
+        stored = leftOut.from(next)) {
+      List<EntryRef> onlyStored = new ArrayList<>();
+      for (long block : stored.blocks()) {
+        for (EntryRef entry : stored.entriesIn(block)) {
+          if (!differing.remove(entry)) {
+            onlyStored.add(entry);
+          }
+        }
+        next = block + 1;
+      }
+      // Those that have left the view stay recorded, because a restore can bring them back.
+      readView(reader -> new Verdicts(reader).rowsOf(onlyStored))
+          .forEach(row -> differing.add(row.ref()));
+      onlyStored.stream().filter(entry -> !entry.isCoveredBy(read)).forEach(differing::add);
+    }
+    return differing;
+  }
+
+  /**
+   * Marks the entries of the periods whose definition is no longer the one that the rows follow.
+   */
+  void markChangedPeriods(Session session) throws SQLException, TargetException {
+    ViewDefinition before = access.outdated(session).orElse(null);
+    if (before == null) {
+      return;
+    }
+    // The view has to fill again, so it is read before the lock is taken.
+    VersionVector read = log.state().version();
+    ViewDefinition view =
+        Objects.requireNonNull(rows.view)
+            .with(readView(reader -> new Verdicts(reader).definition().closed()));
+    Map<Period, Boolean> periods = new HashMap<>();
+    LongPredicate changed =
+        time ->
+            periods.computeIfAbsent(
+                view.periodAt(time), period -> !before.at(period).hasMeaningOf(view.at(period)));
+    EntrySet stale = readView(reader -> countedIn(new PeriodRows(reader), view, changed));
+    if (!access.locked(session).isCoveredBy(read)
+        || !access.outdated(session).equals(Optional.of(before))) {
+      throw access.overtaken();
+    }
+    // Only the table knows the entries that a new filter skips.
+    Table table = access.table(session);
+    RemovalSet removals = log.removals();
+    for (List<Stored> page = table.after("", PAGE);
+        !page.isEmpty();
+        page = table.after(page.get(page.size() - 1).id(), PAGE)) {
+      page.stream()
+          .filter(
+              row ->
+                  !row.hasExpired(removals)
+                      && row.position().filter(at -> changed.test(at.getValue())).isPresent())
+          .forEach(row -> stale.add(row.ref().orElseThrow()));
+    }
+    Positions positions = access.positions(session);
+    StoredEntrySet.stale(positions).addAll(stale);
+    positions.putView(view.stored());
+    session.connection.commit();
+  }
+
+  private static EntrySet countedIn(PeriodRows all, ViewDefinition view, LongPredicate periods) {
+    EntrySet counted = new EntrySet();
+    Consumer<List<ViewRow>> add =
+        chunk ->
+            chunk.stream()
+                .filter(row -> row.status() == ViewRow.Status.COUNTED)
+                .map(ViewRow::ref)
+                .forEach(counted::add);
+    all.spans().stream()
+        .mapToLong(PeriodRows.Span::period)
+        .distinct()
+        .filter(periods)
+        .forEach(start -> all.forEach(view.periodAt(start), null, add));
+    return counted;
+  }
+}

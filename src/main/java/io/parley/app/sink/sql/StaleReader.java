@@ -1,0 +1,133 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.NodeLog;
+import io.parley.app.sink.Target;
+import io.parley.app.sink.TargetException;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.crdt.VersionVector;
+import io.parley.node.state.EventLog;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Reads a table's {@link StaleEntries} from the log, in pages. It passes over all of them before it
+ * begins again, so that those which stay stale hold up no others. For one thread.
+ */
+final class StaleReader {
+  private static final int PAGE = 1000;
+
+  /** Entries whose versions are at most this far apart are read together. */
+  private static final int MAX_GAP = 32;
+
+  private final TableAccess access;
+  private final Rows rows;
+  private final NodeLog log;
+  private final Deque<EntryRef> queue = new ArrayDeque<>();
+  private long nextBlock;
+
+  StaleReader(TableAccess access, Rows rows, NodeLog log) {
+    this.access = access;
+    this.rows = rows;
+    this.log = log;
+  }
+
+  /**
+   * See {@link Target#stale}. Entries that cannot be sent cease to be stale.
+   *
+   * @param cursor the feed will deliver the entries after it
+   */
+  Target.Stale next(
+      Session session, VersionVector cursor, Predicate<Entry> sendable, Runnable onOverrun)
+      throws SQLException, TargetException {
+    Positions positions = access.positions(session);
+    StoredEntrySet stored = StoredEntrySet.stale(positions);
+    if (!fill(stored, cursor)) {
+      return Target.Stale.NONE;
+    }
+    VersionVector known = log.state().version();
+    if (positions.read().filter(state -> state.isCoveredBy(known)).isEmpty()) {
+      // This node's verdicts may be older than the table's.
+      reset();
+      return new Target.Stale(List.of(), false, true);
+    }
+    Set<EntryRef> passed = new HashSet<>();
+    List<Entry> read = new ArrayList<>();
+    while (!queue.isEmpty()
+        && passed.size() < PAGE
+        && read.stream().mapToLong(Entry::weight).sum() < EventLog.PAGE_BYTES) {
+      readRun(passed, read);
+    }
+    RemovalSet.Expiries expiries = log.removals().expiries();
+    read.removeIf(entry -> expiries.covers(EntryRef.of(entry), entry.stream()));
+    Set<EntryRef> expired = new HashSet<>(passed);
+    read.forEach(entry -> expired.remove(EntryRef.of(entry)));
+    // Totals keep expired entries only through statements.
+    if (Objects.requireNonNull(rows.view).period() != null
+        && !access.table(session).rowsOf(List.copyOf(expired)).isEmpty()) {
+      onOverrun.run();
+    }
+    read.removeIf(sendable.negate());
+    read.forEach(entry -> passed.remove(EntryRef.of(entry)));
+    if (!passed.isEmpty()) {
+      access.locked(session);
+      stored.change(passed.stream().collect(Collectors.toMap(entry -> entry, entry -> false)));
+      session.connection.commit();
+    }
+    return new Target.Stale(read, fill(stored, cursor), false);
+  }
+
+  /** Begins a new pass. */
+  void reset() {
+    queue.clear();
+    nextBlock = 0;
+  }
+
+  /** Returns false at the end of a pass. */
+  private boolean fill(StoredEntrySet stored, VersionVector cursor) throws SQLException {
+    while (queue.isEmpty()) {
+      EntrySet some = stored.from(nextBlock);
+      if (some.blocks().isEmpty()) {
+        reset();
+        return false;
+      }
+      for (long block : some.blocks()) {
+        some.entriesIn(block).stream()
+            .filter(entry -> entry.isCoveredBy(cursor))
+            .forEach(queue::add);
+        nextBlock = block + 1;
+      }
+    }
+    return true;
+  }
+
+  /** Takes neighbours from the head of the queue, and reads those that the log has. */
+  private void readRun(Set<EntryRef> passed, List<Entry> read) {
+    EntryRef first = queue.element();
+    long end = first.version();
+    for (EntryRef next : queue) {
+      if (!next.origin().equals(first.origin())
+          || next.version() > Math.min(end + MAX_GAP, first.version() + PAGE - 1)) {
+        break;
+      }
+      end = next.version();
+    }
+    List<Entry> run = log.entries(first.origin(), first.version() - 1, end);
+    VersionVector upTo =
+        VersionVector.EMPTY.with(
+            first.origin(), run.isEmpty() ? end : run.get(run.size() - 1).version());
+    while (!queue.isEmpty() && queue.element().isCoveredBy(upTo)) {
+      passed.add(queue.remove());
+    }
+    run.stream().filter(entry -> passed.contains(EntryRef.of(entry))).forEach(read::add);
+  }
+}

@@ -1,0 +1,90 @@
+package io.parley.app.sink.sql;
+
+import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Verdicts;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Key;
+import io.parley.replica.EntryRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What a view has under one {@link ViewRow#event}. An id that was reused has several counted
+ * versions.
+ *
+ * @param delivered its entries in the batch that is being written
+ * @param versions the view's rows of its copies and corrections
+ * @param uncredited the delivered corrections that cannot take back what was billed
+ */
+record ViewEvent(
+    Map<EntryRef, Message> delivered, Map<EntryRef, ViewRow> versions, Set<EntryRef> uncredited) {
+
+  /** Groups a batch by event, in the batch's order. */
+  static List<ViewEvent> read(ViewReader reader, NodeLog log, List<Message> messages) {
+    Verdicts verdicts = new Verdicts(reader);
+    Map<EntryRef, ViewRow> rows = new HashMap<>();
+    verdicts
+        .rowsOf(messages.stream().map(message -> EntryRef.of(message.entry())).toList())
+        .forEach(row -> rows.put(row.ref(), row));
+    Map<Key, ViewEvent> events = new LinkedHashMap<>();
+    Set<Key> withVersions = new HashSet<>();
+    List<ViewRow> corrections = new ArrayList<>();
+    for (Message message : messages) {
+      EntryRef ref = EntryRef.of(message.entry());
+      ViewRow row = rows.get(ref);
+      if (message.isCorrection()) {
+        // An expired correction has left the view, but its header still voids.
+        row = row == null ? ViewRow.ofCorrection(message.entry()) : row;
+        corrections.add(row);
+      }
+      Key key = row == null ? ViewRow.eventOf(message.entry()) : row.event();
+      ViewEvent event =
+          events.computeIfAbsent(
+              key,
+              first ->
+                  new ViewEvent(new LinkedHashMap<>(2), new LinkedHashMap<>(2), new HashSet<>()));
+      event.delivered.put(ref, message);
+      if (row != null) {
+        event.versions.put(ref, row);
+        if (row.copied() || row.revision() != null) {
+          withVersions.add(key);
+        }
+      }
+    }
+    Function<ViewRow, ViewEvent> eventOf = row -> Objects.requireNonNull(events.get(row.event()));
+    if (!withVersions.isEmpty()) {
+      reader.events(withVersions).values().stream()
+          .flatMap(List::stream)
+          .forEach(row -> eventOf.apply(row).versions.put(row.ref(), row));
+    }
+    ViewDefinition view = verdicts.definition();
+    if (!corrections.isEmpty()
+        && view.period() != null
+        && log.removals().expiries().latestOf(view, stream -> true) > 0) {
+      log.lackingCredit(reader, corrections)
+          .forEach(row -> eventOf.apply(row).uncredited.add(row.ref()));
+    }
+    return List.copyOf(events.values());
+  }
+
+  /** Whether a delivered entry has expired between these two moments. */
+  boolean hasExpiredBetween(RemovalSet.Expiries before, RemovalSet.Expiries after) {
+    return delivered.values().stream()
+        .map(Message::entry)
+        .anyMatch(
+            entry ->
+                after.covers(EntryRef.of(entry), entry.stream())
+                    && !before.covers(EntryRef.of(entry), entry.stream()));
+  }
+}

@@ -1,0 +1,55 @@
+package io.parley.app.view.index;
+
+import io.parley.replica.EntryRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a build that have lately begun or ceased to be {@link Verdicts#isLeftOut left out}.
+ * It is kept in memory, from the first time that someone asks. Thread-safe.
+ */
+final class StatusChanges {
+  private static final int CAPACITY = 65_536;
+
+  private final List<Map.Entry<EntryRef, Boolean>> latest = new ArrayList<>();
+  private long forgotten;
+  private volatile boolean wanted;
+
+  /** Call it once readers can see the row. A new row has no earlier state. */
+  void written(@Nullable ViewRow before, ViewRow after) {
+    boolean leftOut = Verdicts.isLeftOut(after);
+    if (wanted && leftOut != (before != null && Verdicts.isLeftOut(before))) {
+      add(Map.entry(after.ref(), leftOut));
+    }
+  }
+
+  private synchronized void add(Map.Entry<EntryRef, Boolean> change) {
+    if (latest.size() == CAPACITY) {
+      latest.subList(0, CAPACITY / 2).clear();
+      forgotten += CAPACITY / 2;
+    }
+    latest.add(change);
+  }
+
+  /** The number of changes so far. */
+  synchronized long end() {
+    wanted = true;
+    return forgotten + latest.size();
+  }
+
+  /** The last change of each row after so many changes; empty if some are forgotten. */
+  synchronized Optional<Map<EntryRef, Boolean>> after(long start) {
+    if (start < forgotten) {
+      return Optional.empty();
+    }
+    Map<EntryRef, Boolean> last = new HashMap<>();
+    latest
+        .subList((int) (start - forgotten), latest.size())
+        .forEach(change -> last.put(change.getKey(), change.getValue()));
+    return Optional.of(last);
+  }
+}

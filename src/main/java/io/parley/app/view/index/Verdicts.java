@@ -1,0 +1,82 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.rows.Key;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Tells a copy of a view, such as a table, which entries count, and for which that has changed. */
+public final class Verdicts {
+
+  /** A moment in the life of one build at this node. */
+  public static final class Bookmark {
+    private final StatusChanges changes;
+    private final long position;
+
+    private Bookmark(StatusChanges changes) {
+      this.changes = changes;
+      this.position = changes.end();
+    }
+  }
+
+  private final Build build;
+
+  public Verdicts(ViewReader reader) {
+    this.build = reader.build;
+  }
+
+  /** Whether a row does not count, and is more than a correction that only voids. */
+  public static boolean isLeftOut(ViewRow row) {
+    return row.status() != ViewRow.Status.COUNTED && row.status() != ViewRow.Status.CORRECTION;
+  }
+
+  /** The definition by which the rows were read. */
+  public ViewDefinition definition() {
+    return build.view;
+  }
+
+  /** How far the log is read. */
+  public VersionVector cursor() {
+    return build.cursor;
+  }
+
+  /** The rows that it has of these entries, in any order. */
+  public List<ViewRow> rowsOf(Collection<EntryRef> entries) {
+    List<Key> names = entries.stream().map(ref -> Keys.row(ref.origin(), ref.version())).toList();
+    return Documents.rows(build.index.read(snapshot -> snapshot.named(names)));
+  }
+
+  /** Of the rows that count, it reads only one column. */
+  public void forEachLeftOut(Consumer<EntryRef> action) {
+    build.index.read(
+        snapshot -> {
+          snapshot.forEachUncounted(
+              chunk ->
+                  Documents.rows(chunk).stream()
+                      .filter(Verdicts::isLeftOut)
+                      .map(ViewRow::ref)
+                      .forEach(action));
+          return true;
+        });
+  }
+
+  /** Take it before a read, so that no change can fall between the two. */
+  public Bookmark bookmark() {
+    return new Bookmark(build.statusChanges);
+  }
+
+  /**
+   * The entries that have begun (true) or ceased (false) to be left out. Empty if there were too
+   * many, or the view has been opened again since.
+   */
+  public Optional<Map<EntryRef, Boolean>> changesSince(Bookmark since) {
+    return since.changes.equals(build.statusChanges)
+        ? since.changes.after(since.position)
+        : Optional.empty();
+  }
+}
