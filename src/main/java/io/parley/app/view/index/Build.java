@@ -1,5 +1,6 @@
 package io.parley.app.view.index;
 
+import java.util.concurrent.ConcurrentSkipListMap;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
@@ -53,10 +54,11 @@ final class Build {
   final Tracing tracing;
   final KeptCorrections kept = new KeptCorrections(this);
   final Spans spans = new Spans();
+  final StatusChanges statusChanges = new StatusChanges();
   final Map<Part, Counts> counts = new ConcurrentHashMap<>();
 
   /** By a period's start, the cursor of its last statement that the rows follow. */
-  final Map<Long, VersionVector> settled = new TreeMap<>();
+  final Map<Long, VersionVector> settled = new ConcurrentSkipListMap<>();
 
   /** By a period's start, the last corrections that have voided rows of it. */
   final Map<Long, VersionVector> corrected = new ConcurrentHashMap<>();

@@ -261,6 +261,7 @@ final class RowWriter {
     }
 
     build.upkeep.written(added.size(), deleted.size());
+
     build.write(
         () -> {
           build.index.write(deleted, added);
@@ -268,6 +269,10 @@ final class RowWriter {
           counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
           periods.finish();
         });
+
+    for (Copy copy : touched) {
+      if (!copy.removed) {
+        build.statusChanges.written(copy.stored, copy.row); } }
   }
 
   private @Nullable String wordsOf(Copy copy) {

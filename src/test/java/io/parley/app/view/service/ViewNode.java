@@ -56,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -96,6 +97,9 @@ public final class ViewNode implements Writes {
   /** Runs before each search of the log. */
   Runnable searching = () -> {};
 
+  /** Runs before each read of the log's entries. */
+  public Runnable reading = () -> {};
+
   /** Null unless the node is in memory. */
   MemoryPages pages;
 
@@ -134,6 +138,9 @@ public final class ViewNode implements Writes {
             (proxy, method, arguments) -> {
               if (method.getName().equals("search")) {
                 searching.run();
+              }
+              if (Set.of("search", "entries").contains(method.getName())) {
+                reading.run();
               }
               return method.getName().equals("generation")
                   ? (Object) loads
