@@ -100,7 +100,12 @@ public final class NodeErasures {
             Stage.LOG,
             "repeats",
             "The node waits for equal copies and corrections of an erased entry that other nodes may have.",
-            one -> parts.repeats().test(one, parts.stable().get())),
+            one -> one.entry() == null || parts.repeats().test(one, parts.stable().get())),
+        ErasureStep.then(
+            Stage.LOG,
+            "versions",
+            "The node is erasing the earlier versions of events that were moved to an erased key.",
+            one -> one.entry() != null || parts.repeats().test(one, parts.stable().get())),
         errors);
   }
 

@@ -203,7 +203,7 @@ public final class ErasureTargets {
         corrections.stream().collect(Collectors.groupingBy(Entry::stream)).values()) {
       for (int from = 0; from < stream.size(); from += AT_ONCE) {
         List<Entry> some = stream.subList(from, Math.min(stream.size(), from + AT_ONCE));
-        Iterator<EventVersions> events = finder.versionsOf(some, false).iterator();
+        Iterator<EventVersions> events = finder.versionsOf(some, true).iterator();
         for (Entry correction : some) {
           events.next().takenWith(correction, ErasureReach.VERSION).stream()
               .filter(one -> !one.isCoveredBy(key))
@@ -229,8 +229,12 @@ public final class ErasureTargets {
       return List.of();
     }
     ErasureReach reach = reachOf(header);
+    // A forgotten later replacement would make this one pass for the last.
+    boolean thorough = reach == ErasureReach.VERSION && EventVersions.isCorrection(header);
     return before(
-        erasure, finder.versionsOf(List.of(header), false).get(0).takenWith(header, reach), reach);
+        erasure,
+        finder.versionsOf(List.of(header), thorough).get(0).takenWith(header, reach),
+        reach);
   }
 
   /**

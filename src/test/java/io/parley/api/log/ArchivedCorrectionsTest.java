@@ -9,6 +9,7 @@ import io.parley.access.Caller;
 import io.parley.access.Role;
 import io.parley.app.correction.http.CorrectionWrites;
 import io.parley.archive.MemoryObjects;
+import io.parley.node.retention.RetentionService;
 import io.parley.node.state.Appended;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.EntryAttributes;
@@ -17,6 +18,7 @@ import io.parley.replica.NewEntry;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,5 +108,28 @@ class ArchivedCorrectionsTest {
     assertTrue(append("2", "bob").erased());
     Appended kept = append("3", "acme");
     assertTrue(kept.duplicate() && !kept.erased());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aKeyTakesTheArchivedOriginalsOnlyOfTheEventsThatItStillHas(boolean forgetIds) {
+    Appended moved = append("1", "ann");
+    Appended movedOn = append("2", "ann");
+    correct("'id':'1','key':'bob','json':8");
+    correct("'id':'2','key':'bob','json':8");
+    correct("'id':'2','key':'cy','json':9");
+    archive(forgetIds);
+    RetentionService retention = node.data.retention();
+    node.turn(retention.erasingKey("bob", null, "asked", null).operation());
+    assertTrue(retention.eraseLateCopies(retention.erasures().get(0), node.state().version()));
+    WholeLog log = node.data.wholeLog();
+    assertEquals(
+        List.of(false, true),
+        Stream.of(moved, movedOn)
+            .map(
+                one ->
+                    log.resolve(log.cutHeader(one.origin(), one.sequence()).orElseThrow())
+                        .hasBody())
+            .toList());
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.app.correction.service;
 
 import io.parley.access.ForbiddenException;
+import io.parley.app.view.Correction;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveException;
@@ -97,7 +98,9 @@ public final class CorrectionService implements EventVersions.Finder {
           headers.stream()
               .map(one -> Version.correctionsOf(Originals.subject(one), stream))
               .collect(Collectors.toSet());
-      if (thorough && whole.local().locate(identities).isEmpty()) {
+      if (thorough
+          && headers.stream().allMatch(one -> Correction.in(one).isEmpty())
+          && whole.local().locate(identities).isEmpty()) {
         return Collections.nCopies(headers.size(), EventVersions.UNCORRECTED);
       }
       throw e;
