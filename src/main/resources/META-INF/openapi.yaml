@@ -6004,6 +6004,7 @@ paths:
       - $ref: '#/components/parameters/view'
       - {name: dryRun, in: query, description: 'Stores nothing, and responds with what the definition makes of the latest entries', schema: {type: boolean}}
       - {name: from, in: query, description: 'Changes the view only from this period on, which must be later than all closed ones', schema: {type: string, example: 2027-04}}
+      - {name: ifAbsent, in: query, description: 'Leaves a view that this node has as it is, and responds with 200. It cannot be combined with `from`', schema: {type: boolean}}
       - {name: limit, in: query, description: 'The entries of a dry run; 20 by default', schema: {type: integer, minimum: 1, maximum: 1000}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
@@ -6065,7 +6066,11 @@ paths:
       - $ref: '#/components/parameters/cursor'
       responses:
         '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
-        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204':
+          description: Deleted
+          headers:
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Unbilled: {description: 'The number of entries and credits that no statement has, or `unknown`. Retention no longer waits for them. Absent if there are none', schema: {type: string}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -6113,7 +6118,7 @@ paths:
             text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
           headers:
             Parley-Omitted:
-              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `expired` and `includes-erased` follow the counts if they apply. Absent if there is nothing to say'
+              description: 'With CSV, what `omitted` and `includesErased` say in JSON. The words `expired` and `includes-erased` follow the counts if they apply, and so does `warnings` if the JSON has any. Absent if there is nothing to say'
               schema: {type: string, example: 'rejected=1, conflicts=0, expired'}
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
             Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
@@ -8601,6 +8606,7 @@ components:
             origin: {type: string}
             sequence: {type: integer, format: int64}
         detail: {type: string, description: Why it is refused}
+        warning: {type: string, description: 'In a dry run for an event that is gone, why a view would not count the payload if it were appended again'}
     AppendResult:
       oneOf:
       - $ref: '#/components/schemas/Appended'
@@ -8778,6 +8784,7 @@ components:
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The pattern that forbids erasure}
         inherit: {type: boolean, description: False if the stream is exempt from the limits of all patterns; otherwise absent}
+        warnings: {type: array, items: {type: string}, description: 'After a change, says that the hard limit covers a billed, linked or delivered stream'}
     ArchivedTotals:
       type: object
       description: The part of a stream's totals that is in the archive; absent if there is none
@@ -10112,7 +10119,7 @@ components:
         fields: {type: object, additionalProperties: {type: string}, description: Names and paths of what entries are grouped and found by}
         text: {type: array, items: {type: string}, description: The paths of what can be searched by words}
         values: {type: object, additionalProperties: {$ref: '#/components/schemas/ViewValue'}}
-        rules: {type: integer, minimum: 1, maximum: 2, description: 'Only in a request; see `rules` of a View. Default: 2, unless the definition repeats one with 1'}
+        rules: {type: integer, minimum: 1, maximum: 3, description: 'Only in a request; see `rules` of a View. A new view gets 3 by default. An existing one keeps its own, except that a change raises 1 to 2'}
     EarlierDefinition:
       type: object
       required: [until, definition]
@@ -10151,12 +10158,13 @@ components:
         rejected: {type: integer, format: int64}
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
-        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
+        warnings: {type: array, items: {type: string}, description: 'The definitions of some periods that its last change has dropped'}
     ViewOrDryRun:
       type: object
-      description: The fields of a View; after a dry run, only `items` and `warnings`
+      description: The fields of a View; after a dry run, only `items`, `warnings` and `dropped`
       properties:
         name: {type: string}
         definition: {$ref: '#/components/schemas/ViewDefinition'}
@@ -10170,11 +10178,12 @@ components:
         rejected: {type: integer, format: int64}
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
-        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
         items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
-        warnings: {type: array, items: {type: string}, description: The paths and conditions that match none of the latest entries}
+        warnings: {type: array, items: {type: string}, description: 'As in a View. After a dry run, the paths and conditions that match none of the latest entries'}
+        dropped: {type: array, items: {type: string}, description: 'After a dry run, the definitions of some periods that the change would drop'}
     ViewList:
       type: object
       required: [items]
@@ -10280,6 +10289,9 @@ components:
         overdue: {type: boolean}
         missing: {type: array, items: {type: string}, description: 'The unreachable nodes that it waits for, and the sites, such as `site:berlin`'}
         statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+        definition: {$ref: '#/components/schemas/ViewDefinition'}
+        unbilledValues: {$ref: '#/components/schemas/StatementValues'}
+        warnings: {type: array, items: {type: string}, description: 'Those of its next statement. Like `definition` and `unbilledValues`, they are absent in a list and for a link'}
     ThresholdDefinition:
       type: object
       required: [value, at]
@@ -10356,6 +10368,7 @@ components:
         values: {$ref: '#/components/schemas/StatementValues'}
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64, description: Of the entry with its summary}
+        warnings: {type: array, items: {type: string}, description: 'The definitions that were dropped before it, and the entries that lack what the filter reads. They are not signed, and are absent in a list and for a link'}
     StatementValues:
       type: object
       description: Numbers are exact decimals. `unique` is null except for a whole key. In a supplement it counts only new values, and is null if earlier entries are gone
@@ -10456,6 +10469,7 @@ components:
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
         inherit: {type: boolean, description: False if the pattern exempts its streams from all limits; otherwise absent}
+        warnings: {type: array, items: {type: string}, description: 'After a change, says that the hard limit covers a billed, linked or delivered stream'}
     SinkDefinition:
       type: object
       description: Either `streams` or `view`, and either `webhook` or `sql`. A view goes only with `sql`

@@ -102,13 +102,14 @@ export function summary({tab, view, definition, scope, period, isPresent, select
 }
 
 /** @param {Remarks} remarks */
-function caveats({isEarly, isExpired, omitted, includesErased}) {
+function caveats({isEarly, isExpired, omitted, includesErased, warnings = []}) {
   const unread = (omitted?.rejected ?? 0) + (omitted?.conflicts ?? 0);
   const texts = [
     isEarly && 'They are still being added up. This page updates by itself.',
     (isExpired || omitted?.expired) && 'Some older entries are no longer stored, and may be missing from them.',
     unread > 0 && `They leave out ${count(unread, 'entry', 'entries')} that could not be counted.`,
     includesErased && 'They include billed entries that have since been deleted.',
+    ...warnings.map(text => `${text}.`),
   ].filter(Boolean);
   const title = includesErased && texts.length === 1 ? 'These figures differ from the entries' : 'These figures may be incomplete';
   return texts.length > 0 && notice('warning', el('strong', {}, title), el('p', {}, texts.join(' ')));

@@ -17,12 +17,12 @@ import {applied, asBoolean, asNumber, asText, demand, fromJson} from './types.js
 /** @import {Scope, Term, Type} from './types.js' */
 /** @typedef {{names: string[], run: (scope: Scope) => unknown}} Formula `names` begin the paths that it asks its scope for */
 
-/** @type {(text: string) => Formula} it gives null, a boolean or a string, or an array or object of the payload */
-export function valueFormula(text) {
+/** @type {(text: string, numbers?: (plain: string) => unknown) => Formula} it gives null, a boolean, a string or a number, or an array or object of the payload */
+export function valueFormula(text, numbers = String) {
   const tree = parse(text);
   const term = termOf(tree);
   demand(term.type !== 'fraction');
-  const {run} = term.type === 'number' ? applied('text', [term], number => plain(withinLimits('result', number))) : term;
+  const {run} = term.type === 'number' ? applied('text', [term], number => numbers(plain(withinLimits('result', number)))) : term;
   return {names: namesIn(tree), run};
 }
 

@@ -2,7 +2,7 @@
 
 import {Mismatch} from '../proof.js';
 import {asDecimal, parseDecimal, plain} from '../statement/decimal.js';
-import {Numeral, isScalar, shown} from '../statement/json.js';
+import {CanonicalNumeral, Numeral, isScalar, shown} from '../statement/json.js';
 import {isBlank} from '../statement/path.js';
 import {unknownFormula} from './tokens.js';
 
@@ -28,7 +28,7 @@ export function demand(accepted) {
 }
 
 /** @type {(json: unknown) => unknown} */
-const element = json => (isBlank(json) ? null : json instanceof Numeral ? json.text : json);
+const element = json => (isBlank(json) ? null : json instanceof Numeral && !(json instanceof CanonicalNumeral) ? json.text : json);
 
 /** @type {(json: unknown) => unknown} a value of the payload as a formula sees it, with null for what is absent */
 export const fromJson = json => (Array.isArray(json) ? json.map(element) : element(json));

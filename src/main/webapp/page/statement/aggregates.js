@@ -2,6 +2,7 @@
 
 import {integer, quotient, rounded} from '../formula/exact.js';
 import {isLess, parseDecimal, plain, sum, withinLimits} from './decimal.js';
+import {asWritten} from './json.js';
 
 /** @import {Decimal} from './decimal.js' */
 /** @import {Rules} from './rules.js' */
@@ -19,7 +20,7 @@ export class Aggregate {
   static numeric = false;
 
   /** @type {(what: string, value: unknown, rules: Rules) => string[] | undefined} what an entry gives; undefined if that counts as absent */
-  static read = (what, value, rules) => rules.single(what, value);
+  static read = (what, value, rules) => rules.single(what, asWritten(value));
 
   /** @type {(texts: string[], position: Position) => void} */
   add() {}

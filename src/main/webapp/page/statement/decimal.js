@@ -1,7 +1,7 @@
 /** Exact numbers that keep their decimal places, as in the server's Decimals. */
 
 import {Mismatch} from '../proof.js';
-import {shown, stripped} from './json.js';
+import {CanonicalNumeral, shown, stripped} from './json.js';
 
 /** @typedef {{units: bigint, scale: number}} Decimal `scale` counts the decimal places */
 
@@ -23,6 +23,15 @@ export function asDecimal(value) {
     }
   }
   return undefined;
+}
+
+/** @param {string} number 1.50 and 1.5 are one number */
+export const withoutZeros = number => (number.includes('.') ? number.replace(/\.?0*$/, '') : number);
+
+/** @param {string} text a number beyond the limits stays as it is */
+export function canonicalNumeral(text) {
+  const number = asDecimal(text);
+  return new CanonicalNumeral(text, number ? withoutZeros(plain(number)) : text);
 }
 
 /** @type {(what: string, value: unknown) => Decimal} */

@@ -43,7 +43,7 @@ const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries',
 const LATER_RULES = [2, 3, 4];
 
 /** The rules of reading that an opening may name. */
-const SECOND_READING = 2;
+const READINGS = [2, 3];
 
 /** @type {(text: string, policy: Policy, progress: Progress) => Promise<Checked>} */
 export async function checkStatement(text, policy, progress) {
@@ -70,9 +70,9 @@ export async function checkStatement(text, policy, progress) {
   const signers = [new SignerCounts(policy, entries, ['entry', 'entries']), new SignerCounts(policy, credited, ['credit', 'credits'])];
   /** @type {Checked} */
   const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp, signers};
-  const {definition, reading = SECOND_READING} = checked.opening;
+  const {definition, reading = READINGS[0]} = checked.opening;
   const {[RULES]: rules = 1} = definition;
-  if (![1, ...LATER_RULES].some(known => known === rules) || reading !== SECOND_READING) {
+  if (![1, ...LATER_RULES].some(known => known === rules) || !READINGS.includes(reading)) {
     throw new Unsupported('The statement follows the rules of a later release than this page.');
   }
   if (credited < 0 || (credited > 0 && checked.opening.number === 1)) {

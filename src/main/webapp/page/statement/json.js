@@ -12,6 +12,27 @@ export class Numeral {
   }
 }
 
+/** A number by the third rules of reading. Arithmetic keeps its places, but as a text it has one spelling. */
+export class CanonicalNumeral extends Numeral {
+  /**
+   * @param {string} text
+   * @param {string} canonical
+   */
+  constructor(text, canonical) {
+    super(text);
+    this.canonical = canonical;
+  }
+
+  toString() {
+    return this.canonical;
+  }
+}
+
+/** @typedef {(text: string) => Numeral} Numbers makes the numbers of a tree */
+
+/** @type {(value: unknown) => unknown} a number's own spelling, and otherwise the value itself */
+export const asWritten = value => (value instanceof Numeral ? value.text : value);
+
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]|[^\s"[\]{},:]+/g;
 const MAX_DEPTH = 128;
 const SHOWN_CHARS = 100;
@@ -19,9 +40,10 @@ const SHOWN_CHARS = 100;
 /**
  * @param {string} what begins each error
  * @param {string | Uint8Array} source
+ * @param {Numbers} [numbers]
  * @returns {unknown} with a Map for each object, and a Numeral for each number
  */
-export function parseJson(what, source) {
+export function parseJson(what, source, numbers = written => new Numeral(written)) {
   let text;
   try {
     text = typeof source === 'string' ? source : new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(source);
@@ -55,7 +77,7 @@ export function parseJson(what, source) {
       }
       return members;
     }
-    return /^[-\d]/.test(token) ? new Numeral(token) : JSON.parse(token);
+    return /^[-\d]/.test(token) ? numbers(token) : JSON.parse(token);
   }
 
   return value(next(), 0);
@@ -96,7 +118,7 @@ const SPACES = '\t\n\v\f\r\x1c\x1d\x1e\x1f \u1680\u2000\u2001\u2002\u2003\u2004\
  * @param {unknown} value
  */
 export function stripped(value) {
-  const text = typeof value === 'string' || value instanceof Numeral ? String(value) : '';
+  const text = typeof value === 'string' || value instanceof Numeral ? String(asWritten(value)) : '';
   let [from, to] = [0, text.length];
   while (from < to && SPACES.includes(text[from])) {
     from++;

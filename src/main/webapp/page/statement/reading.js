@@ -1,6 +1,7 @@
 /** Applies a view's definition to an entry, as the server's EntryReader does. */
 
 import {Mismatch} from '../proof.js';
+import {withoutZeros} from './decimal.js';
 import {measuresOf, requireKnown} from './definition.js';
 import {firstWrite} from './identity.js';
 import {isScalar, shown} from './json.js';
@@ -17,7 +18,7 @@ export const STATEMENT_WRITER = 'parley:statements';
 
 /**
  * @param {Signed} definition
- * @param {number} version of the rules of reading: 1 or 2
+ * @param {number} version of the rules of reading: 1 to 3
  * @returns {(entry: ProvedEntry) => Reading} the reader fails for an entry that the view does not count
  */
 export function readerOf(definition, version) {
@@ -57,9 +58,6 @@ export function readerOf(definition, version) {
     return {...reading, event: JSON.stringify(event)};
   };
 }
-
-/** @param {string} number 1.50 and 1.5 are one number */
-const withoutZeros = number => (number.includes('.') ? number.replace(/\.?0*$/, '') : number);
 
 /**
  * An entry that was written again, or came from a site, counts at the time of its original.

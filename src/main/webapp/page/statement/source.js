@@ -2,6 +2,7 @@
 
 import {filterFormula, valueFormula} from '../formula/formula.js';
 import {unknownFormula} from '../formula/tokens.js';
+import {canonicalNumeral} from './decimal.js';
 import {memberOf, parseJson} from './json.js';
 import {follow} from './path.js';
 
@@ -26,20 +27,21 @@ const tokensOf = pointer =>
 
 /** @type {(definition: Signed, reading: number) => (payload: string | Uint8Array) => Source} */
 export function sourceOf({computed = {}, filter = 'true'}, reading) {
-  const formulas = new Map(Object.entries(computed).map(([name, text]) => [name, valueFormula(text)]));
+  const numbers = reading >= 3 ? canonicalNumeral : undefined;
+  const formulas = new Map(Object.entries(computed).map(([name, text]) => [name, valueFormula(text, numbers)]));
   const condition = filterFormula(filter);
   requireNoCycle(formulas);
   return payload => {
     /** @type {unknown} */
     let tree;
     // A view that reads no path also counts payloads that are not JSON.
-    const root = () => (tree ??= parseJson('payload', payload));
+    const root = () => (tree ??= parseJson('payload', payload, numbers));
     const results = new Map();
 
     /** @type {(what: string, formula: Formula | undefined, own?: string) => unknown} within its own formula, a name means the payload's member */
     function evaluate(what, formula, own) {
       try {
-        return formula?.run(([name, ...rest]) => (name !== own && formulas.has(name) ? follow(resultOf(name), rest) : follow(root(), [name, ...rest])));
+        return formula?.run(([name, ...rest]) => (name !== own && formulas.has(name) ? follow(resultOf(name), rest, numbers) : follow(root(), [name, ...rest], numbers)));
       } catch (failure) {
         throw new Error(`${what}: ${/** @type {Error} */ (failure).message}`, {cause: failure});
       }
@@ -58,7 +60,7 @@ export function sourceOf({computed = {}, filter = 'true'}, reading) {
         if (!isPointer(path)) {
           return resultOf(path);
         }
-        return reading === 1 ? tokensOf(path).reduce(memberOf, root()) : follow(root(), tokensOf(path));
+        return reading === 1 ? tokensOf(path).reduce(memberOf, root()) : follow(root(), tokensOf(path), numbers);
       },
       filter: () => evaluate('filter', condition),
     };

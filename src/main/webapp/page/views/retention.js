@@ -122,8 +122,11 @@ export function editPolicy(view, policy, onSaved) {
     if (form.has('forbid')) {
       await view.confirm('Forbid erasure', warning(`Nobody will ever be able to erase entries of ${name}.`, 'Retention still applies.'));
     }
-    await changePolicy(view, 'PATCH', name, patch);
+    const {warnings} = await changePolicy(view, 'PATCH', name, patch);
     onSaved();
+    if (warnings) {
+      return view.toast('warning', `Saved the ${warnings.join('. ')}.`);
+    }
     return `Saved the retention of ${name}.`;
   });
 }
@@ -133,12 +136,12 @@ const warning = (effect, detail) => notice('warning', el('strong', {}, effect), 
 
 /**
  * Asks first if the change drops entries.
- * @type {(view: View, method: string, name: string, patch?: object) => Promise<void>}
+ * @type {(view: View, method: string, name: string, patch?: object) => Promise<{warnings?: string[]}>}
  */
 export async function changePolicy(view, method, name, patch) {
   const where = path('streams', name);
   try {
-    await send(method, where, patch);
+    return await send(method, where, patch);
   } catch (failure) {
     if (!(failure instanceof Refusal) || failure.problem.type !== 'urn:parley:problem:confirmation-required') {
       throw failure;
@@ -153,7 +156,7 @@ export async function changePolicy(view, method, name, patch) {
     if (!patterns || streams.length > 0) {
       await view.confirm('Drop entries', warning(effect + cold, `${affected}That is the count on ${view.user.node}; all nodes drop them.`));
     }
-    await send(method, `${where}?confirm=true`, patch);
+    return send(method, `${where}?confirm=true`, patch);
   }
 }
 

@@ -1,6 +1,7 @@
 package io.parley.app;
 
 import io.parley.app.correction.service.CorrectionService;
+import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.service.RestoreWatch;
 import io.parley.app.sink.service.Rewinds;
 import io.parley.app.sink.service.SinkPorts;
@@ -17,6 +18,7 @@ import io.parley.app.threshold.service.Notifier;
 import io.parley.app.threshold.service.ThresholdTask;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.SiteReports;
+import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewTask;
 import io.parley.app.view.service.Views;
 import io.parley.node.Component;
@@ -27,8 +29,11 @@ import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Changes;
 import io.parley.replica.Store;
+import io.parley.replica.StreamPattern;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +55,7 @@ public final class Applications {
   private final RestoreWatch restores;
   private final @Nullable Sinks sinks;
   private final @Nullable Transfers transfers;
+  private final HardLimitWarnings hardLimits;
   private final Components components;
 
   /** For a node that reaches nothing outside its cluster, and so needs no library for that. */
@@ -131,7 +137,44 @@ public final class Applications {
     if (linkPorts != null) {
       all.add(TransferTask.component(transfers(), linkPorts, node));
     }
+    hardLimits = new HardLimitWarnings(node, this::readers);
+    all.add(hardLimits.component());
     components = new Components(all);
+  }
+
+  /** The patterns that are billed, delivered or linked; see {@link HardLimitWarnings}. */
+  private Map<String, List<String>> readers() {
+    Map<String, List<String>> all = new LinkedHashMap<>();
+    for (View view : views.all()) {
+      if (view.hasPeriods()) {
+        all.put(
+            "view \"%s\" bills them".formatted(view.name()),
+            view.definition().streams().stream().map(StreamPattern::text).toList());
+      }
+    }
+    for (SinkStatus sink : sinkStatuses()) {
+      SinkDefinition definition = sink.definition();
+      if (definition != null) {
+        all.put("sink \"%s\" delivers them".formatted(sink.stored().name()), definition.patterns());
+      }
+    }
+    if (transfers != null) {
+      all.put(
+          "the sites get them",
+          transfers.sites().all().stream()
+              .flatMap(one -> one.site().rules().getDownList().stream())
+              .distinct()
+              .toList());
+      transfers
+          .link()
+          .map(link -> link.status().rules())
+          .ifPresent(rules -> all.put("headquarters gets them", rules.getUpList()));
+    }
+    return all;
+  }
+
+  public HardLimitWarnings hardLimits() {
+    return hardLimits;
   }
 
   private List<SinkStatus> sinkStatuses() {

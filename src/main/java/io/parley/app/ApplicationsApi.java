@@ -35,6 +35,7 @@ public class ApplicationsApi implements ApiPlugin {
   @Inject private Service<Views> views;
   @Inject private Service<Statements> statements;
   @Inject private Service<RestoreWatch> restores;
+  @Inject private Service<HardLimitWarnings> hardLimits;
   @Inject private Service<Sinks> sinks;
   @Inject private Service<Sites> sites;
   @Inject private Service<Optional<Link>> link;
@@ -79,5 +80,10 @@ public class ApplicationsApi implements ApiPlugin {
   public String policyOfSenders() {
     List<String> names = sites.get().sendingTo(List.of(new StreamPattern("**")));
     return PolicyText.ofSites(sites.get().keysOf(names));
+  }
+
+  @Override
+  public Optional<String> hardLimitWarning(String name) {
+    return hardLimits.get().ifLimited(name);
   }
 }

@@ -32,7 +32,9 @@ public final class View extends ViewQuery {
 
   /**
    * Creates or replaces the view, which then fills from the log in the background. An equal
-   * definition changes nothing, so an application may call this at each start.
+   * definition changes nothing, but any other also drops the changes of {@link #defineFrom}, which
+   * {@link ViewStatus#warnings} then names. At an application's start, call {@link
+   * #defineIfAbsent}.
    *
    * @param definition in JSON. With a {@code "period"}, the view has statements, and with a {@code
    *     "grace"} they are made without a request
@@ -46,6 +48,16 @@ public final class View extends ViewQuery {
   /** As {@link #define}, without waiting. */
   public CompletableFuture<ViewStatus> defineAsync(String definition) {
     return put(path, definition);
+  }
+
+  /** As {@link #define}, but it leaves a view alone that the responding node has. */
+  public ViewStatus defineIfAbsent(String definition) {
+    return Outcome.of(defineIfAbsentAsync(definition));
+  }
+
+  /** As {@link #defineIfAbsent}, without waiting. */
+  public CompletableFuture<ViewStatus> defineIfAbsentAsync(String definition) {
+    return put(path + "?ifAbsent=true", definition);
   }
 
   /**
@@ -86,7 +98,9 @@ public final class View extends ViewQuery {
    * They are sentences for people.
    */
   public List<String> dryRunWarnings(String definition) {
-    return Outcome.of(trial(definition)).texts("warnings");
+    JsonObject trial = Outcome.of(trial(definition));
+    return Stream.concat(trial.texts("dropped").stream(), trial.texts("warnings").stream())
+        .toList();
   }
 
   private CompletableFuture<JsonObject> trial(String definition) {

@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,6 +65,20 @@ public final class ViewPeriod {
   /** The number of its entries that the view cannot read. */
   public long rejected() {
     return period.number("rejected");
+  }
+
+  /**
+   * The {@link ViewStatement#values} of its next statement. Only {@link View#period} gives them.
+   */
+  public Map<String, String> unbilledValues() {
+    return ViewValues.present(period.object("unbilledValues"));
+  }
+
+  /**
+   * The {@link ViewStatement#warnings} of its next statement. Only {@link View#period} gives them.
+   */
+  public List<String> warnings() {
+    return period.texts("warnings");
   }
 
   /** What has become of all its entries. */

@@ -77,6 +77,11 @@ public final class ViewStatement {
     return statement.isTrue("partial");
   }
 
+  /** Sentences about dropped prices and skipped entries. Only the result of a closing has them. */
+  public List<String> warnings() {
+    return statement.texts("warnings");
+  }
+
   /** The number of its entries. */
   public long entries() {
     return statement.number("entries");

@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param rejected how many have a time or a value that it cannot read
  * @param problem why it is failing
  * @param voided how many a correction has voided or replaced
+ * @param warnings name the definitions of some periods that its last change has dropped
  */
 public record ViewStatus(
     String name,
@@ -31,7 +33,38 @@ public record ViewStatus(
     long conflicts,
     long rejected,
     Optional<String> problem,
-    long voided) {
+    long voided,
+    List<String> warnings) {
+  /** Without warnings. */
+  public ViewStatus(
+      String name,
+      String definition,
+      Instant defined,
+      String state,
+      long lag,
+      double progress,
+      long entries,
+      long duplicates,
+      long conflicts,
+      long rejected,
+      Optional<String> problem,
+      long voided) {
+    this(
+        name,
+        definition,
+        defined,
+        state,
+        lag,
+        progress,
+        entries,
+        duplicates,
+        conflicts,
+        rejected,
+        problem,
+        voided,
+        List.of());
+  }
+
   /** Without voided entries. */
   public ViewStatus(
       String name,
@@ -73,6 +106,7 @@ public record ViewStatus(
         view.number("conflicts"),
         view.number("rejected"),
         view.find("problem"),
-        view.findNumber("voided").orElse(0));
+        view.findNumber("voided").orElse(0),
+        view.texts("warnings"));
   }
 }

@@ -113,7 +113,8 @@ function lossWarnings(account, name) {
 }
 
 /** @type {(period: Period, account: Account, rejectedInTotals: number) => unknown[]} */
-const describe = ({rejected, partial}, account, rejectedInTotals) => [
+const describe = ({rejected, partial, warnings = []}, account, rejectedInTotals) => [
+  warning('Check this before you bill', warnings.map(text => `${capitalised(text)}.`)),
   accountTable(account),
   warning('Not every entry is billed', [
     rejected > 0 && `The period has ${entries(rejected)} ${MEANINGS.rejected}.`,

@@ -5,6 +5,7 @@ import {el} from '../../dom.js';
 import {count} from '../../text.js';
 import {button} from '../../ui.js';
 import {readAccount} from './account.js';
+import {numericValues, tile} from './figures.js';
 import {isSite, missingList, titleOf} from './marks.js';
 
 /** @import {View} from '../../view.js' */
@@ -21,12 +22,13 @@ export function closeButton(tab, view, listed, closed) {
   const where = path('views', view, 'periods', period, 'statements');
 
   async function open() {
-    const {period: {unbilled, credits = 0}, content: account} = await readAccount(view, listed, tab.signal);
+    const {period: status, content: account} = await readAccount(view, listed, tab.signal);
+    const {unbilled, credits = 0} = status;
     const parts = [(unbilled > credits || credits === 0) && `the ${count(unbilled - credits, 'unbilled entry', 'unbilled entries')}`, credits > 0 && `the ${count(credits, 'credit')}`];
     const text = isSupplement && unbilled === 0
       ? `This records the new rejected, conflicting, erased or lost entries of ${period} in a signed supplement without lines.`
       : `This puts ${parts.filter(Boolean).join(' and ')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
-    const content = [el('p', {}, text), account, !isSupplement && el('p', {}, 'Later entries and corrections go into a supplement. A closed period keeps its definition.')];
+    const content = [el('p', {}, text), unbilled > 0 && amounts(status), account, !isSupplement && el('p', {}, 'Later entries and corrections go into a supplement. A closed period keeps its definition.')];
     tab.dialog({title: `Close ${period}`, verb: 'Close period', content}, async () => {
       const message = await close(tab, where).catch(async failure => {
         await tab.confirm('Force closing', consequences(failure));
@@ -38,6 +40,15 @@ export function closeButton(tab, view, listed, closed) {
   }
 
   return button(isSupplement ? 'Add supplement' : 'Close', tab.action(open));
+}
+
+/**
+ * What the statement will bill over all keys.
+ * @param {Period} period
+ */
+function amounts({definition = {}, unbilledValues = {}}) {
+  const names = numericValues(definition).filter(name => typeof unbilledValues[name] === 'string');
+  return el('div', {class: 'tiles'}, names.map(name => tile(name, unbilledValues[name], definition.values?.[name] ?? {})));
 }
 
 /**

@@ -64,7 +64,7 @@ export function detail(tab, name, query) {
       return;
     }
     tab.show(
-      heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, createLinkButton(tab, name, query), tab.user.may('parley-admin') && adminTools(tab, name)),
+      heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, createLinkButton(tab, name, query), tab.user.may('parley-admin') && adminTools(tab, status)),
       sectionLinks(query, status),
       warnings(status, sectionOf(query) !== 'totals' && addressOf({view: name, show: 'rejected'})),
       !isBilling(query) && line({definition: status.definition, query, ask}),
@@ -149,14 +149,23 @@ function sectionLinks(query, {definition, rejected, conflicts}) {
   );
 }
 
-/** @type {(tab: View, name: string) => HTMLElement[]} */
-function adminTools(tab, name) {
-  function remove() {
-    const content = el('p', {}, 'All nodes delete the view’s definition and totals. The entries stay in their streams.');
+/** @type {(tab: View, status: Status) => HTMLElement[]} */
+function adminTools(tab, {name, definition}) {
+  async function remove() {
+    const content = [el('p', {}, 'All nodes delete the view’s definition and totals. The entries stay in their streams.'), definition.period && (await unbilledWarning(name, tab.signal))];
     tab.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
       await send('DELETE', path('views', name));
       location.hash = '#views';
     });
   }
-  return [button('Edit', () => (location.hash = addressOf({view: name, show: 'editor'}))), button('Delete', remove, {class: 'danger'})];
+  return [button('Edit', () => (location.hash = addressOf({view: name, show: 'editor'}))), button('Delete', tab.action(remove), {class: 'danger'})];
+}
+
+/** @type {(name: string, signal: AbortSignal) => Promise<HTMLElement | false>} */
+async function unbilledWarning(name, signal) {
+  /** @type {{items: {state: string, unbilled: number}[], more: boolean}} A view that fails must still be deletable. */
+  const {items, more} = await get(`${path('views', name, 'periods')}?limit=1000`, {signal}).catch(() => ({items: [], more: true}));
+  const entries = items.filter(one => one.state !== 'excluded').reduce((sum, one) => sum + one.unbilled, 0);
+  const text = more ? 'may have unbilled entries' : `has ${count(entries, 'unbilled entry', 'unbilled entries')}`;
+  return (more || entries > 0) && notice('warning', `The view ${text}. Retention will no longer wait for a statement.`);
 }

@@ -8,7 +8,7 @@ import {bound, partsForm} from './parts.js';
 import {addressOf} from './query.js';
 import {samplePanel} from './sample.js';
 import {rulesNote} from './status.js';
-import {earlierNote, fromField} from './versions.js';
+import {confirmDrops, earlierNote, fromField} from './versions.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Draft} from './draft.js' */
@@ -119,7 +119,12 @@ function edit(tab, head, present, streams, proposal) {
       await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
     }
     const from = target.from.trim();
-    await call('PUT', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, {body, headers: {'Content-Type': 'application/json'}});
+    const request = {body, headers: {'Content-Type': 'application/json'}};
+    if (stored?.earlier) {
+      const trial = await call('PUT', `${path('views', name)}?${new URLSearchParams({dryRun: 'true', ...(from && {from})})}`, request);
+      await confirmDrops(tab, (await trial.json()).dropped ?? []);
+    }
+    await call('PUT', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, request);
     location.hash = addressOf({view: name});
   }
 

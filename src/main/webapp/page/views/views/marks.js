@@ -14,6 +14,7 @@ import {addressOf} from './query.js';
  * @property {string} period
  * @property {number} number
  * @property {string} status
+ * @property {string[]} [warnings]
  * @property {string} id
  * @property {string} start
  * @property {string} end
@@ -54,7 +55,7 @@ export function missingList(missing) {
 }
 
 /** @type {(statement: Statement, erased?: number) => Mark[]} */
-export function marksOf({status, forced, missing, partial}, erased = 0) {
+export function marksOf({status, forced, missing, partial, warnings = []}, erased = 0) {
   const without = missing.length > 0 ? `It was closed without waiting for ${missingList(missing)}.` : 'It was closed without waiting for the period’s end or for other nodes.';
   /** @type {(Mark | false)[]} */
   const marks = [
@@ -62,6 +63,7 @@ export function marksOf({status, forced, missing, partial}, erased = 0) {
     status === 'superseded' && {label: 'Superseded', tone: 'bad', text: 'Another statement has taken its place. Do not bill this one.'},
     forced && {label: 'Forced', tone: 'warning', text: `${without} Entries that arrive later go into a supplement.`},
     partial && {label: 'Partial', tone: 'warning', text: 'Entries may have expired before it was made. They are not in its figures.'},
+    warnings.length > 0 && {label: 'Check', tone: 'warning', text: `Note that ${warnings.join('. Also, ')}.`},
     erased > 0 && {label: 'Lines erased', tone: 'warning', text: `It lacks ${count(erased, 'erased or expired line')}. The totals of all keys still include those figures.`},
   ];
   return marks.filter(mark => mark !== false);

@@ -13,13 +13,14 @@ import {addressOf, listOf} from './query.js';
 import {Results} from './results.js';
 import {readable, unusualDays, wallTime} from './times.js';
 
+/** @import {Definition} from './draft.js' */
 /** @import {Column} from '../../table.js' */
 /** @import {Tone} from '../../ui.js' */
 /** @import {Account} from './account.js' */
 /** @import {Context, Section} from './detail.js' */
 /** @import {Line} from './lines.js' */
 /** @import {Statement} from './marks.js' */
-/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, credits?: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[]}} Period */
+/** @typedef {{period: string, start: string, end: string, state: string, partial?: boolean, account?: Account, billed: number, unbilled: number, credits?: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[], definition?: Definition, unbilledValues?: Record<string, string | null>, warnings?: string[]}} Period */
 
 /** @type {Record<string, Tone>} */
 const TONES = {open: 'info', waiting: 'warning', closed: 'good'};

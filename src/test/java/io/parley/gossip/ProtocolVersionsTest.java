@@ -23,7 +23,7 @@ class ProtocolVersionsTest {
 
   @Test
   void whatANodeStatesIsReadAsItIs() {
-    ProtocolVersions versions = new ProtocolVersions(4, 17);
+    ProtocolVersions versions = new ProtocolVersions(4, 18);
     assertEquals(versions, ProtocolVersions.stated(versions.text()));
   }
 

@@ -24,7 +24,9 @@ final class ArchiveJson {
         .filter(
             one ->
                 rights.readsAllStreams()
-                    || !(one.startsWith("view \"") || one.startsWith("restore: ")))
+                    || !(one.startsWith("view \"")
+                        || one.startsWith("restore: ")
+                        || one.startsWith("hard limit of ")))
         .map(one -> Layout.hidingStreams(one, rights::mayReadStream))
         .toList();
   }

@@ -5,6 +5,7 @@ import io.parley.access.Caller;
 import io.parley.access.Rights;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
+import java.util.Optional;
 
 /** What the applications add to the server's own routes. CDI supplies it. */
 public interface ApiPlugin {
@@ -29,4 +30,7 @@ public interface ApiPlugin {
 
   /** The lines of a trust policy for the other clusters that send entries to this one. */
   String policyOfSenders();
+
+  /** What an administrator must know if this stream or pattern has a hard limit. */
+  Optional<String> hardLimitWarning(String name);
 }

@@ -18,9 +18,11 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.RetentionPreview;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,20 @@ public final class RetentionWrites {
                 ? RetentionJson.pattern(policy)
                 : StreamJson.of(data, data.wholeLog().counts(), cleaner, Rights.ALL, policy),
         List.of("retention", name, patch.text()));
+  }
+
+  /** Adds a warning to the response of {@link #policy} if the policy then has a hard limit. */
+  public static <T> DataWrite<T> warning(DataWrite<T> change, Optional<String> ifLimited) {
+    return new DataWrite<>(
+        change.write(),
+        result -> {
+          JsonObject policy = change.json().apply(result).build();
+          JsonObjectBuilder json = Json.PROVIDER.createObjectBuilder(policy);
+          return ifLimited.isPresent() && policy.containsKey("hardLimit")
+              ? json.add("warnings", Json.strings(List.of(ifLimited.get())))
+              : json;
+        },
+        change.request());
   }
 
   /** Deletes a pattern's limits, and responds with what then applies to it. Its lock stays. */

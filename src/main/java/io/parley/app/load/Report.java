@@ -108,6 +108,9 @@ public final class Report {
           default -> row.standing;
         };
     counts.merge(counted, 1L, Long::sum);
+    if (!row.warning.isEmpty() && !row.wasAppended()) {
+      warning(Problem.at(row.line.place(), row.warning));
+    }
     metOthers |=
         options.hasIds()
             && !row.wasAppended()

@@ -20,6 +20,9 @@ final class Row {
   /** Why the node would refuse to correct its entry. */
   String obstacle = "";
 
+  /** Why a view will not count it although the log takes it. */
+  String warning = "";
+
   /** Whether an entry that was never corrected has its id and other content. */
   boolean differsFromOriginal;
 

@@ -88,6 +88,7 @@ final class RowCorrections {
     String was = answer.getString("was", "");
     String earlier = answer.getString("reason", "");
     row.obstacle = answer.getString("detail", "");
+    row.warning = answer.getString("warning", "");
     if (was.equals("erased")) {
       row.standing = Standing.ERASED;
     } else if (was.equals("voided")) {

@@ -13,9 +13,11 @@ import jakarta.json.JsonObjectBuilder;
  *     now
  * @param number from 1 within the period. Those after the first are supplements
  * @param rules the earliest that give this statement
+ * @param reading the rules by which a verifier must read its entries. They are earlier than the
+ *     view's own if those make no difference, so that released verifiers accept the statement
  */
 public record Heading(
-    String view, ViewDefinition definition, Period period, int number, int rules) {
+    String view, ViewDefinition definition, Period period, int number, int rules, int reading) {
   /** An identity counts once in its stream. */
   public static final int FIRST_RULES = 1;
 
@@ -43,16 +45,26 @@ public record Heading(
    */
   public static final String RULES = "rules of a later release";
 
-  /** A member beside the definition, with the view's own rules. Earlier verifiers ignore it. */
+  /** A member beside the definition, with the {@link #reading}. Earlier verifiers ignore it. */
   private static final String READING = "reading";
+
+  /** Has the view's own rules, if they are later than the {@link #reading}. */
+  private static final String VIEW_RULES = "viewRules";
 
   /** Raises the rules to those that the definition needs. */
   public Heading {
-    rules = definition.usesLaterMembers() ? Math.max(rules, LENIENT_RULES) : rules;
+    rules =
+        (definition.usesLaterMembers() || reading > ViewDefinition.LENIENT_RULES)
+            ? Math.max(rules, LENIENT_RULES)
+            : rules;
   }
 
   public Heading(String view, ViewDefinition definition, Period period, int number) {
     this(view, definition, period, number, FIRST_RULES);
+  }
+
+  public Heading(String view, ViewDefinition definition, Period period, int number, int rules) {
+    this(view, definition, period, number, rules, definition.rules());
   }
 
   /** The JSON of the opening. */
@@ -70,7 +82,10 @@ public record Heading(
     JsonObjectBuilder signed = Records.object(definition.json());
     JsonObjectBuilder json = title();
     if (definition.rules() != ViewDefinition.STRICT_RULES) {
-      json.add(READING, definition.rules());
+      json.add(READING, reading);
+    }
+    if (definition.rules() != reading) {
+      json.add(VIEW_RULES, definition.rules());
     }
     return json.add("start", bounds.start())
         .add("end", bounds.end())
@@ -85,15 +100,17 @@ public record Heading(
     long rules = signed.containsKey(RULES) ? Records.number(signed, RULES) : FIRST_RULES;
     long reading =
         json.containsKey(READING) ? Records.number(json, READING) : ViewDefinition.STRICT_RULES;
+    long own = json.containsKey(VIEW_RULES) ? Records.number(json, VIEW_RULES) : reading;
     if (rules < FIRST_RULES
         || rules > CORRECTION_RULES
         || reading < ViewDefinition.STRICT_RULES
-        || reading > ViewDefinition.LENIENT_RULES) {
+        || reading > own
+        || own > ViewDefinition.CANONICAL_RULES) {
       throw new IllegalArgumentException("the statement follows the rules of a later release");
     }
     ViewDefinition definition =
         ViewDefinition.parse(
-            Records.object(signed).remove(RULES).add("rules", reading).build().toString());
+            Records.object(signed).remove(RULES).add("rules", own).build().toString());
     if (definition.period() == null) {
       throw new IllegalArgumentException("the definition of a statement has no period");
     }
@@ -105,7 +122,8 @@ public record Heading(
         definition.withClosed(name, bounds),
         bounds.period(name),
         Math.toIntExact(Records.number(json, "number")),
-        (int) rules);
+        (int) rules,
+        (int) reading);
   }
 
   @Override

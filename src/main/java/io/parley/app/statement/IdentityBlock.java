@@ -154,7 +154,7 @@ public final class IdentityBlock {
     return found;
   }
 
-  static Stream<Sighting> sightings(List<IdentityBlock> blocks, Kind kind, Key event) {
+  public static Stream<Sighting> sightings(List<IdentityBlock> blocks, Kind kind, Key event) {
     return find(blocks, kind, event).stream().flatMap(one -> Stream.ofNullable(one.sighting()));
   }
 

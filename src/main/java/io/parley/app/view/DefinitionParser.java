@@ -130,13 +130,18 @@ final class DefinitionParser {
   }
 
   private static int rules(@Nullable Object value, ViewDefinition view, int otherwise) {
-    if ("2".equals(value) || (value == null && view.usesLaterMembers())) {
-      return ViewDefinition.LENIENT_RULES;
+    int least =
+        view.usesLaterMembers() ? ViewDefinition.LENIENT_RULES : ViewDefinition.STRICT_RULES;
+    if (value == null) {
+      return Math.max(least, otherwise);
     }
-    if (value != null && (!"1".equals(value) || view.usesLaterMembers())) {
-      throw wrong("rules", value, view.usesLaterMembers() ? "2 for this definition" : "1 or 2");
+    for (int rules = least; rules <= ViewDefinition.CANONICAL_RULES; rules++) {
+      if (Integer.toString(rules).equals(value)) {
+        return rules;
+      }
     }
-    return value == null ? otherwise : ViewDefinition.STRICT_RULES;
+    throw wrong(
+        "rules", value, view.usesLaterMembers() ? "2 or 3 for this definition" : "1, 2 or 3");
   }
 
   private static @Nullable String since(

@@ -7,23 +7,19 @@ import io.parley.app.view.formula.Formula;
 import io.parley.app.view.payload.Decimals;
 import io.parley.app.view.payload.Payload;
 import io.parley.entry.FirstWrite;
-import io.parley.json.JsonTree;
+import io.parley.json.Numeral;
 import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import io.parley.replica.Entry;
 import io.parley.replica.internal.StatementStreams;
-import io.parley.text.EncodingException;
-import io.parley.text.Utf8;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a definition to entries. The result depends on nothing else, so all nodes agree. */
@@ -31,11 +27,9 @@ public final class EntryReader {
   /** What a dry run shows of a computed value: a value of a JSON tree, or why there is none. */
   public record Preview(@Nullable Object value, @Nullable String error) {}
 
-  private interface Parser<T> {
+  interface Parser<T> {
     T parse(@Nullable Object value) throws UnreadableException;
   }
-
-  private static final Pattern LEADING_ZERO = Pattern.compile("[+-]?0[0-9]");
 
   private final ViewDefinition view;
   private final Selection selection;
@@ -77,19 +71,25 @@ public final class EntryReader {
    *     that only a wildcard has selected
    */
   public Optional<Reading> read(Entry entry) {
-    return event(entry).flatMap(versions.isEmpty() ? this::readEvent : this::readByVersion);
+    return read(entry, new Remarks());
   }
 
-  private Optional<Reading> readByVersion(Entry entry) {
+  /** As {@link #read(Entry)}, and fills in the remarks. */
+  public Optional<Reading> read(Entry entry, Remarks remarks) {
+    return event(entry)
+        .flatMap(one -> versions.isEmpty() ? readEvent(one, remarks) : readByVersion(one, remarks));
+  }
+
+  private Optional<Reading> readByVersion(Entry entry, Remarks remarks) {
     int latest = versions.size() - 1;
-    Optional<Reading> reading = versions.get(latest).readEvent(entry);
+    Optional<Reading> reading = versions.get(latest).readEvent(entry, remarks);
     long time = reading.map(Reading::time).orElseGet(() -> timeOf(entry));
     int version = Versions.indexAt(view, view.periodAt(time).name());
     return version == latest
         ? reading
         : versions
             .get(version)
-            .readEvent(entry)
+            .readEvent(entry, remarks)
             .map(
                 one ->
                     one.rejection() == null
@@ -112,7 +112,8 @@ public final class EntryReader {
     return correction.isEmpty() ? Optional.of(entry) : correction.get().replacement(entry);
   }
 
-  private Optional<Reading> readEvent(Entry entry) {
+  private Optional<Reading> readEvent(Entry entry, Remarks remarks) {
+    remarks.lack = null;
     boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
     boolean named = StatementStreams.holdsNotices(entry.stream()) ? readsNotices : readsStatements;
     if (named
@@ -124,16 +125,17 @@ public final class EntryReader {
     EntryValues values = null;
     try {
       values = valuesOf(entry);
+      remarks.numerals = values.payload.numerals();
       for (Condition condition : view.where()) {
-        if (!isMet(condition, values)) {
-          return Optional.empty();
+        if (!Conditions.isMet(condition, values)) {
+          return skip(entry, values, remarks);
         }
       }
       UnreadableException undecided = null;
       try {
         Formula filter = view.formulas().filter();
         if (filter != null && !filter.holds(values)) {
-          return Optional.empty();
+          return skip(entry, values, remarks);
         }
       } catch (UnreadableException e) {
         undecided = e;
@@ -158,6 +160,20 @@ public final class EntryReader {
               List.of(),
               values != null && values.payload.differs()));
     }
+  }
+
+  private Optional<Reading> skip(Entry entry, EntryValues values, Remarks remarks) {
+    Pointer member = view.period() == null ? null : Conditions.lacking(view, values);
+    if (member != null) {
+      Pointer path = view.time();
+      try {
+        long time = path == null ? FirstWrite.time(entry) : view.readTime(values.at(path));
+        remarks.lack = new Remarks.Lack(member.text(), OptionalLong.of(time));
+      } catch (UnreadableException e) {
+        remarks.lack = new Remarks.Lack(member.text(), OptionalLong.empty());
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -193,52 +209,9 @@ public final class EntryReader {
   }
 
   private EntryValues valuesOf(Entry entry) throws UnreadableException {
-    Object tree = needsJson ? tree(entry.payload(), selection) : null;
-    return new EntryValues(
-        new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES), view.formulas());
-  }
-
-  static @Nullable Object tree(byte[] payload, Selection selection) throws UnreadableException {
-    try {
-      return JsonTree.parse(Utf8.decode(payload), selection);
-    } catch (EncodingException e) {
-      throw new UnreadableException("payload: got bytes that are not UTF-8, want JSON");
-    } catch (UnreadableException e) {
-      throw new UnreadableException("payload: " + e.getMessage());
-    }
-  }
-
-  static boolean isMet(Condition condition, EntryValues values) throws UnreadableException {
-    List<?> elements =
-        at(
-            "where",
-            "",
-            condition.path(),
-            values,
-            value -> value instanceof List<?> items ? items : Collections.singletonList(value));
-    for (Object one : elements) {
-      if (JsonTree.isScalar(one) && condition.anyOf().contains(String.valueOf(one))) {
-        return true;
-      }
-    }
-    for (Object one : elements) {
-      BigDecimal number = values.payload.isLenient() ? quantity(one) : null;
-      if (number != null
-          && condition.anyOf().stream()
-              .map(EntryReader::quantity)
-              .anyMatch(other -> other != null && other.compareTo(number) == 0)) {
-        return values.payload.useLeniency();
-      }
-    }
-    return false;
-  }
-
-  /** Null for a value that is no number, or a code such as 007. */
-  private static @Nullable BigDecimal quantity(@Nullable Object value) {
-    BigDecimal number = Decimals.orNull(value);
-    return number == null || LEADING_ZERO.matcher(String.valueOf(value).strip()).lookingAt()
-        ? null
-        : number;
+    return needsJson
+        ? EntryValues.of(view, entry.payload(), selection)
+        : new EntryValues(new Payload(null, false), view.formulas());
   }
 
   private Reading read(Entry entry, EntryValues found, long time) throws UnreadableException {
@@ -273,8 +246,7 @@ public final class EntryReader {
         time, key, fields, values, null, searchable(entry, found), payload.differs());
   }
 
-  private static <T> T at(
-      String section, String name, Pointer path, EntryValues values, Parser<T> parser)
+  static <T> T at(String section, String name, Pointer path, EntryValues values, Parser<T> parser)
       throws UnreadableException {
     try {
       return parser.parse(values.at(path));
@@ -310,7 +282,7 @@ public final class EntryReader {
     }
     return kind == Measure.Kind.UNIQUE
         ? Texts.several(payload, value)
-        : Texts.single(payload, value);
+        : Texts.single(payload, Numeral.asWritten(value));
   }
 
   private static @Nullable String combined(Measure.Kind kind, Payload payload, List<?> items)
@@ -332,8 +304,7 @@ public final class EntryReader {
     EntryValues values = found;
     try {
       if (!needsJson) {
-        values =
-            new EntryValues(new Payload(tree(entry.payload(), selection), true), view.formulas());
+        values = EntryValues.of(view, entry.payload(), selection);
       }
     } catch (UnreadableException e) {
       return plainText(entry);

@@ -1,9 +1,14 @@
 package io.parley.app.view;
 
 import io.parley.app.view.formula.Scope;
+import io.parley.app.view.payload.Numerals;
 import io.parley.app.view.payload.Payload;
+import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
+import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
+import io.parley.text.EncodingException;
+import io.parley.text.Utf8;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +27,22 @@ final class EntryValues implements Scope {
     this.payload = payload;
     this.computed = formulas.computed();
     this.results = new Object[computed.size()];
+  }
+
+  /** Parses the selected parts of a payload by a view's rules. */
+  static EntryValues of(ViewDefinition view, byte[] json, Selection selection)
+      throws UnreadableException {
+    Numerals numerals = new Numerals(view.rules() >= ViewDefinition.CANONICAL_RULES);
+    try {
+      Object tree = JsonTree.parse(Utf8.decode(json), selection, numerals::of);
+      return new EntryValues(
+          new Payload(tree, view.rules() != ViewDefinition.STRICT_RULES, numerals),
+          view.formulas());
+    } catch (EncodingException e) {
+      throw new UnreadableException("payload: got bytes that are not UTF-8, want JSON");
+    } catch (UnreadableException e) {
+      throw new UnreadableException("payload: " + e.getMessage());
+    }
   }
 
   /** Null if nothing is there. */
@@ -44,6 +65,11 @@ final class EntryValues implements Scope {
     return payload.withNulls(at(name));
   }
 
+  @Override
+  public Object number(String plain) {
+    return payload.numerals().of(plain);
+  }
+
   /** The first name without a value in the formula that a path leads to; null if there is none. */
   @Nullable Pointer lacking(Pointer path) {
     if (path.root() != Pointer.PAYLOAD) {
@@ -55,6 +81,29 @@ final class EntryValues implements Scope {
         } catch (UnreadableException e) {
           // The formula has not needed this name.
         }
+      }
+    }
+    return null;
+  }
+
+  /**
+   * The first absent member of the payload that leaves one of these paths without a value; or null.
+   */
+  @Nullable Pointer absentMember(List<Pointer> paths) {
+    for (Pointer path : paths) {
+      try {
+        Object value = get(path);
+        if (value == null || (path.tokens().contains(Pointer.EACH) && List.of().equals(value))) {
+          Pointer member =
+              path.root() == Pointer.PAYLOAD
+                  ? path
+                  : absentMember(computed.get(path.root()).formula().paths());
+          if (member != null) {
+            return member;
+          }
+        }
+      } catch (UnreadableException e) {
+        // The formula has not needed this name.
       }
     }
     return null;

@@ -2,6 +2,7 @@ package io.parley.app.view;
 
 import io.parley.app.view.payload.Payload;
 import io.parley.json.JsonTree;
+import io.parley.json.Numeral;
 import io.parley.json.UnreadableException;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class Texts {
     if (!JsonTree.isScalar(value)) {
       throw UnreadableException.of(value, "a string, a number or a boolean");
     }
-    String text = String.valueOf(value);
+    String text = Numeral.textOf(value);
     boolean tooLong = isTooLong(text);
     if (tooLong && !payload.useLeniency()) {
       throw UnreadableException.of(value, "at most " + ViewLimits.TEXT_CHARS + " characters");
@@ -55,7 +56,7 @@ public final class Texts {
 
   /** Adds all strings and numbers within a value, for a search by words. */
   static void collect(@Nullable Object value, List<String> found) {
-    if (value instanceof String text) {
+    if (Numeral.asWritten(value) instanceof String text) {
       found.add(text);
     } else if (value instanceof Map<?, ?> members) {
       members.values().forEach(member -> collect(member, found));

@@ -4,6 +4,7 @@ import io.parley.app.view.formula.Formula;
 import io.parley.app.view.payload.Payload;
 import io.parley.app.view.payload.Spelling;
 import io.parley.json.JsonTree;
+import io.parley.json.Numeral;
 import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
@@ -32,11 +33,7 @@ public final class Trial {
     this.entries = entries;
     for (Entry entry : entries) {
       try {
-        Payload payload =
-            new Payload(
-                EntryReader.tree(entry.payload(), Selection.ALL),
-                view.rules() != ViewDefinition.STRICT_RULES);
-        payloads.add(new EntryValues(payload, view.formulas()));
+        payloads.add(EntryValues.of(view, entry.payload(), Selection.ALL));
       } catch (UnreadableException e) {
         // Its rejection says so, if the view needs JSON.
       }
@@ -120,10 +117,10 @@ public final class Trial {
     Set<String> seen = new TreeSet<>();
     for (EntryValues one : payloads) {
       try {
-        if (EntryReader.isMet(condition, one)) {
+        if (Conditions.isMet(condition, one)) {
           return;
         }
-        if (seen.size() < 5 && one.at(condition.path()) instanceof String text) {
+        if (seen.size() < 5 && Numeral.asWritten(one.at(condition.path())) instanceof String text) {
           seen.add(JsonTree.shown(text));
         }
       } catch (UnreadableException e) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,26 @@ public final class Versions {
       index--;
     }
     return view.closed().versions().getOrDefault(period, index);
+  }
+
+  /** The definitions that still apply to some periods, in the order of those periods. */
+  public static Map<PeriodRange, ViewDefinition> byRange(ViewDefinition view) {
+    SortedSet<String> bounds = new TreeSet<>();
+    view.earlier().forEach(one -> bounds.add(one.until()));
+    for (String kept : view.closed().versions().keySet()) {
+      bounds.add(kept);
+      bounds.add(view.periodAt(view.periodNamed(kept).end()).name());
+    }
+    Map<PeriodRange, ViewDefinition> ranges = new LinkedHashMap<>();
+    String from = "";
+    for (String bound : bounds) {
+      if (indexAt(view, bound) != indexAt(view, from)) {
+        ranges.put(new PeriodRange(from, bound), get(view, indexAt(view, from)));
+        from = bound;
+      }
+    }
+    ranges.put(new PeriodRange(from, ""), get(view, indexAt(view, from)));
+    return ranges;
   }
 
   /** The position of the latest one with the meaning of a definition, or -1. */

@@ -1,10 +1,12 @@
 package io.parley.app.view;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.json.Numeral;
 import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -55,6 +57,15 @@ public record ViewDefinition(
 
   /** The first protocol version whose nodes know the {@link #LENIENT_RULES}. */
   public static final int LENIENT_SINCE = 17;
+
+  /**
+   * As the {@link #LENIENT_RULES}, but equal numbers are equal texts; see {@link
+   * io.parley.json.Numeral}.
+   */
+  public static final int CANONICAL_RULES = 3;
+
+  /** The first protocol version whose nodes know the {@link #CANONICAL_RULES}. */
+  public static final int CANONICAL_SINCE = 18;
 
   /** Met if the value, or an element of it, is one of these. */
   public record Condition(Pointer path, List<String> anyOf) {}
@@ -224,7 +235,8 @@ public record ViewDefinition(
   }
 
   /** Reads the time of an event, or a bound of a query. */
-  long readTime(@Nullable Object value) throws UnreadableException {
+  long readTime(@Nullable Object found) throws UnreadableException {
+    Object value = Numeral.asWritten(found);
     long read = EventTime.parse(value, calendar);
     return closed.isEmpty() || !EventTime.isLocal(value)
         ? read
@@ -324,8 +336,12 @@ public record ViewDefinition(
     return DefinitionWriter.stored(this).build().toString();
   }
 
-  /** Whether a node of the first release with views cannot read its {@link #stored} text. */
-  public boolean needsLaterNodes() {
-    return rules != STRICT_RULES || !earlier.isEmpty();
+  /** The first protocol version whose nodes can read its {@link #stored} text. */
+  public int protocol() {
+    if (rules == CANONICAL_RULES
+        || earlier.stream().anyMatch(one -> one.definition().rules == CANONICAL_RULES)) {
+      return CANONICAL_SINCE;
+    }
+    return rules == STRICT_RULES && earlier.isEmpty() ? Definition.SINCE : LENIENT_SINCE;
   }
 }

@@ -145,6 +145,7 @@ public final class StreamsCommand extends NodeCommand {
       Fields stream =
           confirming(terminal(), name, yes, path -> api().change("PATCH", path, new Fields(patch)));
       print(stream, () -> facts(stream).print(terminal()));
+      stream.texts("warnings").forEach(terminal()::warn);
       return Exit.OK;
     }
   }

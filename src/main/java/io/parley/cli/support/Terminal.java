@@ -60,6 +60,15 @@ public record Terminal(
         .map(String::new);
   }
 
+  /** Whether a person can answer. A script may print to a terminal, but read from a pipe. */
+  public boolean canAsk() {
+    return interactive && (!in.equals(System.in) || console().isPresent());
+  }
+
+  public void warn(String warning) {
+    error("warning: " + warning);
+  }
+
   /** False if there is no one to ask. */
   public boolean confirm(String question) {
     if (!interactive) {

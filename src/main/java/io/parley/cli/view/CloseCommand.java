@@ -9,6 +9,7 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -17,16 +18,20 @@ import picocli.CommandLine.Option;
     name = "close",
     description = {
       "Closes a period into a statement, or its late entries and credits into a supplement.",
-      "It first shows the period's account on standard error.%n"
+      "It shows the period's account on standard error.%n"
     })
 public final class CloseCommand extends OnePeriod {
+  private record Closed(Fields statement, boolean created) {}
+
   @Option(
       names = "--force",
       description =
           "Close it although it has not ended or nodes or sites are missing. The rest goes into a supplement.")
   boolean force;
 
-  @Option(names = "--dry-run", description = "Only show the period's account, and close nothing.")
+  @Option(
+      names = "--dry-run",
+      description = "Only show the period's account and what it would bill, and close nothing.")
   boolean dryRun;
 
   @Override
@@ -37,27 +42,60 @@ public final class CloseCommand extends OnePeriod {
       if (StatementTables.isExcluded(status)) {
         terminal().error("note: " + StatementTables.exclusion(period));
       } else {
+        String values =
+            StatementTables.values(status.object("unbilledValues"), status.object("definition"));
+        if (status.number("unbilled") > 0 && !values.isEmpty()) {
+          terminal().error("note: the next statement bills " + values);
+        }
         warn(status);
       }
     } else {
-      preview();
-      close();
+      closeAndShow();
     }
   }
 
-  private void preview() {
-    Fields status;
+  private void closeAndShow() {
+    Optional<Fields> before = status();
+    before.ifPresent(this::warn);
+    Closed closed;
     try {
-      status = get(periodPath());
+      closed = close();
+    } catch (RuntimeException e) {
+      before.ifPresent(this::showAccount);
+      throw e;
+    }
+    try {
+      status().ifPresent(this::showAccount);
+    } catch (CommandException e) {
+      // The period is closed, so a view that has fallen behind since must not fail the command.
+      terminal().warn("the account cannot be shown: " + CommandException.reason(e));
+    }
+    Fields known = before.orElseGet(Fields::of);
+    Fields statement = closed.statement();
+    String values = StatementTables.values(statement.object("values"), known.object("definition"));
+    print(
+        statement,
+        (closed.created() ? "Closed as " : "Nothing is new since ")
+            + StatementTables.title(statement)
+            + (values.isEmpty() ? "" : "; " + values));
+    StatementTables.warnings(statement).stream()
+        .filter(one -> known.texts("warnings").stream().noneMatch(one::endsWith))
+        .forEach(terminal()::error);
+  }
+
+  /** Empty if the period has no account to show. */
+  private Optional<Fields> status() {
+    try {
+      return Optional.of(get(periodPath())).filter(one -> !StatementTables.isExcluded(one));
     } catch (ApiException e) {
       // The closing decides whether the command fails, and gives its own reason.
-      terminal().error("warning: the account cannot be shown: " + CommandException.reason(e));
-      return;
+      terminal().warn("the account cannot be shown: " + CommandException.reason(e));
+      return Optional.empty();
     }
-    if (!StatementTables.isExcluded(status)) {
-      Accounts.bySite(period, Accounts.ofPeriod(status)).report(terminal());
-      warn(status);
-    }
+  }
+
+  private void showAccount(Fields status) {
+    Accounts.bySite(period, Accounts.ofPeriod(status)).report(terminal());
   }
 
   private void warn(Fields status) {
@@ -67,6 +105,7 @@ public final class CloseCommand extends OnePeriod {
               "note: the next statement credits %s that a correction has voided or replaced"
                   .formatted(Units.entries(status.number("credits"))));
     }
+    status.texts("warnings").forEach(terminal()::warn);
     Accounts.warnings(name, status, status.has("account") ? rejectedInTotals(status) : 0)
         .forEach(terminal()::error);
   }
@@ -89,7 +128,7 @@ public final class CloseCommand extends OnePeriod {
     }
   }
 
-  private void close() {
+  private Closed close() {
     Backoff backoff = new Backoff(limit);
     Api.Reply reply = post();
     boolean waited = reply.status() == 202;
@@ -105,12 +144,7 @@ public final class CloseCommand extends OnePeriod {
       }
       reply = post();
     }
-    Fields statement = reply.body();
-    print(
-        statement,
-        (reply.status() == 201 || waited ? "Closed as " : "Nothing is new since ")
-            + StatementTables.title(statement));
-    StatementTables.warnings(statement).forEach(terminal()::error);
+    return new Closed(reply.body(), reply.status() == 201 || waited);
   }
 
   private Api.Reply post() {

@@ -7,6 +7,7 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.FormulaException;
 import io.parley.cli.remote.Payloads;
 import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -47,6 +48,16 @@ final class DefineCommand extends OneView {
   @Nullable String from;
 
   @Option(
+      names = "--if-absent",
+      description = "Leave an existing view as it is. Use this in set-up scripts.")
+  boolean ifAbsent;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask before dropping the definitions that some periods have.")
+  boolean yes;
+
+  @Option(
       names = "--dry-run",
       description = "Store nothing, and show what the view would make of the latest entries.")
   boolean dryRun;
@@ -62,8 +73,12 @@ final class DefineCommand extends OneView {
     if (count != null && !dryRun) {
       throw CommandException.usage("--lines needs --dry-run");
     }
+    if (ifAbsent && (dryRun || from != null)) {
+      throw CommandException.usage("--if-absent takes no --from or --dry-run");
+    }
     Query query = new Query();
     query.add("from", from);
+    query.add("ifAbsent", ifAbsent ? "true" : null);
     String path = path();
     // The node gets the text itself, so that it alone decides what the definition means.
     String text = DefinitionFile.read(file, terminal());
@@ -73,11 +88,36 @@ final class DefineCommand extends OneView {
       Fields trial = put(path + "?" + query, text);
       print(trial, () -> showTrial(Fields.parse(text).orElseThrow(), trial.objects("items")));
       trial.texts("warnings").forEach(warning -> terminal().error("note: " + warning));
+      trial.texts("dropped").forEach(terminal()::warn);
     } else {
       Optional<Fields> before = api().find(path);
-      Fields view = put(from == null ? path : path + "?" + query, text);
+      boolean asks =
+          !yes
+              && !ifAbsent
+              && terminal().canAsk()
+              && before.filter(one -> one.has("earlier")).isPresent();
+      List<String> accepted = asks ? confirmDrops(text) : List.of();
+      Fields view = put(from == null && !ifAbsent ? path : path + "?" + query, text);
       print(view, outcome(before, view));
+      view.texts("warnings").stream()
+          .filter(one -> !accepted.contains(one))
+          .forEach(terminal()::warn);
     }
+  }
+
+  /** Returns the warnings that the user has accepted. */
+  private List<String> confirmDrops(String text) {
+    Query query = new Query();
+    query.add("dryRun", "true");
+    query.add("from", from);
+    List<String> dropped = put(path() + "?" + query, text).texts("dropped");
+    dropped.forEach(terminal()::warn);
+    if (!dropped.isEmpty() && !terminal().confirm("Change what these periods bill?")) {
+      throw new CommandException(
+          Exit.REFUSED,
+          "nothing was changed; name the first period to change with --from, or add --yes");
+    }
+    return dropped;
   }
 
   private Fields put(String path, String text) {

@@ -144,8 +144,9 @@ abstract class QueryCommand extends OneView {
         download.save(file.get(), bar);
       }
     }
-    if (download.rows().hasOnlyHeader()) {
-      // CSV has no place for the warnings that explain an empty result.
+    if (download.rows().hasOnlyHeader()
+        || download.omissions().object("omitted").flag("warnings")) {
+      // CSV has no place for warnings.
       String json = path.replaceAll("(?<=[?&])(separator|raw)=[^&]*&?", "");
       readPage(filling, json, 1, "").texts("warnings").forEach(this::note);
     }

@@ -7,6 +7,7 @@ import io.parley.cli.view.column.ValueColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Periods and statements as people read them. */
 final class StatementTables {
@@ -111,9 +112,30 @@ final class StatementTables {
           "has lost %s of its lines to an erasure or to expiry"
               .formatted(Units.number(statement.number("erased"))));
     }
-    return warnings.stream()
-        .map(warning -> "warning: statement " + statement.text("number") + " " + warning)
+    return Stream.concat(
+            warnings.stream()
+                .map(warning -> "statement " + statement.text("number") + " " + warning),
+            statement.texts("warnings").stream())
+        .map(warning -> "warning: " + warning)
         .toList();
+  }
+
+  /**
+   * The values over all keys in one line, with their units. A latest value says nothing of the
+   * whole.
+   */
+  static String values(Fields values, Fields definition) {
+    return ValueColumn.of(definition, values.json().keySet()).stream()
+        .filter(one -> values.has(one.name()) && !one.measure().has("latest"))
+        .map(
+            one ->
+                String.join(
+                        " ",
+                        one.name(),
+                        one.cell(values.text(one.name())),
+                        one.measure().text("unit"))
+                    .strip())
+        .collect(Collectors.joining(", "));
   }
 
   /**

@@ -1,8 +1,11 @@
 package io.parley.cli.view;
 
+import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Json;
+import io.parley.cli.support.Units;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,6 +47,14 @@ public final class ViewsCommand extends ViewList {
               printEarlier(view.objects("earlier"));
             }
           });
+      view.texts("warnings").forEach(terminal()::warn);
+      List<Fields> earlier = view.objects("earlier");
+      if (onlyDefinition && !earlier.isEmpty()) {
+        terminal()
+            .error(
+                "note: earlier periods have another definition. To keep it, define this one with --from %s or a later period"
+                    .formatted(earlier.get(earlier.size() - 1).text("until")));
+      }
     }
 
     /** The latest comes first, so that they continue backwards from the present definition. */
@@ -63,8 +74,39 @@ public final class ViewsCommand extends ViewList {
   static final class Delete extends OneView {
     @Override
     void execute() {
+      Optional<String> warning = unbilled();
       api().delete(path());
       print(Fields.of("name", name), "Deleted the view " + name);
+      warning.ifPresent(
+          one ->
+              terminal()
+                  .warn(
+                      one
+                          + ". Retention no longer waits for them, unless you define the view again"));
+    }
+
+    private Optional<String> unbilled() {
+      List<Fields> periods;
+      try {
+        periods =
+            api().list(path() + "/periods", "").objects("items").stream()
+                .filter(one -> one.number("unbilled") > 0 && !StatementTables.isExcluded(one))
+                .toList();
+      } catch (ApiException e) {
+        // A view without periods refuses the request, and one that is behind must still be
+        // deletable.
+        return e.is("behind")
+            ? Optional.of("the view may have had unbilled entries")
+            : Optional.empty();
+      }
+      return periods.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "the view leaves %s unbilled, from %s on"
+                  .formatted(
+                      Units.entries(
+                          periods.stream().mapToLong(one -> one.number("unbilled")).sum()),
+                      periods.get(periods.size() - 1).text("period")));
     }
   }
 }

@@ -14,12 +14,14 @@ final class RetentionRoutes {
     return commit(
         node,
         call,
-        RetentionWrites.policy(
-            node.data(),
-            node.local().cleanerStatus(),
-            call.segment(1),
-            fields,
-            call.parameter("confirm")));
+        RetentionWrites.warning(
+            RetentionWrites.policy(
+                node.data(),
+                node.local().cleanerStatus(),
+                call.segment(1),
+                fields,
+                call.parameter("confirm")),
+            node.hardLimits().ifLimited(call.segment(1))));
   }
 
   static Reply eraseEntry(MemoryNode node, Call call) {

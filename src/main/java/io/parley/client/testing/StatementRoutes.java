@@ -10,6 +10,7 @@ import io.parley.replica.EntryFilter;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The periods of views, and their statements. */
@@ -66,11 +67,13 @@ final class StatementRoutes {
   }
 
   private Reply close(MemoryNode node, Call call) {
+    StatementQuery query = query(node, call);
+    Function<Statements.Closed, byte[]> json = query.closingResponse();
     CompletableFuture<Statements.Closed> closing =
-        query(node, call).close(call.segment(3), Routes.CALLER.name());
+        query.close(call.segment(3), Routes.CALLER.name());
     statements.finish(node);
     Statements.Closed closed = closing.join();
-    Reply reply = Reply.json(StatementQuery.json(closed));
+    Reply reply = Reply.json(json.apply(closed));
     return closed.created()
         ? reply
             .withStatus(201)

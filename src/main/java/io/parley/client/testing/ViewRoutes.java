@@ -10,6 +10,7 @@ import io.parley.app.view.http.ViewType;
 import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** The definitions of views, and their queries. */
@@ -37,7 +38,8 @@ final class ViewRoutes {
   private static Reply put(MemoryNode node, Call call) {
     String name = call.segment(1);
     ViewType type =
-        new ViewType(node.views(), node.statements(), EntryFilter.ALL, call.parameter("from"));
+        new ViewType(node.views(), node.statements(), EntryFilter.ALL, call.parameter("from"))
+            .ifAbsent(call.parameter("ifAbsent"));
     if (QueryFlag.of("dryRun", call.parameter("dryRun"))) {
       return Reply.json(
           DryRun.of(
@@ -52,8 +54,11 @@ final class ViewRoutes {
   }
 
   private static Reply delete(MemoryNode node, Call call) {
-    commit(node, call, definitions(node).delete(call.segment(1)));
-    return Reply.json(new byte[0]).withStatus(204);
+    ViewType type = new ViewType(node.views(), node.statements(), EntryFilter.ALL);
+    Optional<String> unbilled = type.unbilled(call.segment(1));
+    commit(node, call, new Definitions(type).delete(call.segment(1)));
+    Reply reply = Reply.json(new byte[0]).withStatus(204);
+    return unbilled.map(count -> reply.with(ViewType.UNBILLED, count)).orElse(reply);
   }
 
   private static Reply listThresholds(MemoryNode node, Call call) {

@@ -107,6 +107,7 @@ public interface CorrectionsContract extends ClientContract {
     ViewPeriod march = view.period("2020-03");
     assertEquals(List.of(1L, 2L), List.of(march.credits(), march.unbilled()));
     assertEquals(OptionalLong.of(1), march.account().voided());
+    assertEquals(Map.of("total", "-72.00"), march.unbilledValues());
 
     ViewStatement supplement = view.closePeriod("2020-03");
     StatementLine line = supplement.lines().findFirst().orElseThrow();
@@ -121,6 +122,11 @@ public interface CorrectionsContract extends ClientContract {
     assertThrows(RefusedException.class, () -> view.defineFrom("2020-03", changed));
     assertTrue(view.defineFrom("2020-04", changed).definition().contains("/shop"));
     assertEquals(0, view.period("2020-03").unbilled());
+    assertTrue(view.defineIfAbsent(billing("")).definition().contains("/shop"));
+    List<String> dropped = view.define(billing("")).warnings();
+    assertTrue(dropped.get(0).contains("fields.shop"), dropped::toString);
+    assertEquals(dropped, view.period("2020-04").warnings());
+    assertEquals(dropped, view.closePeriod("2020-04").warnings());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.parley.it.page;
 import static io.parley.it.page.WebPage.keyed;
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.it.Tier;
@@ -55,6 +56,7 @@ class PageStatementsIT extends ApiTest {
     page.browser().get(server.url() + "/parley/#views?view=" + name + "&show=periods");
     page.see(MONTH, "Waiting");
     page.press(MONTH, "Close");
+    page.see("dialog .tiles", "9,007,199,254,741,000.50");
     page.press("Close period");
     page.seeMatch(MONTH, ".*Closed.*Statement 1\\s+Final.*");
     page.click(MONTH + " .marks a");
@@ -78,5 +80,54 @@ class PageStatementsIT extends ApiTest {
     page.press("Save");
     page.find("[type=file]").sendKeys(file.toString());
     page.see(".receipt", "Adding up its 2 entries again gives the same totals.");
+  }
+
+  @Test
+  void droppingAPriceOrUnbilledEntriesIsAnnounced() {
+    String view = "/views/" + name;
+    String definition =
+        "{'streams':['%s'],'time':'/at','period':'month','computed':{'p':'n * %s'},'values':{'due':{'sum':'p'}}}"
+            .replace('\'', '"');
+    api.post("/streams/" + name + "/entries", LINES, "{\"at\":\"2020-01-05\",\"n\":1}\n").is(201);
+    api.call("PUT", view, bytes(definition.formatted(name, 2)), "Content-Type", JSON).is(201);
+    api.call(
+            "PUT",
+            view + "?from=2020-02",
+            bytes(definition.formatted(name, 3)),
+            "Content-Type",
+            JSON)
+        .is(200);
+    api.call(
+            "PUT",
+            view + "?ifAbsent=true",
+            bytes(definition.formatted(name, 4)),
+            "Content-Type",
+            JSON)
+        .is(200);
+
+    page.logIn(server);
+    page.browser().get(server.url() + "/parley/#views?view=" + name + "&show=editor");
+    page.fill("main", "Time zone", "Europe/Berlin");
+    page.press("Save view");
+    page.see("dialog", "n * 2");
+    page.press("Drop definitions");
+    page.click(".sections a[href*='show=periods']");
+    page.press(MONTH, "Close");
+    page.see("dialog", "n * 2");
+    page.press("dialog", "Cancel");
+    page.press("Delete");
+    page.see("dialog", "1 unbilled entry");
+    page.press("dialog", "Cancel");
+
+    api.call(
+            "PATCH",
+            "/streams/" + name,
+            bytes("{\"hardLimit\":{\"entries\":100}}"),
+            "Content-Type",
+            JSON)
+        .is(200);
+    page.browser().get(server.url() + "/parley/#cluster");
+    page.see("main", "view \"" + name + "\" bills them");
+    assertEquals("1", api.call("DELETE", view, new byte[0]).is(204).header("Parley-Unbilled"));
   }
 }

@@ -5,13 +5,18 @@ import io.parley.api.text.Times;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
+import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.PeriodStatus;
+import io.parley.app.statement.service.Statements;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.http.ScopedJson;
 import io.parley.app.view.http.ViewJson;
 import jakarta.json.JsonObjectBuilder;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Periods and statements, as clients see them. */
@@ -45,6 +50,27 @@ enum StatementJson {
   /** With its account by site. */
   JsonObjectBuilder detailed(ViewDefinition view, PeriodStatus status) {
     return period(view, status).addAll(account(AccountJson.bySite(status.account())));
+  }
+
+  /** What a period's next statement would bill, and what to know before it is made. */
+  static JsonObjectBuilder next(ViewDefinition view, PeriodStatus status, ClosingNotes notes) {
+    if (status.state() == PeriodStatus.State.EXCLUDED) {
+      return Json.object();
+    }
+    ViewDefinition version = view.at(status.period());
+    return ViewJson.warnings(notes.warnings(status.period()))
+        .add("definition", version.json())
+        .add(
+            "unbilledValues",
+            Records.values(version.values(), notes.unbilledValues(status.period())));
+  }
+
+  static JsonObjectBuilder closed(Statements.Closed closed, ClosingNotes notes) {
+    Set<String> warnings = new LinkedHashSet<>(notes.warnings(closed.statement()));
+    if (!closed.created()) {
+      warnings.addAll(notes.warnings(closed.statement().period()));
+    }
+    return WHOLE.statement(closed.statement()).addAll(ViewJson.warnings(List.copyOf(warnings)));
   }
 
   static JsonObjectBuilder bounds(ViewDefinition view, Period period) {

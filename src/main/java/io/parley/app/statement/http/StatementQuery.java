@@ -15,6 +15,7 @@ import io.parley.app.statement.Line;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Tally;
 import io.parley.app.statement.service.Books;
+import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.ClosingRefusedException;
 import io.parley.app.statement.service.PeriodStatus;
 import io.parley.app.statement.service.StatementReader;
@@ -23,6 +24,7 @@ import io.parley.app.statement.service.VisibleBooks;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.http.ViewJson;
 import io.parley.app.view.http.ViewType;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.PageToken;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -157,7 +160,15 @@ public final class StatementQuery {
   /** Any period, even one without entries. */
   public Supplier<byte[]> period(String name) {
     PeriodStatus status = read(() -> books().status(named(name)));
-    return () -> Json.bytes(json.detailed(view.definition(), status));
+    JsonObjectBuilder next =
+        read(() -> notes().map(all -> StatementJson.next(view.definition(), status, all)))
+            .orElseGet(Json::object);
+    return () -> Json.bytes(json.detailed(view.definition(), status).addAll(next));
+  }
+
+  /** A link gets none, because they tell of prices and of other customers. */
+  private Optional<ClosingNotes> notes() {
+    return books() instanceof Books whole ? Optional.of(whole.notes()) : Optional.empty();
   }
 
   /** A period's statements, without their lines. */
@@ -177,13 +188,16 @@ public final class StatementQuery {
     Statement statement = find(period, number);
     Breakdown breakdown = breakdown(statement.heading().definition());
     int limit = limit(DEFAULT_KEYS);
+    List<String> warnings = notes().map(all -> all.warnings(statement)).orElse(List.of());
     return () -> {
       Page page = lines(statement, breakdown, parameter("after"), limit);
       return json(
           breakdown,
           statement.period(),
           page,
-          json.detailed(statement).add("erased", page.erased()));
+          json.detailed(statement)
+              .add("erased", page.erased())
+              .addAll(ViewJson.warnings(warnings)));
     };
   }
 
@@ -299,9 +313,10 @@ public final class StatementQuery {
     return QueryFlag.of("force", parameter("force"));
   }
 
-  /** The body of the response to a closing. */
-  public static byte[] json(Statements.Closed closed) {
-    return Json.bytes(StatementJson.WHOLE.statement(closed.statement()));
+  /** Makes the body of the response to a closing, without waiting. Call it before the closing. */
+  public Function<Statements.Closed, byte[]> closingResponse() {
+    ClosingNotes notes = notes().orElseThrow();
+    return closed -> Json.bytes(StatementJson.closed(closed, notes));
   }
 
   /** Where a statement is, given the API's base. */

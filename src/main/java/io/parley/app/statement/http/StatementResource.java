@@ -33,6 +33,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Closing periods, and reading their statements. A method returns null to respond later. */
@@ -121,18 +122,21 @@ public class StatementResource {
     StatementQuery query = query(view, uri, request);
     String by = RequestContext.of(request).caller().name();
     String base = Paths.base(request);
+    Function<Statements.Closed, byte[]> json = query.closingResponse();
     responses.when(
         closings.await(
             new SlowClosings.Order(view, period, query.isForced()),
             () -> query.close(period, by),
             task -> scheduler.after(CLOSING_WAIT, task)),
         uri,
-        outcome -> outcome.map(one -> closed(one, base)).orElseGet(() -> underWay(query, period)));
+        outcome ->
+            outcome
+                .map(one -> closed(one, json.apply(one), base))
+                .orElseGet(() -> underWay(query, period)));
   }
 
-  private static Response closed(Statements.Closed closed, String base) {
-    Response.ResponseBuilder response =
-        Response.ok(StatementQuery.json(closed), MediaType.APPLICATION_JSON_TYPE);
+  private static Response closed(Statements.Closed closed, byte[] json, String base) {
+    Response.ResponseBuilder response = Response.ok(json, MediaType.APPLICATION_JSON_TYPE);
     if (closed.created()) {
       response
           .status(Response.Status.CREATED)

@@ -52,6 +52,10 @@ public final class Books implements VisibleBooks {
     return chain;
   }
 
+  public ClosingNotes notes() {
+    return new ClosingNotes(ledger, chain);
+  }
+
   public StatementReader reader() {
     return reader;
   }

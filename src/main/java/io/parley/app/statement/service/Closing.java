@@ -12,6 +12,8 @@ import io.parley.app.statement.Unbilled;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Observations;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.Sums;
 import io.parley.app.view.index.ViewReader;
@@ -49,6 +51,7 @@ final class Closing implements Unbilled.Observer {
   private final Forgotten forgotten;
   private final Map<Kind, List<IdentityBlock.Listed>> identities = new EnumMap<>(Kind.class);
   private int rules = Heading.FIRST_RULES;
+  private int reading = ViewDefinition.LENIENT_RULES;
   private @Nullable StatementWriter output;
   private long earliest = Long.MAX_VALUE;
 
@@ -66,12 +69,14 @@ final class Closing implements Unbilled.Observer {
 
   private Heading heading() {
     int number = earlier.isEmpty() ? 1 : earlier.get(earlier.size() - 1).heading().number() + 1;
+    ViewDefinition definition = ledger.definition().at(order.period()).withoutGrace();
     return new Heading(
         order.view(),
-        ledger.definition().at(order.period()).withoutGrace(),
+        definition,
         order.period(),
         number,
-        rules);
+        rules,
+        Math.min(reading, definition.rules()));
   }
 
   /**
@@ -89,6 +94,9 @@ final class Closing implements Unbilled.Observer {
     if (new PeriodRows(rows).hasCorrections()) {
       // Only then is a void that gets no credit among the period's rows.
       ledger.follow(rows, chain, true);
+    }
+    if (Observations.needCanonicalRules(rows)) {
+      reading = ViewDefinition.CANONICAL_RULES;
     }
     if (rows.hasRevisedRows(period)) {
       rules = Heading.CORRECTION_RULES;

@@ -181,6 +181,14 @@ public final class Statements implements BilledPeriods, StatementHolds {
   }
 
   @Override
+  public long unbilled(View view) {
+    return books(view).periods().stream()
+        .filter(one -> one.state() != PeriodStatus.State.EXCLUDED)
+        .mapToLong(PeriodStatus::unbilled)
+        .sum();
+  }
+
+  @Override
   public void requireOpenFrom(String name, String from) {
     statementsOf(name).all().stream()
         .map(one -> one.period().name())

@@ -2,6 +2,7 @@ package io.parley.app.view.formula;
 
 import io.parley.app.view.payload.Decimals;
 import io.parley.json.JsonTree;
+import io.parley.json.Numeral;
 import io.parley.json.UnreadableException;
 import java.math.BigDecimal;
 import java.util.List;
@@ -91,7 +92,7 @@ final class Convert {
     if (!JsonTree.isScalar(value)) {
       throw UnreadableException.of(value, "a string, a number or a boolean");
     }
-    return value.toString();
+    return Numeral.textOf(value);
   }
 
   static Node toBoolean(Node node) {

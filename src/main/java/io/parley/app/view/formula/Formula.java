@@ -77,10 +77,12 @@ public final class Formula {
     return root.paths();
   }
 
-  /** The result as a value of a JSON tree, in which a number is a string. */
+  /** The result as a value of a JSON tree, in which a number is a {@link Scope#number}. */
   public @Nullable Object evaluate(Scope scope) throws UnreadableException {
     Object result = root.in(scope);
-    return result instanceof BigDecimal number ? Decimals.checked(number).toPlainString() : result;
+    return result instanceof BigDecimal number
+        ? scope.number(Decimals.checked(number).toPlainString())
+        : result;
   }
 
   /** Whether a condition is true, and neither false nor null. */

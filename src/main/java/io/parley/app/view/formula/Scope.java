@@ -9,4 +9,9 @@ import org.jspecify.annotations.Nullable;
 public interface Scope {
   /** Null stands for what is absent, also among the elements of an array. */
   @Nullable Object get(Pointer name) throws UnreadableException;
+
+  /** The value that a formula gives for a number that it has computed. */
+  default Object number(String plain) {
+    return plain;
+  }
 }

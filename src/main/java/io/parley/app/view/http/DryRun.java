@@ -45,7 +45,9 @@ public final class DryRun {
       ViewType views, String name, byte[] body, @Nullable String limit, Latest latest) {
     GroupCell.requireName(Views.KIND, name);
     int max = Paging.limit(limit, DEFAULT_LIMIT, Paging.MAX);
-    ViewDefinition view = views.read(name, TextBody.text(body));
+    Redefinition change = views.change(name, TextBody.text(body));
+    ViewDefinition view = views.caughtUp(change::next);
+    List<String> dropped = change.dropped(view);
     EntryReader reader = new EntryReader(view);
     List<Entry> sample =
         latest.read(view.filter(), Math.max(max, SAMPLE)).stream()
@@ -60,7 +62,9 @@ public final class DryRun {
     return EntryJson.page(
         sample.subList(0, Math.min(max, sample.size())),
         entry -> item(view, reader, entry),
-        ViewJson.warnings(warnings));
+        dropped.isEmpty()
+            ? ViewJson.warnings(warnings)
+            : ViewJson.warnings(warnings).add("dropped", Json.strings(dropped)));
   }
 
   private static byte[] item(ViewDefinition view, EntryReader reader, Entry entry) {

@@ -4,6 +4,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.payload.Decimals;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
@@ -23,9 +24,9 @@ final class QueryWarnings {
       new TreeMap<>(selection.fields())
           .forEach(
               (index, value) ->
-                  pattern(view.fields().get(index).name(), value).ifPresent(warnings::add));
+                  hint(view, view.fields().get(index).name(), value).ifPresent(warnings::add));
       Optional.ofNullable(selection.key())
-          .flatMap(key -> pattern("key", key))
+          .flatMap(key -> view.key() == null ? pattern("key", key) : hint(view, "key", key))
           .ifPresent(warnings::add);
     }
     Filter filter = selection.filter();
@@ -47,6 +48,15 @@ final class QueryWarnings {
       }
     }
     return warnings;
+  }
+
+  private static Optional<String> hint(ViewDefinition view, String name, String value) {
+    String canonical = Decimals.canonical(value);
+    return view.rules() >= ViewDefinition.CANONICAL_RULES && !canonical.equals(value)
+        ? Optional.of(
+            "%s: nothing has exactly this value. The view reads such a number as %s"
+                .formatted(name, canonical))
+        : pattern(name, value);
   }
 
   private static Optional<String> pattern(String name, String value) {

@@ -63,7 +63,7 @@ public final class ViewCsv {
 
       private ResultPage<Total> page(@Nullable String after) {
         ViewQuery.Totals page = query.totals(totals, after, limit);
-        headers = headersOf(page.omissions());
+        headers = headersOf(page.omissions(), !page.warnings().isEmpty());
         return whole(page.page());
       }
 
@@ -75,11 +75,12 @@ public final class ViewCsv {
   }
 
   /** A table has no place for what its totals lack, so a header says it. */
-  private static Map<String, String> headersOf(Omissions omissions) {
+  private static Map<String, String> headersOf(Omissions omissions, boolean warnings) {
     String counts = "rejected=" + omissions.rejected() + ", conflicts=" + omissions.conflicts();
     String flags =
         (omissions.expired() ? ", expired" : "")
-            + (omissions.includesErased() ? ", includes-erased" : "");
+            + (omissions.includesErased() ? ", includes-erased" : "")
+            + (warnings ? ", warnings" : "");
     return omissions.rejected() + omissions.conflicts() == 0 && flags.isEmpty()
         ? Map.of()
         : Map.of("Parley-Omitted", counts + flags);

@@ -122,7 +122,7 @@ public final class ViewJson {
   }
 
   /** The member of a response, unless there are none. */
-  static JsonObjectBuilder warnings(List<String> warnings) {
+  public static JsonObjectBuilder warnings(List<String> warnings) {
     return warnings.isEmpty()
         ? Json.object()
         : Json.object().add("warnings", Json.strings(warnings));

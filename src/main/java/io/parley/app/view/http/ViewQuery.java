@@ -122,7 +122,7 @@ public final class ViewQuery {
   Supplier<byte[]> readEntries() {
     Selection selection = searchSelection();
     int limit = Paging.limit(parameter("limit"));
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(VersionWarnings.of(definition(), selection));
     View.Result<ResultPage<ViewRow>> rows =
         read(
             reader -> {
@@ -204,7 +204,8 @@ public final class ViewQuery {
             value.omitted().conflicts(),
             value.expired(),
             closed != null && closed.includesErased()),
-        value.warnings());
+        Stream.concat(VersionWarnings.of(definition(), query).stream(), value.warnings().stream())
+            .toList());
   }
 
   /** An event is not appended before its own time, so older expiries have taken none of these. */

@@ -76,6 +76,7 @@ public class ViewResource {
       @QueryParam("dryRun") @Nullable String dryRun,
       @QueryParam("limit") @Nullable String limit,
       @QueryParam("from") @Nullable String from,
+      @QueryParam("ifAbsent") @Nullable String ifAbsent,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri,
@@ -88,7 +89,7 @@ public class ViewResource {
     if (limit != null) {
       throw RequestException.invalid("limit: got one, want it only with dryRun=true");
     }
-    Definitions definitions = new Definitions(type(request, from));
+    Definitions definitions = new Definitions(type(request, from).ifAbsent(ifAbsent));
     writes.respond(
         definitions.put(view, json),
         uri,
@@ -114,7 +115,11 @@ public class ViewResource {
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     RequestBody.none(body, headers);
-    writes.respond(definitions(request).delete(view), uri, none -> Response.noContent().build());
+    String unbilled = type(request, null).unbilled(view).orElse(null);
+    writes.respond(
+        definitions(request).delete(view),
+        uri,
+        none -> Response.noContent().header(ViewType.UNBILLED, unbilled).build());
   }
 
   @GET

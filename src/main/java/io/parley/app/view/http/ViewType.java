@@ -3,19 +3,18 @@ package io.parley.app.view.http;
 import io.parley.access.Scope;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
-import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.Texts;
-import io.parley.app.view.Versions;
-import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewRights;
 import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.ViewStatus;
@@ -42,11 +41,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
 public final class ViewType implements DefinitionType {
+  /** The header in the response to a deletion. */
+  public static final String UNBILLED = "Parley-Unbilled";
+
   private final Views views;
   private final BilledPeriods statements;
   private final EntryFilter rights;
   private final @Nullable String from;
   private final @Nullable Scope scope;
+  private final boolean ifAbsent;
 
   /**
    * @param rights selects the streams that the caller may read
@@ -60,7 +63,7 @@ public final class ViewType implements DefinitionType {
    */
   public ViewType(
       Views views, BilledPeriods statements, EntryFilter rights, @Nullable String from) {
-    this(views, statements, rights, from, null);
+    this(views, statements, rights, from, null, false);
   }
 
   private ViewType(
@@ -68,7 +71,9 @@ public final class ViewType implements DefinitionType {
       BilledPeriods statements,
       EntryFilter rights,
       @Nullable String from,
-      @Nullable Scope scope) {
+      @Nullable Scope scope,
+      boolean ifAbsent) {
+    this.ifAbsent = ifAbsent;
     this.scope = scope;
     this.from = from;
     this.views = views;
@@ -78,7 +83,12 @@ public final class ViewType implements DefinitionType {
 
   /** The views as a link sees them. The scope is null for any other caller. */
   public ViewType within(@Nullable Scope link) {
-    return new ViewType(views, statements, rights, from, link);
+    return new ViewType(views, statements, rights, from, link, ifAbsent);
+  }
+
+  /** Takes the parameter with which a definition that is put leaves an existing view alone. */
+  public ViewType ifAbsent(@Nullable String flag) {
+    return new ViewType(views, statements, rights, from, scope, QueryFlag.of("ifAbsent", flag));
   }
 
   /** A customer would take the totals of some streams for those of all. */
@@ -168,69 +178,39 @@ public final class ViewType implements DefinitionType {
   /** As {@link #putting(String, String)}, from this period on. */
   public Write<DefinitionService.Stored> putting(
       String name, String json, @Nullable String period) {
-    return caughtUp(
-        () -> {
-          Optional<ViewDefinition> billed = statements.billedDefinition(name);
-          ViewDefinition definition = read(name, json, period);
-          statements.requireDefinable(name, definition);
-          boolean mayBeStrict =
-              billed.isEmpty()
-                  && period == null
-                  && present(name).filter(ViewDefinition::needsLaterNodes).isEmpty();
-          return views.defining(
-              name, definition, mayBeStrict ? ViewDefinition.parse(json) : definition);
-        });
+    if (!ifAbsent) {
+      return caughtUp(() -> change(name, json, period).write());
+    }
+    if (period != null) {
+      throw RequestException.invalid("ifAbsent: got it together with from, want only one of them");
+    }
+    return caughtUp(() -> change(name, json, null).writeIfAbsent());
   }
 
-  /** What a request would store. */
-  ViewDefinition read(String name, String json) {
-    return caughtUp(() -> read(name, json, from));
+  /** What a request would do. */
+  Redefinition change(String name, String json) {
+    return change(name, json, from);
   }
 
-  /**
-   * A definition gets the latest rules, unless it only repeats the view's. So a script that puts
-   * its definitions again changes no figure, and stops no sink.
-   */
-  private ViewDefinition read(String name, String json, @Nullable String period) {
-    ViewDefinition earliest = ViewDefinition.parse(json);
-    if (!earliest.earlier().isEmpty()) {
-      throw RequestException.invalid("versions: got it in a definition, want the parameter from");
-    }
-    ViewDefinition latest = ViewDefinition.parse(json, ViewDefinition.LENIENT_RULES);
-    Optional<ViewDefinition> billed = statements.billedDefinition(name);
-    // A concurrent change may have replaced the definition that the statements have.
-    Optional<ViewDefinition> before =
-        present(name)
-            .filter(one -> billed.stream().allMatch(one::continues))
-            .map(one -> one.with(ClosedBounds.NONE))
-            .or(() -> billed);
-    boolean repeats =
-        before.filter(one -> one.hasMeaningOf(earliest) || one.hasMeaningOf(latest)).isPresent();
-    if (period == null) {
-      if (!repeats) {
-        return latest;
-      }
-      ViewDefinition present = before.orElseThrow();
-      // Statements and earlier definitions depend on the order of the fields and values.
-      if (billed.isPresent() || !present.earlier().isEmpty()) {
-        return present.withGrace(latest.grace());
-      }
-      return present.hasMeaningOf(earliest) ? earliest : latest;
-    }
-    ViewDefinition present = before.orElseThrow(() -> DefinitionService.unknown(Views.KIND, name));
-    ViewDefinition changed =
-        Versions.changed(present, repeats ? present.withGrace(latest.grace()) : latest, period);
-    if (changed.earlier().size() > present.earlier().size()) {
-      statements.requireOpenFrom(name, period);
-    }
-    return changed;
+  private Redefinition change(String name, String json, @Nullable String period) {
+    return new Redefinition(views, statements, name, json, period);
   }
 
-  private Optional<ViewDefinition> present(String name) {
+  /** The value of the header {@link #UNBILLED}, if deleting the view leaves entries unbilled. */
+  public Optional<String> unbilled(String name) {
     return views.all().stream()
-        .filter(one -> one.name().equals(name) && one.isServed())
+        .filter(view -> view.name().equals(name) && view.hasPeriods())
         .findFirst()
-        .map(View::definition);
+        .map(
+            view -> {
+              try {
+                return Long.toString(statements.unbilled(view));
+              } catch (RuntimeException e) {
+                // A view that fails must still be deletable.
+                return "unknown";
+              }
+            })
+        .filter(count -> !count.equals("0"));
   }
 
   @Override
@@ -353,6 +333,12 @@ public final class ViewType implements DefinitionType {
       if (view.isServed()) {
         json.add("rules", view.definition().rules());
         addEarlier(json);
+        json.addAll(
+            ViewJson.warnings(
+                DroppedVersions.of(views, view.name()).stream()
+                    .filter(one -> one.time() == stored().time())
+                    .flatMap(one -> one.warning(view.definition()).stream())
+                    .toList()));
       }
       String problem = status.problem();
       return problem == null

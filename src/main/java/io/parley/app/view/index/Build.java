@@ -36,6 +36,7 @@ final class Build {
   private static final String LOGS = "logs";
   private static final String PURGED = "purged";
   private static final String PROGRESS = "progress";
+  private static final String OBSERVATIONS = "observations";
 
   private static final Comparator<Span.Name> SPAN_ORDER =
       Comparator.comparing(Span.Name::origin)
@@ -50,6 +51,7 @@ final class Build {
   final ViewDefinition view;
   final PendingRemovals removals;
   final Upkeep upkeep;
+  final Observations observations = new Observations();
   final Map<Part, Counts> counts = new ConcurrentHashMap<>();
 
   /** By a period's start, the cursor of its last statement that the rows follow. */
@@ -84,6 +86,9 @@ final class Build {
     Map<String, String> data = index.committed();
     if (!data.isEmpty()) {
       read(reader(data, PROGRESS));
+    }
+    if (data.containsKey(OBSERVATIONS)) {
+      observations.restore(reader(data, OBSERVATIONS));
     }
     Erasures purged =
         Long.toString(erasures.hash).equals(data.get(PURGED)) ? erasures : Erasures.NONE;
@@ -134,10 +139,16 @@ final class Build {
               heads.origin(origin).natural(version).natural(head.size()).bytes(head.root().bytes());
             });
     return Map.of(
-        FINGERPRINT, fingerprint.toString(),
-        LOGS, text(heads),
-        PURGED, Long.toString(purged.hash),
-        PROGRESS, text(progress()));
+        FINGERPRINT,
+        fingerprint.toString(),
+        LOGS,
+        text(heads),
+        OBSERVATIONS,
+        text(observations.encode()),
+        PURGED,
+        Long.toString(purged.hash),
+        PROGRESS,
+        text(progress()));
   }
 
   private Bytes.Writer progress() {

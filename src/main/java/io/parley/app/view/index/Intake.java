@@ -46,7 +46,7 @@ final class Intake {
       return 0;
     }
     if (counts || (entry.hasBody() && removals.erasures().covers(entry))) {
-      Optional<Reading> reading = reader.read(entry);
+      Optional<Reading> reading = build.observations.read(reader, entry, build);
       reading.ifPresent(
           one -> (counts ? added : erased).add(ViewRow.of(build.view, entry, one, windows)));
       if (corrects && counts && reading.isEmpty()) {

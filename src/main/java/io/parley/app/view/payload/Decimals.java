@@ -1,5 +1,6 @@
 package io.parley.app.view.payload;
 
+import io.parley.json.Numeral;
 import io.parley.json.UnreadableException;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
@@ -26,7 +27,7 @@ public final class Decimals {
     if (number != null) {
       return number;
     }
-    String text = value instanceof String written ? written.strip() : "";
+    String text = Numeral.asWritten(value) instanceof String written ? written.strip() : "";
     if (FORM.matcher(text).matches()) {
       throw UnreadableException.of(value, WANT_FEWER);
     }
@@ -36,7 +37,7 @@ public final class Decimals {
 
   /** As {@link #parse}, but null for a value that is no number. */
   public static @Nullable BigDecimal orNull(@Nullable Object value) {
-    String text = value instanceof String written ? written.strip() : "";
+    String text = Numeral.asWritten(value) instanceof String written ? written.strip() : "";
     BigDecimal small = small(text);
     if (small != null || text.isEmpty() || text.charAt(0) > '9' || text.length() > MAX_CHARS) {
       return small;
@@ -82,5 +83,11 @@ public final class Decimals {
       throw UnreadableException.of(number.toPlainString(), WANT_FEWER);
     }
     return number;
+  }
+
+  /** A number without an exponent or trailing zeros. Any other text stays as it is. */
+  public static String canonical(String written) {
+    BigDecimal number = orNull(written);
+    return number == null ? written : number.stripTrailingZeros().toPlainString();
   }
 }

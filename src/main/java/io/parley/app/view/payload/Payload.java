@@ -2,6 +2,7 @@ package io.parley.app.view.payload;
 
 import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
+import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class Payload {
 
   private final @Nullable Object tree;
   private final boolean lenient;
+  private final Numerals numerals;
   private boolean differs;
 
   /** Several paths often lead into the same string. */
@@ -29,8 +31,20 @@ public final class Payload {
   private @Nullable Object lastDecoded;
 
   public Payload(@Nullable Object tree, boolean lenient) {
+    this(tree, lenient, new Numerals(false));
+  }
+
+  /**
+   * @param numerals has made the numbers of the tree
+   */
+  public Payload(@Nullable Object tree, boolean lenient, Numerals numerals) {
+    this.numerals = numerals;
     this.tree = tree;
     this.lenient = lenient;
+  }
+
+  public Numerals numerals() {
+    return numerals;
   }
 
   public boolean isLenient() {
@@ -102,7 +116,7 @@ public final class Payload {
       String json = text.stripLeading();
       try {
         if (json.startsWith("{") || json.startsWith("[")) {
-          lastDecoded = JsonTree.parse(text);
+          lastDecoded = JsonTree.parse(text, Selection.ALL, numerals::of);
         }
       } catch (UnreadableException e) {
         // It is an ordinary text that begins with a bracket.

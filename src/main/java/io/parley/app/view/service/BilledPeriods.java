@@ -26,6 +26,9 @@ public interface BilledPeriods {
   /** The definition that a view's statements were made with, if it has any. */
   Optional<ViewDefinition> billedDefinition(String name);
 
+  /** How many entries and credits of a view with a period wait for a statement. */
+  long unbilled(View view);
+
   /** Refuses a change from a period on if that or a later one is closed. */
   void requireOpenFrom(String name, String from);
 

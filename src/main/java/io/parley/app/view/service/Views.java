@@ -143,16 +143,16 @@ public final class Views {
 
   /** Creates or replaces a view. A changed one is built again. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
-    return defining(name, definition, definition);
+    return defining(name, definition, List.of());
   }
 
   /**
    * As {@link #defining(String, ViewDefinition)}.
    *
-   * @param fallback is stored instead while a node does not know the lenient rules
+   * @param fallbacks the first that all nodes can read is stored if one cannot read the definition
    */
   public Write<DefinitionService.Stored> defining(
-      String name, ViewDefinition definition, ViewDefinition fallback) {
+      String name, ViewDefinition definition, List<ViewDefinition> fallbacks) {
     for (StreamPattern one : definition.streams()) {
       // The parser must accept it, because an earlier release may have signed such a definition.
       if (definition.period() != null && StatementStreams.holdsNotices(one.text())) {
@@ -164,14 +164,14 @@ public final class Views {
     return new Write<>(
         batch -> {
           try {
-            if (definition.needsLaterNodes()) {
-              batch.require(ViewDefinition.LENIENT_SINCE);
-            }
+            batch.require(definition.protocol());
           } catch (UnknownKindException e) {
-            if (fallback.needsLaterNodes()) {
+            if (fallbacks.isEmpty()) {
               throw e;
             }
-            return storing(name, fallback).operation().stage(batch);
+            return defining(name, fallbacks.get(0), fallbacks.subList(1, fallbacks.size()))
+                .operation()
+                .stage(batch);
           }
           return preferred.operation().stage(batch);
         },
@@ -208,6 +208,7 @@ public final class Views {
           ViewDefinition before = Overruns.withPeriods(batch, name);
           T result = write.operation().stage(batch);
           Overruns.redefined(batch, name, before, next, expiries.get());
+          DroppedVersions.redefined(batch, name, before, next);
           return result;
         },
         write.bytes());

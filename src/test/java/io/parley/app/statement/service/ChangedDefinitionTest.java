@@ -123,4 +123,20 @@ class ChangedDefinitionTest extends SalesFixture {
     }
     assertEquals(List.of("4"), close(FEBRUARY).figures().values());
   }
+
+  @Test
+  void theWarningsOfAClosingOutlastARestart() {
+    put(a, NEW, FEBRUARY);
+    put(a, NEW.replace("10", "20"), FEBRUARY);
+    for (int i = 0; i < 1002; i++) {
+      sale("empty" + i, "2027-02-05", null);
+    }
+    pass(Duration.ZERO);
+    a.node.views.flush();
+    a.restart();
+    List<String> warnings = a.books().notes().warnings(a.close(FEBRUARY, true).statement());
+    assertEquals(2, warnings.size());
+    assertTrue(warnings.get(0).contains("n * 10"), warnings::toString);
+    assertTrue(warnings.get(1).contains("up to 1002 entries without n,"), warnings::toString);
+  }
 }

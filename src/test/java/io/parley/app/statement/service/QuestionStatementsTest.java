@@ -112,7 +112,7 @@ class QuestionStatementsTest extends SalesFixture {
 
   @Test
   void onlyAStatementThatNeedsTheLenientRulesNamesThem() {
-    assertEquals(ViewDefinition.LENIENT_RULES, put(OPTIONAL));
+    assertEquals(ViewDefinition.CANONICAL_RULES, put(OPTIONAL));
     sale("1", "2027-01-05", 1);
     sale("2", "2027-02-05", "'NULL'");
     assertEquals(Heading.FIRST_RULES, close(JANUARY).heading().rules());
@@ -120,7 +120,7 @@ class QuestionStatementsTest extends SalesFixture {
     assertEquals(Heading.LENIENT_RULES, february.heading().rules());
     assertEquals(1, february.figures().entries());
     a.node.write(a.node.views.deleting(VIEW));
-    assertEquals(ViewDefinition.LENIENT_RULES, put(OPTIONAL));
+    assertEquals(ViewDefinition.CANONICAL_RULES, put(OPTIONAL));
   }
 
   @Test
@@ -165,6 +165,38 @@ class QuestionStatementsTest extends SalesFixture {
     assertEquals(ViewDefinition.STRICT_RULES, ViewDefinition.parse(stored.apply(OPTIONAL)).rules());
     assertFalse(stored.apply(OPTIONAL).contains("rules"));
     assertThrows(UnknownKindException.class, () -> stored.apply(MEANS));
+  }
+
+  @Test
+  void besideANodeWithoutTheCanonicalRulesNoViewGetsThem() {
+    Replica replica = Replica.open("c", new MemoryStore(), 1, Replicas.MAX_AHEAD, new Random(1));
+    Compatibility older =
+        version -> version < ViewDefinition.CANONICAL_SINCE ? Optional.empty() : Optional.of("old");
+    Function<String, String> stored =
+        json ->
+            type()
+                .putting(VIEW, json.replace('\'', '"'))
+                .operation()
+                .stage(replica.begin(1, older))
+                .definition()
+                .json();
+    assertEquals(
+        ViewDefinition.LENIENT_RULES, ViewDefinition.parse(stored.apply(OPTIONAL)).rules());
+    assertThrows(
+        UnknownKindException.class,
+        () -> stored.apply(OPTIONAL.replace("'period'", "'rules':3,'period'")));
+  }
+
+  @Test
+  void statementsNeedANewVerifierOnlyOnceANumberIsRespelled() {
+    put(DATED);
+    sale("1", "2027-01-05", 42);
+    assertEquals(2, close(JANUARY).heading().opening().build().getInt("reading"));
+    sale("2", "2027-02-05", "42.0");
+    pass(Duration.ZERO);
+    a.node.views.flush();
+    a.restart();
+    assertEquals(3, close(FEBRUARY).heading().opening().build().getInt("reading"));
   }
 
   @Test

@@ -1,0 +1,119 @@
+package io.parley.app;
+
+import io.parley.concurrent.SerialTask;
+import io.parley.node.Component;
+import io.parley.node.Platform;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.Store;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Policies;
+import io.parley.replica.internal.PolicyRule;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Warns of hard limits that can delete entries before they are billed, sent or delivered.
+ * Thread-safe.
+ */
+public final class HardLimitWarnings {
+  /**
+   * A site gets its rules without a definition, so the limits are also reviewed at this interval.
+   */
+  private static final int TICKS = 60;
+
+  private static final System.Logger LOG = System.getLogger(HardLimitWarnings.class.getName());
+
+  private final Store store;
+  private final Supplier<Map<String, List<String>>> readers;
+  private final SerialTask task;
+  private final AtomicInteger ticks = new AtomicInteger();
+  private volatile boolean outdated = true;
+  private volatile boolean anyLimit;
+  private volatile List<String> warnings = List.of();
+
+  /**
+   * @param readers gives the patterns that must lose no entry, by a clause that says who needs them
+   */
+  HardLimitWarnings(Platform node, Supplier<Map<String, List<String>>> readers) {
+    this.store = node.store();
+    this.readers = readers;
+    this.task =
+        new SerialTask(
+            node.executor(),
+            this::review,
+            e -> {
+              outdated = true;
+              LOG.log(System.Logger.Level.DEBUG, "The hard limits will be reviewed again", e);
+            });
+  }
+
+  Component component() {
+    return new Component("the review of hard limits")
+        .committed(this::committed)
+        .tick(this::tick)
+        .warnings(() -> warnings)
+        .stop(task::stop);
+  }
+
+  private void committed(Changes changes) {
+    for (NamedCell cell : changes.put()) {
+      if (CellKinds.setsLimits(cell)
+          || (anyLimit && cell.kind().equals(CellKinds.definitions().kind()))) {
+        outdated = true;
+      }
+    }
+  }
+
+  private void tick() {
+    if (outdated || (anyLimit && ticks.incrementAndGet() % TICKS == 0)) {
+      task.ask();
+    }
+  }
+
+  private void review() {
+    outdated = false;
+    Policies<?, RetentionLimits> policies = CellKinds.policies(store, List.of());
+    List<String> limited =
+        policies.names().stream()
+            .flatMap(name -> Stream.ofNullable(policies.own(name)))
+            .filter(rule -> !rule.hardLimit().equals(RetentionLimits.NONE))
+            .map(PolicyRule::name)
+            .toList();
+    anyLimit = !limited.isEmpty();
+    Map<String, List<String>> all = anyLimit ? readers.get() : Map.of();
+    warnings = limited.stream().flatMap(name -> warning(name, policies, all).stream()).toList();
+  }
+
+  /** The warning that a stream or pattern gets if it has a hard limit. It reads the store. */
+  public Optional<String> ifLimited(String name) {
+    return warning(name, CellKinds.policies(store, List.of()), readers.get());
+  }
+
+  private static Optional<String> warning(
+      String name, Policies<?, RetentionLimits> policies, Map<String, List<String>> readers) {
+    PolicyRule<RetentionLimits> own =
+        new PolicyRule<>(name, RetentionLimits.NONE, RetentionLimits.NONE, RetentionLimits.NONE);
+    List<String> harmed =
+        readers.entrySet().stream()
+            .filter(
+                reader ->
+                    reader.getValue().stream()
+                        .flatMap(pattern -> Patterns.intersection(pattern, name).stream())
+                        // A more specific policy may spare all the streams that both match.
+                        .anyMatch(common -> own.equals(policies.ruleIf(common, name, own))))
+            .map(Map.Entry::getKey)
+            .toList();
+    return harmed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "hard limit of \"%s\": it can delete entries before %s. Use a retention, which waits, and bound the disk with parley.max-bytes"
+                .formatted(name, String.join(", or ", harmed)));
+  }
+}

@@ -1,0 +1,146 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Statement;
+import io.parley.app.view.DroppedVersion;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Period;
+import io.parley.app.view.PeriodRange;
+import io.parley.app.view.columns.IndexClosedException;
+import io.parley.app.view.index.Observations;
+import io.parley.app.view.index.Sums;
+import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.Total;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.app.view.service.DroppedVersions;
+import io.parley.crdt.VersionVector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a bookkeeper should know about a closing besides its account. None of it is signed.
+ *
+ * <p>A {@link DroppedVersion} is named by the view's next statement, and by the next one of each of
+ * its periods. If those have no end, it is named only for the first of them that is closed.
+ */
+public final class ClosingNotes {
+  private final Ledger ledger;
+  private final Chain chain;
+  private final List<DroppedVersion> dropped;
+
+  ClosingNotes(Ledger ledger, Chain chain) {
+    this.ledger = ledger;
+    this.chain = chain;
+    this.dropped = DroppedVersions.of(ledger.views, ledger.view.name());
+  }
+
+  /** The values of a period's next statement over all keys. It blocks as {@link Books} does. */
+  public List<@Nullable String> unbilledValues(Period period) {
+    List<Measure> values = ledger.definition().at(period).values();
+    return ledger
+        .read(
+            chain,
+            false,
+            rows ->
+                chain.of(period).isEmpty()
+                    ? totals(rows, period, values)
+                    : supplement(rows, period, values))
+        .value();
+  }
+
+  /** A first statement bills the period's totals, which are far quicker to read than its rows. */
+  private static List<@Nullable String> totals(
+      ViewReader rows, Period period, List<Measure> values) {
+    List<Integer> wanted =
+        IntStream.range(0, values.size())
+            .filter(i -> values.get(i).kind() != Measure.Kind.UNIQUE)
+            .boxed()
+            .toList();
+    Selection all =
+        new Selection(stream -> true, period.start(), period.end(), null, Map.of(), Set.of());
+    List<@Nullable String> texts =
+        new ArrayList<>(Sums.net(values, new Sums(values), new Sums(values)));
+    for (Total total :
+        rows.totals(new TotalsQuery(all, null, List.of(), wanted, List.of()), null, 1).items()) {
+      for (int i = 0; i < wanted.size(); i++) {
+        texts.set(wanted.get(i), total.values().get(i));
+      }
+    }
+    return texts;
+  }
+
+  private List<@Nullable String> supplement(ViewReader rows, Period period, List<Measure> values) {
+    Sums billed = new Sums(values);
+    Sums credited = new Sums(values);
+    ledger
+        .unbilled(rows, chain, period, ledger.view.cursor())
+        .forEach((row, rules) -> billed.add(row), credited::add);
+    return Sums.net(values, billed, credited);
+  }
+
+  /** For a period's next statement. It does not wait for the view. */
+  public List<String> warnings(Period period) {
+    return warnings(period, Long.MAX_VALUE);
+  }
+
+  /** For a statement, which may be later than these books. */
+  public List<String> warnings(Statement statement) {
+    return warnings(statement.period(), statement.summary().place().opened());
+  }
+
+  private List<String> warnings(Period period, long opened) {
+    return Stream.concat(
+            dropped.stream()
+                .filter(one -> isDue(one, period.name(), opened))
+                .flatMap(one -> one.warning(ledger.definition()).stream()),
+            skipped(period).stream().map(ClosingNotes::warning))
+        .distinct()
+        .toList();
+  }
+
+  private boolean isDue(DroppedVersion version, String period, long opened) {
+    List<String> closedSince =
+        chain.all().stream()
+            .filter(
+                one ->
+                    version.time() < one.summary().place().opened()
+                        && one.summary().place().opened() < opened)
+            .map(one -> one.period().name())
+            .toList();
+    PeriodRange periods = version.periods();
+    boolean named =
+        periods.until().isEmpty()
+            ? closedSince.stream().anyMatch(periods::has)
+            : closedSince.contains(period);
+    return version.time() < opened && (closedSince.isEmpty() || (periods.has(period) && !named));
+  }
+
+  private List<Observations.Skipped> skipped(Period period) {
+    try {
+      return ledger
+          .view
+          .reached(VersionVector.EMPTY)
+          .map(rows -> Observations.skipped(rows, period))
+          .orElse(List.of());
+    } catch (IndexClosedException e) {
+      // A statement stays readable while its view is built again.
+      return List.of();
+    }
+  }
+
+  private static String warning(Observations.Skipped skipped) {
+    return "the view has skipped %s%s %s without %s%s, which its filter or where needs. No statement or account has such entries"
+        .formatted(
+            skipped.exact() ? "" : "up to ",
+            skipped.count(),
+            skipped.count() == 1 ? "entry" : "entries",
+            skipped.member(),
+            skipped.dated() ? "" : " or a readable time");
+  }
+}

@@ -1,0 +1,79 @@
+package io.parley.app.view;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A definition that applied to some of a view's periods until a change took its place. A new price
+ * that only ends the one before it drops nothing, and neither does an added field or value.
+ *
+ * @param terms what decided its figures, by the place in the definition
+ * @param time of the definition that took its place; 0 while the view is deleted
+ */
+public record DroppedVersion(PeriodRange periods, Map<String, String> terms, long time) {
+  private static final String NONE = "none";
+
+  /**
+   * What a change drops.
+   *
+   * @param next null for a deletion
+   */
+  public static List<DroppedVersion> between(
+      ViewDefinition before, @Nullable ViewDefinition next, long time) {
+    if (before.earlier().isEmpty()) {
+      return List.of();
+    }
+    int known = before.earlier().size();
+    String from =
+        next != null && next.earlier().size() > known ? next.earlier().get(known).until() : "";
+    return Versions.byRange(before).entrySet().stream()
+        .filter(one -> one.getKey().from().compareTo(from) >= 0)
+        .map(one -> new DroppedVersion(one.getKey(), termsOf(one.getValue()), time))
+        .filter(one -> next == null || one.warning(next).isPresent())
+        .toList();
+  }
+
+  private static Map<String, String> termsOf(ViewDefinition view) {
+    JsonObject json = view.json();
+    Map<String, String> terms = new TreeMap<>(Map.of("rules", Integer.toString(view.rules())));
+    for (String member : List.of("where", "filter", "key")) {
+      terms.put(member, Objects.toString(json.get(member), NONE));
+    }
+    for (String member : List.of("computed", "fields", "values")) {
+      json.getOrDefault(member, JsonValue.EMPTY_JSON_OBJECT)
+          .asJsonObject()
+          .forEach((name, value) -> terms.put(member + "." + name, value.toString()));
+    }
+    terms.replaceAll((place, text) -> Texts.shortened(text));
+    return terms;
+  }
+
+  /** Says how a view differs from it in its periods; empty if the view has these terms again. */
+  public Optional<String> warning(ViewDefinition view) {
+    Set<String> changes = new TreeSet<>();
+    for (Map.Entry<PeriodRange, ViewDefinition> version : Versions.byRange(view).entrySet()) {
+      if (version.getKey().overlaps(periods)) {
+        Map<String, String> present = termsOf(version.getValue());
+        terms.forEach(
+            (place, text) -> {
+              String now = present.getOrDefault(place, NONE);
+              if (!now.equals(text)) {
+                changes.add("%s changes from %s to %s".formatted(place, text, now));
+              }
+            });
+      }
+    }
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the definition for %s is dropped: %s".formatted(periods, String.join("; ", changes)));
+  }
+}

@@ -1,0 +1,28 @@
+package io.parley.app.view;
+
+import io.parley.app.view.payload.Numerals;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** What a reader has noticed about one entry, besides its {@link Reading}. For one thread. */
+public final class Remarks {
+  /**
+   * The view has skipped the entry only because it lacks what {@code where} or {@code filter}
+   * reads.
+   *
+   * @param time of the event; empty if that cannot be read either
+   */
+  public record Lack(String member, OptionalLong time) {}
+
+  @Nullable Lack lack;
+  @Nullable Numerals numerals;
+
+  public @Nullable Lack lack() {
+    return lack;
+  }
+
+  /** Whether rules before the {@link ViewDefinition#CANONICAL_RULES} might read it differently. */
+  public boolean needsCanonicalRules() {
+    return numerals != null && numerals.wereUsed();
+  }
+}

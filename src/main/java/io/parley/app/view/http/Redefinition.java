@@ -1,0 +1,126 @@
+package io.parley.app.view.http;
+
+import io.parley.api.problem.RequestException;
+import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.DroppedVersion;
+import io.parley.app.view.Versions;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.View;
+import io.parley.app.view.service.Views;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Write;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request that puts a view's definition. It may block while it finds the view's statements.
+ *
+ * <p>A new view gets the latest rules that all nodes know. A definition that only repeats the
+ * view's changes nothing, so a script that puts it again changes no figure, and stops no sink. A
+ * changed view gets the canonical rules only if it names them, because they can rename the keys
+ * that links and thresholds refer to.
+ */
+final class Redefinition {
+  private final Views views;
+  private final BilledPeriods statements;
+  private final String name;
+  private final String json;
+  private final @Nullable String from;
+  private final Optional<View> stored;
+  private final Optional<ViewDefinition> present;
+
+  /**
+   * @param from the first period that changes; null for all
+   */
+  Redefinition(
+      Views views, BilledPeriods statements, String name, String json, @Nullable String from) {
+    if (!ViewDefinition.parse(json).earlier().isEmpty()) {
+      throw RequestException.invalid("versions: got it in a definition, want the parameter from");
+    }
+    this.views = views;
+    this.statements = statements;
+    this.name = name;
+    this.json = json;
+    this.from = from;
+    this.stored = views.all().stream().filter(one -> one.name().equals(name)).findFirst();
+    this.present =
+        stored.filter(View::isServed).map(one -> one.definition().with(ClosedBounds.NONE));
+  }
+
+  /** What it would store. */
+  ViewDefinition next() {
+    Optional<ViewDefinition> billed = statements.billedDefinition(name);
+    // A concurrent change may have replaced the definition that the statements have.
+    ViewDefinition before =
+        present
+            .filter(one -> billed.stream().allMatch(one::continues))
+            .or(() -> billed)
+            .orElse(null);
+    if (before == null) {
+      if (from != null) {
+        throw DefinitionService.unknown(Views.KIND, name);
+      }
+      return ViewDefinition.parse(json, ViewDefinition.CANONICAL_RULES);
+    }
+    ViewDefinition next = ViewDefinition.parse(json, before.rules());
+    if (!before.hasMeaningOf(next)) {
+      // A definition for all periods must fit the statements, whose rules may be earlier ones.
+      int rules = (from == null ? billed.orElse(before) : before).rules();
+      next = ViewDefinition.parse(json, Math.max(rules, ViewDefinition.LENIENT_RULES));
+    } else if (from != null || billed.isPresent() || !before.earlier().isEmpty()) {
+      // Statements and earlier definitions depend on the order of the fields and values.
+      next = before.withGrace(next.grace());
+    }
+    if (from == null) {
+      return next;
+    }
+    ViewDefinition changed = Versions.changed(before, next, from);
+    if (changed.earlier().size() > before.earlier().size()) {
+      statements.requireOpenFrom(name, from);
+    }
+    return changed;
+  }
+
+  /** A sentence for each version of the view that the {@link #next} definition would drop. */
+  List<String> dropped(ViewDefinition next) {
+    return present.stream()
+        .flatMap(before -> DroppedVersion.between(before, next, 0).stream())
+        .flatMap(one -> one.warning(next).stream())
+        .toList();
+  }
+
+  Write<DefinitionService.Stored> write() {
+    ViewDefinition next = next();
+    statements.requireDefinable(name, next);
+    if (from != null || statements.billedDefinition(name).isPresent()) {
+      return views.defining(name, next);
+    }
+    int least = present.map(ViewDefinition::protocol).orElse(0);
+    return views.defining(
+        name,
+        next,
+        Stream.of(ViewDefinition.LENIENT_RULES, ViewDefinition.STRICT_RULES)
+            .map(rules -> ViewDefinition.parse(json, rules))
+            .filter(one -> one.protocol() >= least)
+            .toList());
+  }
+
+  /** Leaves a view alone that exists now, or when the writer comes to it. */
+  Write<DefinitionService.Stored> writeIfAbsent() {
+    if (stored.isPresent()) {
+      DefinitionService.Stored unchanged =
+          new DefinitionService.Stored(stored.get().stored(), false);
+      return new Write<>(batch -> unchanged, 0);
+    }
+    Write<DefinitionService.Stored> write = write();
+    return new Write<>(
+        batch ->
+            DefinitionService.present(batch, Views.KIND, name)
+                .map(one -> new DefinitionService.Stored(one, false))
+                .orElseGet(() -> write.operation().stage(batch)),
+        write.bytes());
+  }
+}

@@ -1,0 +1,102 @@
+package io.parley.app.view.http;
+
+import io.parley.app.view.Measure;
+import io.parley.app.view.PeriodRange;
+import io.parley.app.view.Versions;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.query.Filter;
+import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.TotalsQuery;
+import io.parley.json.Pointer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Says where a result covers periods whose definition lacks a column, or gives it another unit. */
+final class VersionWarnings {
+  private VersionWarnings() {}
+
+  /** For a search, which shows all fields and values. */
+  static List<String> of(ViewDefinition view, Selection selection) {
+    return of(view, selection, field -> true, value -> true);
+  }
+
+  static List<String> of(ViewDefinition view, TotalsQuery query) {
+    Selection selection = query.selection();
+    List<Integer> filtered =
+        Stream.ofNullable(selection.filter())
+            .flatMap(filter -> filter.formula().paths().stream())
+            .map(Pointer::root)
+            .toList();
+    return of(
+        view,
+        selection,
+        field ->
+            query.by().contains(field)
+                || selection.fields().containsKey(field)
+                || selection.missing().contains(field)
+                || filtered.contains(field),
+        value ->
+            query.values().contains(value)
+                || query.sortedValues().contains(value)
+                || filtered.contains(Filter.VALUES + value));
+  }
+
+  private static List<String> of(
+      ViewDefinition view, Selection selection, IntPredicate fields, IntPredicate values) {
+    List<String> warnings = new ArrayList<>();
+    Map<PeriodRange, ViewDefinition> versions = Versions.byRange(view);
+    versions.keySet().removeIf(periods -> !isSelected(view, periods, selection));
+    versions.forEach(
+        (periods, version) -> {
+          IntStream.range(version.fields().size(), view.fields().size())
+              .filter(fields)
+              .forEach(
+                  i ->
+                      warnings.add(
+                          "%s: %s lack this field"
+                              .formatted(view.fields().get(i).name(), periods)));
+          IntStream.range(0, view.values().size())
+              .filter(values)
+              .forEach(
+                  i ->
+                      difference(view.values().get(i), version, i)
+                          .ifPresent(
+                              text ->
+                                  warnings.add(
+                                      "%s: %s %s"
+                                          .formatted(view.values().get(i).name(), periods, text))));
+        });
+    return warnings;
+  }
+
+  private static boolean isSelected(ViewDefinition view, PeriodRange periods, Selection selection) {
+    return (periods.from().isEmpty() || view.periodNamed(periods.from()).start() < selection.to())
+        && (periods.until().isEmpty()
+            || selection.from() < view.periodNamed(periods.until()).start());
+  }
+
+  private static Optional<String> difference(Measure shown, ViewDefinition version, int index) {
+    if (index >= version.values().size()) {
+      // A count reads nothing, so it covers the earlier periods too.
+      return shown.kind() == Measure.Kind.COUNT
+          ? Optional.empty()
+          : Optional.of("lack this value, so their entries add nothing to it");
+    }
+    Measure earlier = version.values().get(index);
+    return Objects.equals(earlier.unit(), shown.unit())
+        ? Optional.empty()
+        : Optional.of(
+            "have it %s, but the latest definition has it %s. Nothing is converted"
+                .formatted(unitOf(earlier), unitOf(shown)));
+  }
+
+  private static String unitOf(Measure value) {
+    return value.unit() == null ? "without a unit" : "in " + value.unit();
+  }
+}

@@ -1,0 +1,148 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Period;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Remarks;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.replica.Entry;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The {@link Remarks} on the entries that a build has read. They decide no figure. Thread-safe.
+ *
+ * <p>An entry that lacks what the filter reads has no row, so it is only counted, by period and
+ * member. The latest such events are remembered too, so that a copy counts once and a corrected
+ * event no longer counts. Of earlier ones only the number stays, which is then an upper bound.
+ */
+public final class Observations {
+  private static final int MAX_EVENTS = 1000;
+
+  /**
+   * The skipped entries that lack one member.
+   *
+   * @param dated otherwise they have no readable time, and may belong to another period
+   * @param exact otherwise the count may include copies and corrected events
+   */
+  public record Skipped(String member, boolean dated, long count, boolean exact) {
+    Skipped plus(Skipped other) {
+      return new Skipped(member, dated, count + other.count, exact && other.exact);
+    }
+  }
+
+  /** Without a date, the period is that of the append. */
+  private record Cause(long period, String member, boolean dated) {
+    boolean concerns(Period other) {
+      return dated ? period == other.start() : period >= other.start();
+    }
+
+    Bytes.Writer write(Bytes.Writer out) {
+      return out.fixed(period).text(member).natural(dated ? 1 : 0);
+    }
+
+    static Cause read(Bytes.Reader in) {
+      return new Cause(in.fixed(), in.name(), in.count() == 1);
+    }
+  }
+
+  private record Skip(Cause cause, long timestamp) {}
+
+  private final Map<Key, Skip> latest = new LinkedHashMap<>();
+  private final Map<Cause, Long> earlier = new HashMap<>();
+  private volatile boolean canonical;
+
+  Observations() {}
+
+  /** Reads an entry, and notes the remarks on it. */
+  Optional<Reading> read(EntryReader reader, Entry entry, Build build) {
+    Remarks remarks = new Remarks();
+    Optional<Reading> reading = reader.read(entry, remarks);
+    if (remarks.needsCanonicalRules()) {
+      canonical = true;
+    }
+    Remarks.Lack lack = remarks.lack();
+    if (lack != null) {
+      long period = build.periodAt(lack.time().orElse(entry.timestamp())).start();
+      add(
+          ViewRow.eventOf(entry),
+          new Skip(new Cause(period, lack.member(), lack.time().isPresent()), entry.timestamp()));
+    }
+    return reading;
+  }
+
+  private synchronized void add(Key event, Skip skip) {
+    latest.merge(event, skip, (one, other) -> one.timestamp() > other.timestamp() ? one : other);
+    if (latest.size() > MAX_EVENTS) {
+      Iterator<Skip> oldest = latest.values().iterator();
+      earlier.merge(oldest.next().cause(), 1L, Long::sum);
+      oldest.remove();
+    }
+  }
+
+  /** Whether any entry {@link Remarks#needsCanonicalRules}. */
+  public static boolean needCanonicalRules(ViewReader rows) {
+    return rows.build.observations.canonical;
+  }
+
+  /** The entries that may belong to a period, by member. */
+  public static List<Skipped> skipped(ViewReader rows, Period period) {
+    Map<Cause, Long> counts = new HashMap<>();
+    Map<Key, Skip> events = new HashMap<>();
+    rows.build.observations.copyTo(counts, events);
+    counts.keySet().removeIf(cause -> !cause.concerns(period));
+    events.values().removeIf(skip -> !skip.cause().concerns(period));
+    if (!events.isEmpty()) {
+      Map<Key, List<ViewRow>> versions = rows.events(events.keySet());
+      events
+          .entrySet()
+          .removeIf(
+              one ->
+                  versions.getOrDefault(one.getKey(), List.of()).stream()
+                      .anyMatch(row -> row.stamp().timestamp() > one.getValue().timestamp()));
+    }
+    Map<Cause, Skipped> all =
+        new TreeMap<>(Comparator.comparing(Cause::member).thenComparing(Cause::dated));
+    counts.forEach(
+        (cause, count) ->
+            all.merge(
+                cause, new Skipped(cause.member(), cause.dated(), count, false), Skipped::plus));
+    events.values().stream()
+        .map(Skip::cause)
+        .forEach(
+            cause ->
+                all.merge(
+                    cause, new Skipped(cause.member(), cause.dated(), 1, true), Skipped::plus));
+    return List.copyOf(all.values());
+  }
+
+  private synchronized void copyTo(Map<Cause, Long> counts, Map<Key, Skip> events) {
+    counts.putAll(earlier);
+    events.putAll(latest);
+  }
+
+  synchronized Bytes.Writer encode() {
+    Bytes.Writer out = new Bytes.Writer().natural(canonical ? 1 : 0).natural(earlier.size());
+    earlier.forEach((cause, count) -> cause.write(out).natural(count));
+    latest.forEach(
+        (event, skip) -> skip.cause().write(out.bytes(event.bytes())).fixed(skip.timestamp()));
+    return out;
+  }
+
+  synchronized void restore(Bytes.Reader in) {
+    canonical = in.count() == 1;
+    for (int left = in.count(); left > 0; left--) {
+      earlier.put(Cause.read(in), in.natural());
+    }
+    while (in.hasMore()) {
+      latest.put(in.key(), new Skip(Cause.read(in), in.fixed()));
+    }
+  }
+}

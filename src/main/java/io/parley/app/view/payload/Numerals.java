@@ -1,0 +1,40 @@
+package io.parley.app.view.payload;
+
+import io.parley.json.Numeral;
+
+/** Makes the {@link Numeral}s of one entry, and notes whether they matter. For one thread. */
+public final class Numerals {
+  private final boolean canonical;
+  private boolean used;
+
+  /**
+   * @param canonical otherwise each number stays the string that was written
+   */
+  public Numerals(boolean canonical) {
+    this.canonical = canonical;
+  }
+
+  /** The value of a JSON number in a tree. */
+  public Object of(String written) {
+    if (!canonical || isCanonical(written)) {
+      return written;
+    }
+    return new Numeral(
+        written,
+        () -> {
+          used = true;
+          return Decimals.canonical(written);
+        });
+  }
+
+  private static boolean isCanonical(String number) {
+    return number.indexOf('e') < 0
+        && number.indexOf('E') < 0
+        && !(number.endsWith("0") && (number.contains(".") || number.equals("-0")));
+  }
+
+  /** Whether one was read as a text, so that earlier rules might give another result. */
+  public boolean wereUsed() {
+    return used;
+  }
+}
