@@ -89,6 +89,11 @@ class PageFormulasTest {
           "\"\"",
           "null",
           "200.0",
+          "2E2",
+          "-0.0",
+          "1.0e999",
+          "[200,200.00,\"200.0\"]",
+          "\"{\\\"v\\\":7.50}\"",
           "\" 2e2\"",
           "\"0200\"",
           "\"200\"",
@@ -197,7 +202,10 @@ class PageFormulasTest {
               .formatted(
                   computed.add("x", formulas.value().formula()).build(),
                   Json.createValue(formulas.filter().formula()));
-      compare(ViewDefinition.parse(definition), RandomRows.payloads(random, 30), "seed " + seed);
+      compare(
+          ViewDefinition.parse(definition, 2 + seed % 2),
+          RandomRows.payloads(random, 30),
+          "seed " + seed);
     }
   }
 
@@ -217,9 +225,14 @@ class PageFormulasTest {
       uses.add("'values':{'x':{'" + kind + "':'@','optional':true}}");
     }
     for (String use : uses) {
-      for (String path : List.of("/a", "/a/v", "/a/*", "/a/*/v", "c")) {
-        String json = "{'streams':'s','computed':{'c':'a'}," + use.replace("@", path) + "}";
-        compare(ViewDefinition.parse(json.replace('\'', '"')), payloads, "awkward values");
+      for (String path : List.of("/a", "/a/v", "/a/*", "/a/*/v", "c", "d", "e")) {
+        String json =
+            "{'streams':'s','computed':{'c':'a','d':'a * 1.0','e':'a || d'},"
+                + use.replace("@", path)
+                + "}";
+        for (int rules : List.of(ViewDefinition.LENIENT_RULES, ViewDefinition.CANONICAL_RULES)) {
+          compare(ViewDefinition.parse(json.replace('\'', '"'), rules), payloads, "rules " + rules);
+        }
       }
     }
   }
@@ -239,7 +252,8 @@ class PageFormulasTest {
       }
     }
     List<?> got =
-        (List<?>) page.browser().executeScript(ADD_UP, view.json().toString(), payloads, 2);
+        (List<?>)
+            page.browser().executeScript(ADD_UP, view.json().toString(), payloads, view.rules());
     for (int i = 0; i < payloads.size(); i++) {
       assertEquals(want.get(i), got.get(i), trial + ": " + view.json() + " on " + payloads.get(i));
     }

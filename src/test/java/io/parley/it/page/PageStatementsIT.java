@@ -83,6 +83,7 @@ class PageStatementsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void droppingAPriceOrUnbilledEntriesIsAnnounced() {
     String view = "/views/" + name;
     String definition =
@@ -128,6 +129,6 @@ class PageStatementsIT extends ApiTest {
         .is(200);
     page.browser().get(server.url() + "/parley/#cluster");
     page.see("main", "view \"" + name + "\" bills them");
-    assertEquals("1", api.call("DELETE", view, new byte[0]).is(204).header("Parley-Unbilled"));
+    assertEquals("1", api.call("DELETE", view, null).is(204).header("Parley-Unbilled"));
   }
 }
