@@ -17,13 +17,28 @@ import java.util.function.Predicate;
  *
  * @param present the copies whose bodies the log still has
  * @param conflicts the timestamps of the entries that the view lists as conflicts
+ * @param rejected the same for rejected entries
  */
-record CorrectionCheck(Model model, Set<Copy> present, Set<Long> conflicts, Excuses excuses) {
+record CorrectionCheck(
+    Model model, Set<Copy> present, Set<Long> conflicts, Set<Long> rejected, Excuses excuses) {
   /** Whether the view lists a correction of this entry's event, because its credit is lost. */
   boolean isListedAsUncredited(Copy copy) {
     return model.arrivalsOf(copy).stream().anyMatch(one -> conflicts.contains(one.time()))
         && excuses.use(
             "a listed conflict, because the credit's entry is gone", List.of(copy.original()));
+  }
+
+  /** An unreadable replacement is listed as rejected, so an account must have the conflict. */
+  private boolean isReportedBesideRejection(List<Copy> event, List<JsonObject> periods) {
+    return model.arrivalsOf(event.get(0)).stream().anyMatch(one -> rejected.contains(one.time()))
+        && event.stream()
+            .anyMatch(
+                one ->
+                    Comparison.periodAt(model.time(one), periods)
+                            .getJsonObject("account")
+                            .getInt("conflicts", 1)
+                        > 0)
+        && excuses.use("a lost credit, whose replacement is listed as rejected", event);
   }
 
   /** How many of the listed conflicts are corrections that the log has lost. */
@@ -57,7 +72,10 @@ record CorrectionCheck(Model model, Set<Copy> present, Set<Long> conflicts, Excu
   /** The corrections without an event that may be reported, because they get no credit. */
   List<Copy> doubtfulVoids() {
     return model.copies.stream()
-        .filter(one -> (one.isVoid || one.state != State.LIVE) && mayLackCredit(one))
+        .filter(
+            one ->
+                (one.isVoid || one.state != State.LIVE || !model.isReadable(one.sale))
+                    && mayLackCredit(one))
         .toList();
   }
 
@@ -117,7 +135,11 @@ record CorrectionCheck(Model model, Set<Copy> present, Set<Long> conflicts, Excu
     }
     for (List<Copy> event : owed) {
       List<Copy> versions = model.versionsOf(event.get(0));
-      unless(isListedAsUncredited(event.get(0)), "a lost credit is listed", versions, periods);
+      unless(
+          isListedAsUncredited(event.get(0)) || isReportedBesideRejection(event, periods),
+          "a lost credit is listed",
+          versions,
+          periods);
       unless(
           versions.stream()
               .noneMatch(

@@ -1,6 +1,6 @@
 package io.parley.app.view.index;
 
-import java.util.concurrent.ConcurrentSkipListMap;
+import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
@@ -9,6 +9,7 @@ import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
+import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
@@ -26,6 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -40,6 +43,7 @@ final class Build {
   private static final String LOGS = "logs";
   private static final String PURGED = "purged";
   private static final String PROGRESS = "progress";
+  private static final String OBSERVATIONS = "observations";
 
   private static final String TRACING = "tracing";
 
@@ -55,6 +59,7 @@ final class Build {
   final KeptCorrections kept = new KeptCorrections(this);
   final Spans spans = new Spans();
   final StatusChanges statusChanges = new StatusChanges();
+  final Observations observations = new Observations();
   final Map<Part, Counts> counts = new ConcurrentHashMap<>();
 
   /** By a period's start, the cursor of its last statement that the rows follow. */
@@ -69,6 +74,12 @@ final class Build {
   volatile VersionVector cursor = VersionVector.EMPTY;
   volatile PeriodState state;
 
+  /** Counts the changes that may have cost a correction its credit. */
+  final AtomicLong creditChanges = new AtomicLong();
+
+  /** That count when the corrections were last compared with the statements. */
+  volatile long creditsCompared;
+
   /** The erasures that cover no row. Nothing may read the build while it is null. */
   volatile @Nullable Erasures hidden;
 
@@ -76,6 +87,7 @@ final class Build {
 
   private final NavigableMap<Long, Period> periods = new TreeMap<>();
   private boolean hasNewTraces;
+  private boolean creditsAtRisk;
 
   /** Is held while rows turn into traces, so that no reader counts an entry as both. */
   private final Object exchange = new Object();
@@ -108,6 +120,9 @@ final class Build {
       read(reader(data, PROGRESS));
     }
     tracingIn(data).ifPresent(tracing::read);
+    if (data.containsKey(OBSERVATIONS)) {
+      observations.restore(reader(data, OBSERVATIONS));
+    }
     Erasures purged =
         Long.toString(erasures.hash).equals(data.get(PURGED)) ? erasures : Erasures.NONE;
     this.removals = new PendingRemovals(index, purged);
@@ -171,16 +186,23 @@ final class Build {
         fingerprint.toString(),
         LOGS,
         text(heads),
-        PURGED,
-        Long.toString(purged.hash),
         TRACING,
         text(tracing.write()),
+        OBSERVATIONS,
+        text(observations.encode()),
+        PURGED,
+        Long.toString(purged.hash),
         PROGRESS,
         text(progress()));
   }
 
   private Bytes.Writer progress() {
-    Bytes.Writer out = new Bytes.Writer().vector(cursor).bytes(state.encode());
+    // A restart forgets which comparison was due, and so must repeat all of them.
+    PeriodState stored =
+        creditsCompared == creditChanges.get()
+            ? state
+            : state.following(state.statement(), state.serial(), VersionVector.EMPTY);
+    Bytes.Writer out = new Bytes.Writer().vector(cursor).bytes(stored.encode());
     out.natural(counts.size());
     counts.forEach((part, its) -> part.write(out).bytes(its.encode()));
     out.natural(settled.size());
@@ -256,9 +278,26 @@ final class Build {
     tracing.settled(period, before, upTo, erasures);
   }
 
-  /** Has all rows compared with the statements again. */
+  /** Has the corrections compared with the statements again, after the next write. */
   void compareAgain() {
-    state = state.following(state.statement(), state.serial(), VersionVector.EMPTY);
+    creditsAtRisk = true;
+  }
+
+  /**
+   * Drops the trace of an expired replacement, because its kept row now counts it as a conflict.
+   */
+  void accountedFor(List<ViewRow> rows) {
+    List<Trace> counted =
+        rows.stream()
+            .filter(ViewRow::isUncreditedVoid)
+            .flatMap(row -> traces().find(Trace.Kind.UNSETTLED, row.ref()).stream())
+            .filter(trace -> trace.facts().fate() != Fate.ERASED)
+            .toList();
+    if (!counted.isEmpty()) {
+      Traces obsolete = Traces.of(counted, List.of());
+      tracing.drop(obsolete);
+      show(traces().minus(obsolete));
+    }
   }
 
   Traces traces() {
@@ -287,12 +326,16 @@ final class Build {
     Traces found = tracing.share();
     if (found.isEmpty()) {
       change.run();
-      return;
+    } else {
+      upkeep.traced();
+      synchronized (exchange) {
+        change.run();
+        show(traces.plus(found));
+      }
     }
-    upkeep.traced();
-    synchronized (exchange) {
-      change.run();
-      show(traces.plus(found));
+    if (creditsAtRisk) {
+      creditsAtRisk = false;
+      creditChanges.incrementAndGet();
     }
   }
 

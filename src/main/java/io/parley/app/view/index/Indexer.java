@@ -297,6 +297,10 @@ public final class Indexer {
     if (!isWritable(now)) {
       return false;
     }
+    if (ruling instanceof Ruling.CreditsCompared credits) {
+      now.creditsCompared = credits.changes();
+      return true;
+    }
     if (ruling instanceof Ruling.Compared compared) {
       // Until a commit stores it, a restart only repeats the comparison.
       now.state = now.state.following(now.state.statement(), now.state.serial(), compared.upTo());

@@ -25,7 +25,7 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
     ORIGINAL,
     /** It is a correction that must stay in force. Its detail is what its header has said. */
     CORRECTION,
-    /** It is a replacement that was billed before its credit, which is now lost. */
+    /** It is a billed or rejected replacement, whose credit is lost. */
     CREDIT
   }
 

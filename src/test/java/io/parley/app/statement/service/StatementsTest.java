@@ -106,7 +106,8 @@ class StatementsTest {
     Statements.Closed first = a.close(JANUARY, false);
     assertTrue(first.created() && first.statement().isSealed());
     var before = a.node.state().version();
-    assertEquals(new Statements.Closed(first.statement(), false), a.close(JANUARY, false));
+    assertEquals(
+        new Statements.Closed(first.statement(), false, List.of()), a.close(JANUARY, false));
     assertEquals(before, a.node.state().version());
 
     use(a, "acme", "2", 1000, "ann");
