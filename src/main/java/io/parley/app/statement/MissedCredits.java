@@ -81,7 +81,8 @@ record MissedCredits(
             .toList();
     if (possible.isEmpty()
         || Stream.concat(listed(Kind.VOIDED, row), originals(row)).findAny().isPresent()
-        || !history.source().isGoneUnlisted(original)) {
+        || (rows.traces().find(Trace.Kind.ORIGINAL, original).isEmpty()
+            && !history.source().isGoneUnlisted(original))) {
       return Optional.empty();
     }
     Optional<Trace.Facts> traced =

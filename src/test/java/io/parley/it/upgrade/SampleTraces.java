@@ -14,8 +14,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The part of {@link SampleData} that has the traces of erased entries. Only a trace tells an
  * erased entry's period and its group in a statement, and 1.0.0 keeps traces only in the view's
- * index. A node that discards that index therefore gives other totals and accounts for the view
- * {@code trips}.
+ * index. A node that discarded that index before it had published them would give other totals and
+ * accounts for the view {@code trips}.
  *
  * <p>The distances are powers of two, so a total tells which trips it has:
  *
@@ -43,8 +43,8 @@ public record SampleTraces(NodeClient node) {
           FEBRUARY + "/unbilled");
 
   /**
-   * Whether a node that has only the log may show this {@linkplain Recording#differences
-   * difference}.
+   * Whether a node that has only an export of 1.0.0, which lacks the traces, may show this
+   * {@linkplain Recording#differences difference}.
    */
   public static boolean needsTraces(String difference) {
     return difference.startsWith(VIEW + "/") && !difference.contains("/statements/");

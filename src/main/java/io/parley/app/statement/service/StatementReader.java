@@ -7,6 +7,7 @@ import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
+import io.parley.app.view.index.RemovalSet;
 import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.EventLog;
@@ -60,8 +61,10 @@ public final class StatementReader implements History.Source {
 
   private final Catalog catalog;
   private final WholeLog log;
+  private final Supplier<RemovalSet> removals;
 
-  StatementReader(Catalog catalog, WholeLog log) {
+  StatementReader(Catalog catalog, WholeLog log, Supplier<RemovalSet> removals) {
+    this.removals = removals;
     this.catalog = catalog;
     this.log = log;
   }
@@ -166,8 +169,8 @@ public final class StatementReader implements History.Source {
         .allMatch(
             header ->
                 header.header().identity() == null
-                    && header.absence() != null
-                    && !header.isArchived());
+                    && ((header.absence() != null && !header.isArchived())
+                        || removals.get().covers(header)));
   }
 
   @Override

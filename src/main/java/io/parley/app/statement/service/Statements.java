@@ -101,7 +101,7 @@ public final class Statements implements BilledPeriods, StatementHolds {
     this.parts = parts;
     this.catalog =
         new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
-    this.reader = new StatementReader(catalog, parts.log());
+    this.reader = new StatementReader(catalog, parts.log(), parts.views()::removals);
     this.restores = new Restores(parts);
     this.work = new ClosingWork(parts, catalog, restores);
   }

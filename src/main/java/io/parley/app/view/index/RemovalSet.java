@@ -190,7 +190,7 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
   }
 
   /** Whether a record covers an entry, although its body is still here. */
-  boolean covers(Entry entry) {
+  public boolean covers(Entry entry) {
     ExpiryCell expiry = expiries.byPart.get(new Part(entry.origin(), entry.stream()));
     List<ErasureCell> candidates = erasures.candidates(entry);
     return (expiry != null || !candidates.isEmpty())

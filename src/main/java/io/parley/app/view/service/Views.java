@@ -208,9 +208,9 @@ public final class Views {
    */
   private <T> Write<T> noting(String name, @Nullable ViewDefinition next, Write<T> write) {
     // The index is about to be discarded, and only its rows can give the traces of recent removals.
-    Optional.ofNullable(views.get(name))
-        .filter(View::hasPeriods)
-        .ifPresent(view -> view.reach(VersionVector.EMPTY));
+    all().stream()
+        .filter(view -> view.name().equals(name) && view.hasPeriods())
+        .forEach(view -> view.reach(VersionVector.EMPTY));
     return new Write<>(
         batch -> {
           ViewDefinition before = Overruns.withPeriods(batch, name);

@@ -3,14 +3,18 @@ package io.parley.app.statement.service;
 import static io.parley.app.statement.service.StatementNode.VIEW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.app.view.Correction;
+import io.parley.app.view.service.ViewNode;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.IdWindow;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A period reports a corrected entry that has gone, even if no correction can be held back. */
+/** A corrected event is never billed twice, and a credit that cannot be given stays listed. */
 class LostCreditsTest extends SalesFixture {
   @BeforeEach
   void defineView() {
@@ -31,23 +35,11 @@ class LostCreditsTest extends SalesFixture {
     pass(Duration.ZERO);
   }
 
-  private void billInBothPeriods(String id, String newKey) {
-    Entry wrong = sale(id, "2027-01-05", 7);
-    assertEquals("7", billed(JANUARY));
-    correct(wrong, newKey, "{'t':'2027-02-05T10:00:00Z','n':8}");
-    assertEquals("8", billed(FEBRUARY));
-    pass(Duration.ZERO);
-  }
-
   private void overrun() {
     a.limit("use.a", RetentionLimits.NONE, A_SECOND);
     pass(Duration.ofMinutes(2));
     assertEquals(0, stored("use.a"));
     a.limit("use.a", RetentionLimits.NONE, RetentionLimits.NONE);
-  }
-
-  private boolean totalsReportLoss() {
-    return totals(a, "values=n").getJsonObject("omitted").getBoolean("expired");
   }
 
   private void rebuild() {
@@ -57,75 +49,116 @@ class LostCreditsTest extends SalesFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"1,bob", ",bob", "1,acme", ",acme"})
-  void aMovedEventThatIsErasedBeforeItsCreditIsOneConflictAtEveryNode(String id, String newKey) {
-    StatementNode b = join("b");
-    billInBothPeriods(id, newKey);
-    a.node.erase("acme");
-    pass(Duration.ZERO);
-    assertEquals("billed 1, conflicts 1", account(JANUARY));
-    assertEquals(a.status(JANUARY).account(), b.status(JANUARY).account());
-    assertEquals("conflicts 1", close(JANUARY).account().total().toString());
-    pass(Duration.ZERO);
-    assertFalse(a.close(JANUARY, true).created());
-    rebuild();
-    assertEquals("billed 1, conflicts 1", account(JANUARY));
-    assertEquals("billed 1", account(FEBRUARY));
-  }
-
-  @Test
-  void aViewThatNeverHadTheOriginalFindsTheConflictByItsId() {
-    billInBothPeriods("1", "bob");
-    a.node.erase("acme");
-    rebuild();
-    assertEquals("billed 1, conflicts 1", account(JANUARY));
-    expire("use.a");
-    assertEquals("conflicts 1", close(JANUARY).account().total().toString());
-  }
-
-  @ParameterizedTest
   @NullSource
   @ValueSource(strings = "1")
-  void anErasureAfterTheCreditIsNoConflict(String id) {
-    billInBothPeriods(id, "bob");
-    assertEquals("-7", billed(JANUARY));
-    a.node.erase("acme");
-    assertEquals("voided 1", account(JANUARY));
-    rebuild();
-    assertEquals("voided 1", account(JANUARY));
-  }
-
-  @ParameterizedTest
-  @NullSource
-  @ValueSource(strings = "1")
-  void aHardLimitThatTakesAMovedEventBeforeItsCreditReportsALoss(String id) {
-    billInBothPeriods(id, "bob");
-    overrun();
-    assertEquals("billed 1, lost 1", account(JANUARY));
-    assertTrue(totalsReportLoss());
-    assertTrue(close(JANUARY).partial());
-  }
-
-  @ParameterizedTest
-  @NullSource
-  @ValueSource(strings = "1")
-  void soDoesOneThatTakesABilledEventTogetherWithItsVoid(String id) {
+  void aHardLimitThatTakesABilledEventWithItsVoidLeavesAConflict(String id) {
     Entry wrong = sale(id, "2027-01-05", 7);
     close(JANUARY);
     correct(wrong, "acme", null);
     overrun();
-    assertEquals("billed 1, lost 1", account(JANUARY));
-    assertTrue(totalsReportLoss());
+    assertEquals("billed 1, conflicts 1", account(JANUARY));
+    close(JANUARY);
+    rebuild();
+    assertEquals("billed 1, conflicts 1", account(JANUARY));
+    assertEquals(1, totals(a, "values=n").getJsonObject("omitted").getInt("conflicts"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,false", ",false", "1,true", ",true"})
+  void aMovedEventIsCreditedBeforeItIsBilledAgain(String id, boolean hardLimit) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    assertEquals("7", billed(JANUARY));
+    correct(wrong, "bob", "{'t':'2027-02-05T10:00:00Z','n':8}");
+    assertEquals(List.of("2027-01 -7", "2027-02 8"), issuedBy(FEBRUARY));
+    if (hardLimit) {
+      overrun();
+    } else {
+      a.node.erase("acme");
+    }
+    rebuild();
+    assertEquals("voided 1", account(JANUARY));
+    assertEquals("billed 1", account(FEBRUARY));
+    assertEquals("8", total(a));
+    assertFalse(a.close(JANUARY, true).created());
+  }
+
+  private List<String> issuedBy(String period) {
+    Statements.Closed closed = a.close(period, true);
+    return Stream.concat(closed.supplements().stream(), Stream.of(closed.statement()))
+        .map(one -> one.period().name() + " " + one.summary().figures().values().get(0))
+        .toList();
+  }
+
+  private void exchangeEvents() {
+    Entry first = sale("1", "2027-01-05", 7);
+    Entry second = sale(a, "use.a", "zeta", "2", "2027-02-05", 100);
+    close(JANUARY);
+    close(FEBRUARY);
+    correct(first, "bob", "{'t':'2027-02-05T10:00:00Z','n':8}");
+    correct(second, "bob", "{'t':'2027-01-05T10:00:00Z','n':200}");
   }
 
   @Test
-  void aVoidedEventThatNoStatementCouldListIsLostBecauseItsRetryCounts() {
+  void periodsThatHaveExchangedEventsBothGetASupplement() {
+    exchangeEvents();
+    assertEquals(List.of("2027-01 193", "2027-02 -92"), issuedBy(FEBRUARY));
+  }
+
+  private void failBetweenTheSupplements() {
+    exchangeEvents();
+    a.node.failing =
+        changes ->
+            changes.entries().stream()
+                .anyMatch(
+                    one ->
+                        new String(one.payload(), StandardCharsets.UTF_8)
+                            .contains("\"period\":\"2027-02\""));
+    a.node.next = ViewNode.Failure.BEFORE_COMMIT;
+    assertThrows(RuntimeException.class, () -> close(FEBRUARY));
+    a.node.failing = null;
+    pass(Duration.ZERO);
+  }
+
+  @Test
+  void aCreditThatACrashHasLeftBehindComesWithTheNextClosing() {
+    failBetweenTheSupplements();
+    assertEquals(List.of("2027-02 -92", "2027-03 null"), issuedBy("2027-03"));
+  }
+
+  @Test
+  void ifThatCreditIsErasedFirstItIsOneConflictAtEveryNode() {
+    failBetweenTheSupplements();
+    a.node.erase("zeta");
+    StatementNode b = join("b");
+    rebuild();
+    assertEquals("billed 1, unbilled 1, conflicts 1", account(FEBRUARY));
+    assertEquals(a.status(FEBRUARY).account(), b.status(FEBRUARY).account());
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "1")
+  void aReplacementWhoseOriginalIsErasedBeforeAnyClosingStaysAConflict(String id) {
+    Entry wrong = sale(id, "2027-01-05", 7);
+    close(JANUARY);
+    correct(wrong, "bob", "{'t':'2027-02-05T10:00:00Z','n':8}");
+    a.node.erase("acme");
+    assertEquals("conflicts 1", close(FEBRUARY).account().total().toString());
+    expire("use.a");
+    assertEquals(0, stored("use.a"));
+    rebuild();
+    assertEquals("billed 1", account(JANUARY));
+    assertEquals(1, totals(a, "values=n").getJsonObject("omitted").getInt("conflicts"));
+  }
+
+  @Test
+  void aVoidOutlastsAHardLimitSoThatARetryIsNotBilled() {
     correct(sale("1", "2027-01-05", 7), "acme", null);
     overrun();
+    rebuild();
     sale("1", "2027-01-05", 7);
-    assertEquals("unbilled 1, lost 1", account(JANUARY));
-    assertTrue(totalsReportLoss());
-    assertTrue(close(JANUARY).partial());
+    assertEquals("voided 2", account(JANUARY));
+    assertEquals(0, close(JANUARY).figures().entries());
   }
 
   @Test
@@ -134,7 +167,7 @@ class LostCreditsTest extends SalesFixture {
     close(JANUARY);
     correct(wrong, "acme", "{'t':'2027-01-05T10:00:00Z','n':8}");
     overrun();
-    assertEquals("billed 1, lost 1", account(JANUARY));
+    assertEquals("billed 1, conflicts 1", account(JANUARY));
   }
 
   @Test

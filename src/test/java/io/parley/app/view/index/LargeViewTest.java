@@ -129,19 +129,18 @@ class LargeViewTest {
     log.readUpTo(320);
     log.restart();
     reader = log.readUpTo(320);
-    assertEquals(21, new PeriodRows(reader).spans().size());
+    // Each of the seven traces has a span too, until a statement takes it over.
+    assertEquals(18 + 7, new PeriodRows(reader).spans().size());
     assertEquals(
         Fates.of(Fate.UNBILLED, 213).plus(Fates.of(Fate.ERASED, 7)),
         new PeriodRows(reader)
             .spans().stream().map(PeriodRows.Span::fates).reduce(Fates.NONE, Fates::plus));
 
     settle(log, reader, 2, 320);
-    assertEquals(1, new PeriodRows(reader).spans().size());
+    assertEquals(1, new PeriodRows(log.readUpTo(320)).spans().size());
     log.erase("k1");
     log.erase("k2");
-    assertEquals(
-        List.of(Fates.NONE),
-        new PeriodRows(log.readUpTo(320)).spans().stream().map(PeriodRows.Span::present).toList());
+    assertEquals(List.of(), new PeriodRows(log.readUpTo(320)).spans());
   }
 
   private static void settle(GeneratedLog log, ViewReader reader, long serial, long version) {
@@ -166,7 +165,7 @@ class LargeViewTest {
     log.restart();
     ViewReader reader = log.readUpTo(130);
     assertEquals(List.of("65", "65", "65"), all(log, reader));
-    assertEquals(65, new PeriodRows(reader).spans().get(0).gone().count(Fate.ERASED));
+    assertEquals(65, new PeriodRows(reader).spans().get(1).gone().count(Fate.ERASED));
     assertEquals(160, log.entriesRead);
   }
 

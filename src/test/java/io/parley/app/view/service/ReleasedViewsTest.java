@@ -10,7 +10,6 @@ import io.parley.app.view.http.ViewQuery;
 import io.parley.archive.store.FolderStore;
 import io.parley.it.support.JsonText;
 import io.parley.it.upgrade.Recording;
-import io.parley.it.upgrade.SampleTraces;
 import io.parley.local.LocalNetwork;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -59,7 +58,6 @@ class ReleasedViewsTest {
         node.write(node.views.defining(view.name(), view.definition()));
       }
       List<String> rebuilt = differences(recording, node, statements);
-      rebuilt.removeIf(SampleTraces::needsTraces);
       assertEquals(List.of(), rebuilt, "built again");
     }
   }
