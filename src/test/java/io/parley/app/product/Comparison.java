@@ -7,6 +7,7 @@ import io.parley.app.product.Answers.Item;
 import io.parley.app.product.Model.Copy;
 import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
+import io.parley.replica.Entry;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -130,7 +131,8 @@ final class Comparison {
       unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
     }
     losses.update(present);
-    corrections = new CorrectionCheck(model, present, listedConflicts(), excuses);
+    corrections =
+        new CorrectionCheck(model, present, listed("conflict"), listed("rejected"), excuses);
     corrections.checkArrivals(this::hasGap);
     Figures first = figures(company.hq.first());
     company.hq.nodes().stream()
@@ -167,11 +169,11 @@ final class Comparison {
     return Figures.of(node, days());
   }
 
-  /** The timestamps of the entries that the view lists as conflicts. */
-  private Set<Long> listedConflicts() {
+  /** The timestamps of the entries that the view lists with an outcome. */
+  private Set<Long> listed(String outcome) {
     return new Answers(company.hq.first())
         .rejected().stream()
-            .filter(one -> one.getString("outcome").equals("conflict"))
+            .filter(one -> one.getString("outcome").equals(outcome))
             .map(one -> Clock.micros(one.getString("timestamp")))
             .collect(Collectors.toSet());
   }
@@ -370,7 +372,12 @@ final class Comparison {
   }
 
   private boolean isLost(List<Copy> event) {
-    return event.stream().noneMatch(present::contains)
+    Map<Copy, Entry> entries = NodeLog.sales(company.hq.first(), Company.HQ, model);
+    // A repeat that a statement has passed over cannot take the lost copy's place, and must be
+    // listed.
+    return event.stream()
+            .filter(present::contains)
+            .allMatch(one -> corrections.conflicts().contains(entries.get(one).timestamp()))
         && event.stream()
             .flatMap(one -> losses.causeOf(one).stream())
             .anyMatch(cause -> excuses.use("lost to " + cause, event));

@@ -101,7 +101,7 @@ public final class Statements implements BilledPeriods, StatementHolds {
     this.parts = parts;
     this.catalog =
         new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
-    this.reader = new StatementReader(catalog, parts.log());
+    this.reader = new StatementReader(catalog, parts.log(), parts.views()::removals);
     this.restores = new Restores(parts);
     this.work = new ClosingWork(parts, catalog, restores);
   }
@@ -192,6 +192,14 @@ public final class Statements implements BilledPeriods, StatementHolds {
   @Override
   public Optional<ViewDefinition> billedDefinition(String name) {
     return statementsOf(name).definition();
+  }
+
+  @Override
+  public long unbilled(View view) {
+    return books(view).periods().stream()
+        .filter(one -> one.state() != PeriodStatus.State.EXCLUDED)
+        .mapToLong(PeriodStatus::unbilled)
+        .sum();
   }
 
   @Override

@@ -52,7 +52,7 @@ final class Intake {
       takeGone(entry);
       return 0;
     }
-    Optional<Reading> reading = reader.read(entry);
+    Optional<Reading> reading = build.observations.read(reader, entry, build);
     reading.ifPresent(one -> added.add(ViewRow.of(build.view, entry, one, windows)));
     if (reading.isEmpty() && Correction.in(entry).isPresent()) {
       added.add(ViewRow.ofCorrection(entry));

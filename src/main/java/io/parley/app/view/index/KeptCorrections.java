@@ -44,7 +44,7 @@ final class KeptCorrections {
   /**
    * Traces the row of a correction, and returns false if there is no room.
    *
-   * @param period the name of the one that lists it as a conflict, or empty
+   * @param period the name of the one that lists it if it is a conflict, or empty
    */
   boolean keep(ViewRow row, String period) {
     Revision revision = Objects.requireNonNull(row.revision());
@@ -151,14 +151,22 @@ final class KeptCorrections {
       boolean expires = removal.erasure() == null;
       // A rebuild could not tell the site of an erased correction, and a kept one must not outlast
       // a later one.
-      if (outlived
-          || periods.awaitsStatement(row)
-          || (correction != null && (!expires || correction.appended() <= unguarded))
-          || versions.stream().anyMatch(this::has)) {
+      boolean needed =
+          outlived
+              || periods.awaitsStatement(row)
+              || (correction != null
+                  && (!expires
+                      || correction.appended() <= unguarded
+                      || (row.status().isListed() && build.view.period() != null)))
+              || versions.stream().anyMatch(this::has);
+      if (needed) {
         keptAll &= keepAll(versions);
-      }
-      if (isConflict(row) && expires) {
-        keptAll &= keep(row, periods.periodOf(row).name());
+        if (correction != null
+            && expires
+            && row.status() != ViewRow.Status.CORRECTION
+            && build.view.period() != null) {
+          keptAll &= keep(row, periods.periodOf(row).name());
+        }
       }
       if (correction != null && !expires && row.hasEvent()) {
         build.compareAgain();
@@ -177,7 +185,7 @@ final class KeptCorrections {
       now.since(seen, Trace.Kind.CORRECTION).forEach(trace -> due.add(trace.ref()));
       // An original's period decides whether its correction is a conflict.
       if (now.since(seen, Trace.Kind.ORIGINAL).findAny().isPresent()) {
-        build.compareAgain();
+        build.creditChanges.incrementAndGet();
       }
       seen = now;
     }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -176,6 +177,12 @@ public final class PeriodRows {
     return build.traces();
   }
 
+  /** Empty unless a correction may have lost its credit since the last comparison. */
+  public OptionalLong creditChanges() {
+    long changes = build.creditChanges.get();
+    return changes == build.creditsCompared ? OptionalLong.empty() : OptionalLong.of(changes);
+  }
+
   public PeriodState state() {
     return build.state;
   }
@@ -246,6 +253,14 @@ public final class PeriodRows {
     if (build.hasCorrections) {
       newest(period, List.of(Keys.REVISED), action);
     }
+  }
+
+  /** The same for all periods. */
+  public void forEachRevised(Consumer<List<ViewRow>> action) {
+    read(
+        snapshot ->
+            snapshot.forEachRow(
+                Match.of(List.of(Keys.REVISED)), Long.MIN_VALUE, Long.MAX_VALUE, decoding(action)));
   }
 
   private void newest(Period period, List<Key> terms, Consumer<List<ViewRow>> action) {

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param correction null unless the row is that of a correction
  * @param voidedBy the first correction of each origin that takes the row's place. It stays when
  *     that is gone
- * @param corrected the {@link Sighting#event}s of the rows that a correction has voided, which stay
- *     when those are gone. A later rival of such a row has them too
+ * @param corrected the {@link Sighting#event}s and contents of the rows that a correction has
+ *     voided, which stay when those are gone. A later rival of such a row has them too
  */
 public record Revision(
     Key event, @Nullable Correction correction, List<Stamp> voidedBy, Set<Long> corrected) {
@@ -100,7 +100,8 @@ public record Revision(
     covered.stream()
         .mapToObj(rows::get)
         .filter(row -> row.identified() != null && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0)
-        .forEach(row -> events.add(row.sighting().event()));
+        .forEach(
+            row -> events.addAll(List.of(row.sighting().event(), (long) row.sighting().content())));
     for (int i = 0; i < rows.size(); i++) {
       ViewRow row = rows.get(i);
       if (i == correction
@@ -129,7 +130,19 @@ public record Revision(
     Correction one = Objects.requireNonNull(later.correction());
     Correction other = Objects.requireNonNull(earlier.correction());
     return LOG_ORDER.compare(earlier.stamp(), later.stamp()) < 0
-        && (shareRows || one.isOfEventOf(other) || other.isOfEventOf(one));
+        && (shareRows
+            || one.isOfEventOf(other)
+            || other.isOfEventOf(one)
+            || hasVoided(later, other)
+            || hasVoided(earlier, one));
+  }
+
+  /**
+   * Whether a correction's row has voided the entry that another correction names, which may be
+   * gone.
+   */
+  private static boolean hasVoided(ViewRow row, Correction other) {
+    return Objects.requireNonNull(row.revision()).corrected.contains((long) other.content());
   }
 
   /** The positions of the rows that describe a correction's event. */

@@ -269,10 +269,15 @@ final class RowWriter {
           counts.keySet().forEach(part -> build.counts.remove(part, Counts.NONE));
           periods.finish();
         });
+    if (build.hasCorrections) {
+      build.accountedFor(touched.stream().map(copy -> copy.row).toList());
+    }
 
     for (Copy copy : touched) {
       if (!copy.removed) {
-        build.statusChanges.written(copy.stored, copy.row); } }
+        build.statusChanges.written(copy.stored, copy.row);
+      }
+    }
   }
 
   private @Nullable String wordsOf(Copy copy) {

@@ -9,7 +9,7 @@ public sealed interface Ruling {
   /** Fixes the statuses that these rows have. */
   record Pin(List<ViewRow> rows) implements Ruling {}
 
-  /** Records that a period cannot credit the events whose replacements others have billed. */
+  /** Records that a period cannot credit the events whose replacements are billed or rejected. */
   record Uncredited(Period period, List<ViewRow> replacements) implements Ruling {}
 
   /**
@@ -23,6 +23,9 @@ public sealed interface Ruling {
 
   /** Records how far the rows were compared with the statements. */
   record Compared(VersionVector upTo) implements Ruling {}
+
+  /** Records that the corrections were compared after so many {@link PeriodRows#creditChanges}. */
+  record CreditsCompared(long changes) implements Ruling {}
 
   /** Builds the view again, because a statement that the rows follow is no longer final. */
   record Rebuild() implements Ruling {}

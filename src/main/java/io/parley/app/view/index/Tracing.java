@@ -85,6 +85,10 @@ final class Tracing {
     coverage.add(range);
   }
 
+  void drop(Traces obsolete) {
+    replica.drop(obsolete);
+  }
+
   /** Drops the traces of which a final statement between these cursors tells enough. */
   void settled(
       Period period, VersionVector before, VersionVector upTo, RemovalSet.Erasures applied) {
