@@ -97,7 +97,7 @@ final class TableCheck {
     present = withBodies;
     skipsLeft = status.skipped().entries();
     List<Item> rows = new ArrayList<>(company.table());
-    List<Item> lost = rows.stream().filter(this::isUndone).toList();
+    List<Item> lost = rows.stream().filter(this::isLostInRestore).toList();
     unless(lost.size() <= status.loss().rows(), "the sink reports lost rows", lost, status.loss());
     rows.removeAll(lost);
     comparison.requireKnown(rows, TABLE);
@@ -217,9 +217,9 @@ final class TableCheck {
             copies);
   }
 
-  private boolean isUndone(Item row) {
+  private boolean isLostInRestore(Item row) {
     List<Copy> copies =
         model.copies.stream().filter(one -> one.sale.number() == row.sale()).toList();
-    return !copies.isEmpty() && copies.stream().allMatch(Copy::isUndone);
+    return !copies.isEmpty() && copies.stream().allMatch(copy -> copy.stored == 0);
   }
 }

@@ -151,7 +151,7 @@ final class Mirror {
       }
       if (message.isCorrection()) {
         retained.stream()
-            .filter(kept -> kept.row().isDetached() || !event.uncredited().contains(ref))
+            .filter(kept -> !event.staysBilled(kept.row(), ref))
             .filter(kept -> kept.isVoidedBy(message.entry(), event))
             .toList()
             .forEach(this::giveUp);

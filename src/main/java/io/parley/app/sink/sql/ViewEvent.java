@@ -28,7 +28,10 @@ import java.util.function.Function;
  * @param uncredited the delivered corrections that cannot take back what was billed
  */
 record ViewEvent(
-    Map<EntryRef, Message> delivered, Map<EntryRef, ViewRow> versions, Set<EntryRef> uncredited) {
+    Verdicts verdicts,
+    Map<EntryRef, Message> delivered,
+    Map<EntryRef, ViewRow> versions,
+    Set<EntryRef> uncredited) {
 
   /** Groups a batch by event, in the batch's order. */
   static List<ViewEvent> read(ViewReader reader, NodeLog log, List<Message> messages) {
@@ -53,7 +56,8 @@ record ViewEvent(
           events.computeIfAbsent(
               key,
               first ->
-                  new ViewEvent(new LinkedHashMap<>(2), new LinkedHashMap<>(2), new HashSet<>()));
+                  new ViewEvent(
+                      verdicts, new LinkedHashMap<>(2), new LinkedHashMap<>(2), new HashSet<>()));
       event.delivered.put(ref, message);
       if (row != null) {
         event.versions.put(ref, row);
@@ -76,6 +80,14 @@ record ViewEvent(
           .forEach(row -> eventOf.apply(row).uncredited.add(row.ref()));
     }
     return List.copyOf(events.values());
+  }
+
+  /** Whether the totals keep a retained row in spite of a delivered correction. */
+  boolean staysBilled(Stored row, EntryRef correction) {
+    return uncredited.contains(correction)
+        && row.position()
+            .filter(at -> verdicts.isSettled(row.ref().orElseThrow(), at.getValue()))
+            .isPresent();
   }
 
   /** Whether a delivered entry has expired between these two moments. */

@@ -45,6 +45,14 @@ public final class Verdicts {
     return build.cursor;
   }
 
+  /** Whether a final statement has read an entry whose event has this time. It costs no query. */
+  public boolean isSettled(EntryRef entry, long time) {
+    long period = build.view.periodAt(time).start();
+    synchronized (build) {
+      return entry.isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
+    }
+  }
+
   /** The rows that it has of these entries, in any order. */
   public List<ViewRow> rowsOf(Collection<EntryRef> entries) {
     List<Key> names = entries.stream().map(ref -> Keys.row(ref.origin(), ref.version())).toList();

@@ -292,7 +292,9 @@ class CorrectedTablesTest {
       expireUpTo(unreadable);
       correct(replaced, 19);
       correct(voided, null);
-      Entry last = a.node.correct(Correction.of(unreadable, IdWindow.EMPTY), unreadable, "k", "{}");
+      Entry last =
+          a.node.correct(
+              Correction.of(unreadable, IdWindow.EMPTY), unreadable, "k", "{'t':'noon','n':1}");
       assertViewsTable(91, 92, 93);
       assertEquals(2, a.node.views.get("v").status(stream -> true).counts().conflicts());
       expireUpTo(last);
