@@ -189,17 +189,14 @@ final class StaleEntries {
         || !access.outdated(session).equals(Optional.of(before))) {
       throw access.overtaken();
     }
-    // Only the table knows the entries that a new filter skips.
+    // Only the table knows the entries that a new filter skips, and those that have expired.
     Table table = access.table(session);
-    RemovalSet removals = log.removals();
+
     for (List<Stored> page = table.after("", PAGE);
         !page.isEmpty();
         page = table.after(page.get(page.size() - 1).id(), PAGE)) {
       page.stream()
-          .filter(
-              row ->
-                  !row.hasExpired(removals)
-                      && row.position().filter(at -> changed.test(at.getValue())).isPresent())
+          .filter(row -> row.position().filter(at -> changed.test(at.getValue())).isPresent())
           .forEach(row -> stale.add(row.ref().orElseThrow()));
     }
     Positions positions = access.positions(session);

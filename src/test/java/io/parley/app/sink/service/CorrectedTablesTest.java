@@ -314,6 +314,18 @@ class CorrectedTablesTest {
     }
 
     @Test
+    void aRowThatExpiresBeforeItsNewPriceIsReported() {
+      Entry sale = a.node.append("sales", "k", "1", sale(2, 2));
+      run();
+      pause(true);
+      changeFromFebruary();
+      expireUpTo(sale);
+      pause(false);
+      assertViewsTable(2);
+      assertTrue(a.sinks.status("dwh").overrun() > 0);
+    }
+
+    @Test
     void aNewPriceReachesManyRowsAndParksOneThatIsRefused() {
       database.sql("ALTER TABLE `t` ADD CONSTRAINT picky CHECK (`n` <> 130)");
       a.node.write(a.sinks.deleting("raw", true));

@@ -254,6 +254,21 @@ class TableAgreementTest {
     }
 
     @Test
+    void aTableOfAnEarlierReleaseLearnsWhatItHasLeftOut() {
+      define(VIEW);
+      sell("ann", "1001", 1, 4);
+      sell("bob", "1001", 1, 5);
+      run(3);
+      database.sql("DELETE FROM `parley_sinks` WHERE target <> 't'");
+      a.restart();
+      run(3);
+      a.node.erase("ann");
+      a.restart();
+      run(3);
+      assertEquals(List.of(5), amounts());
+    }
+
+    @Test
     void aSinkWhoseReadsKeepFailingNamesTheCauseAndRecovers() {
       define(VIEW);
       sell(1);
