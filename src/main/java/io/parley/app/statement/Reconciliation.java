@@ -8,6 +8,7 @@ import io.parley.app.view.index.Ruling;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Trace;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
@@ -16,6 +17,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes a view's rows follow its final statements, so that totals, searches and tables count what
  * was billed. The log's order alone would count a repeat once the billed entry is gone, or a rival
- * that has arrived after the statement. For one thread.
+ * that has arrived after the statement.
+ *
+ * <p>To <b>pin</b> a row is to give it the status that {@link Billing} finds, which the log's order
+ * then no longer changes. Each step does the first of these that is due, and records its progress
+ * in the index:
+ *
+ * <ol>
+ *   <li>It <b>settles</b> the next final statement: it pins the rows that this has read, and their
+ *       copies.
+ *   <li>It compares the corrections again if a voided row has gone. One that has lost its credit
+ *       becomes a conflict.
+ *   <li>It compares the rows that are new since the last step.
+ * </ol>
+ *
+ * <p>If a statement has billed an entry that is gone, the entry's rivals can be in any period, so
+ * all rows count as new again. If a settled statement turns out superseded, its pins cannot be
+ * undone, and the view is rebuilt. A view with no rivals and no gone entries needs no scan at all.
+ * For one thread.
  */
 public final class Reconciliation {
   /** One step compares so many versions of each log. */
@@ -35,47 +55,64 @@ public final class Reconciliation {
   private final Chain chain;
   private final PeriodRows rows;
   private final VersionVector upTo;
-  private final Predicate<Statement> whole;
+  private final Predicate<Statement> hasIdentityList;
   private final Consumer<Ruling> target;
+
+  /** A later change follows removals that this history does not know. */
+  private OptionalLong creditChanges;
 
   /**
    * @param history of the final statements only
    * @param upTo how far the rows have read the log
-   * @param whole whether a statement still has its list of identities
+   * @param hasIdentityList whether a statement still has its list of identities
    * @param target commits a ruling, or throws
    */
   public Reconciliation(
       History history,
       PeriodRows rows,
       VersionVector upTo,
-      Predicate<Statement> whole,
+      Predicate<Statement> hasIdentityList,
       Consumer<Ruling> target) {
     this.history = history;
     this.chain = history.chain();
     this.rows = rows;
     this.upTo = upTo;
-    this.whole = whole;
+    this.hasIdentityList = hasIdentityList;
     this.target = target;
+    this.creditChanges = rows.creditChanges();
   }
 
   /** Returns whether there is more to do. */
   public boolean step() {
     PeriodState state = rows.state();
-    for (Statement one : chain.all()) {
-      long serial = one.summary().serial();
-      if (serial == state.serial() && !one.id().equals(state.statement())) {
+    for (Statement statement : chain.all()) {
+      long serial = statement.summary().serial();
+      if (serial == state.serial() && !statement.id().equals(state.statement())) {
         target.accept(new Ruling.Rebuild());
       } else if (serial > state.serial()) {
-        boolean read = upTo.covers(one.summary().cursor());
-        if (read) {
-          settle(one, state);
+        boolean reached = upTo.covers(statement.summary().cursor());
+        if (reached) {
+          settle(statement, state);
         }
-        return read;
+        return reached;
       }
     }
     // Another thread may have followed a newer chain than this one.
-    long last = chain.last().map(one -> one.summary().serial()).orElse(0L);
-    return last == state.serial() && !state.compared().covers(upTo) && compare(state.compared());
+    long last = chain.last().map(statement -> statement.summary().serial()).orElse(0L);
+    return last == state.serial()
+        && (compareCredits() || (!state.compared().covers(upTo) && compare(state.compared())));
+  }
+
+  private boolean compareCredits() {
+    if (creditChanges.isEmpty()) {
+      return false;
+    }
+    if (!chain.all().isEmpty()) {
+      pin(rows::forEachRevised, null);
+    }
+    target.accept(new Ruling.CreditsCompared(creditChanges.getAsLong()));
+    creditChanges = OptionalLong.empty();
+    return true;
   }
 
   private void settle(Statement statement, PeriodState state) {
@@ -93,12 +130,7 @@ public final class Reconciliation {
       // A correction may have been held back while its credit was provisional.
       compared = VersionVector.EMPTY;
     }
-    rows.forEachTrace(
-        period,
-        chunk ->
-            target.accept(
-                new Ruling.Forget(
-                    period, chunk.stream().filter(one -> one.ref().isCoveredBy(cursor)).toList())));
+
     target.accept(
         new Ruling.Settle(statement.id(), statement.summary().serial(), period, cursor, compared));
   }
@@ -132,23 +164,27 @@ public final class Reconciliation {
           Map<Key, List<ViewRow>> all = rows.copies(chunk);
           for (ViewRow row : chunk) {
             List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
-            boolean its = settling != null && billing.isReadBy(settling, row);
+            boolean readByThisStatement = settling != null && billing.isReadBy(settling, row);
             if (row.correction() != null && row.ref().isCoveredBy(upTo)) {
               ViewRow ruled = ruleOnCorrection(billing, row);
-              if (ruled.status() != row.status()) {
+              if (ruled.status() != row.status()
+                  || ruled.reading().time() != row.reading().time()) {
                 pins.put(row.ref(), ruled);
               }
             }
             // A row without copies was compared when its own statement was settled.
-            if (!row.copied() && !its && billing.isRead(row)) {
+            if (!row.copied() && !readByThisStatement && billing.isRead(row)) {
               continue;
             }
-            billed[0] += its && billing.statusWhenRead(row, copies) == Status.COUNTED ? 1 : 0;
+            billed[0] +=
+                readByThisStatement && billing.statusWhenRead(row, copies) == Status.COUNTED
+                    ? 1
+                    : 0;
             // Two rows that both count are no rivals, so an id that is reused daily costs little.
-            collect(billing, row, copies, pins);
+            addPin(billing, row, copies, pins);
             copies.stream()
-                .filter(one -> one.status() != Status.COUNTED || row.status() != Status.COUNTED)
-                .forEach(one -> collect(billing, one, copies, pins));
+                .filter(copy -> copy.status() != Status.COUNTED || row.status() != Status.COUNTED)
+                .forEach(copy -> addPin(billing, copy, copies, pins));
             if (pins.size() >= PINS_AT_ONCE) {
               flush(pins);
             }
@@ -159,21 +195,32 @@ public final class Reconciliation {
     return billed[0];
   }
 
-  /** A billed replacement cannot be held back, and these rows may never have had its original. */
+  /**
+   * A replacement that is billed or rejected cannot become a conflict, so the owing period gets
+   * one.
+   */
   private void reportLostCredits(Billing billing, List<ViewRow> chunk) {
     Map<Period, List<ViewRow>> owed = new LinkedHashMap<>();
     for (ViewRow row : chunk) {
       if (row.correction() != null
           && !history.lacking().isEmpty()
-          && billing.isRead(row)
-          && billing.judge(row, List.of()).status() == Status.COUNTED) {
+          && (row.status() == Status.REJECTED
+              || (billing.isRead(row)
+                  && billing.judge(row, List.of()).status() == Status.COUNTED))) {
         billing
             .owing(row)
             .filter(period -> !row.ref().isCoveredBy(chain.cursor(period)))
+            .filter(
+                any ->
+                    rows.versionsOf(row).stream()
+                        .allMatch(
+                            version ->
+                                rows.traces().find(Trace.Kind.CREDIT, version.ref()).isEmpty()))
             .ifPresent(period -> owed.computeIfAbsent(period, first -> new ArrayList<>()).add(row));
       }
     }
-    owed.forEach((period, its) -> target.accept(new Ruling.Uncredited(period, its)));
+    owed.forEach(
+        (period, replacements) -> target.accept(new Ruling.Uncredited(period, replacements)));
   }
 
   /** A correction is a conflict if an entry that it takes back cannot be credited. */
@@ -183,25 +230,39 @@ public final class Reconciliation {
       return row.hasEvent() || billing.owing(row).isPresent() ? row : row.withoutEvent(null);
     }
     if (row.hasEvent()) {
-      return isListed(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;
+      return hasIdentityLists(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;
     }
     return row.withoutEvent(
-        billing.owing(row).filter(any -> Revision.isLast(row, rows.versionsOf(row))).orElse(null));
+        billing
+            .owing(row)
+            .filter(any -> Revision.isLast(row, rows.versionsOf(row)))
+            .map(owing -> listedIn(row).orElse(owing))
+            .orElse(null));
   }
 
-  private void collect(
+  /** A conflict that has expired stays in the period that has listed it. */
+  private Optional<Period> listedIn(ViewRow correction) {
+    return rows.traces().find(Trace.Kind.CORRECTION, correction.ref()).stream()
+        .map(trace -> trace.facts().period())
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .map(history.view()::periodNamed);
+  }
+
+  private void addPin(
       Billing billing, ViewRow row, List<ViewRow> copies, Map<EntryRef, ViewRow> pins) {
     if (row.ref().isCoveredBy(upTo) && !pins.containsKey(row.ref())) {
       Billing.Verdict verdict = billing.judgeCopies(row, copies);
       boolean counts = verdict.status() == Status.COUNTED && row.status() == Status.COUNTED;
-      if (verdict.fixed() && !counts && row.identity() != null && isListed(row)) {
+      if (verdict.fixed() && !counts && row.identity() != null && hasIdentityLists(row)) {
         pins.put(row.ref(), row.with(verdict.status(), row.copied()));
       }
     }
   }
 
-  private boolean isListed(ViewRow row) {
-    return chain.of(history.view().periodAt(row.reading().time())).stream().allMatch(whole);
+  private boolean hasIdentityLists(ViewRow row) {
+    return chain.of(history.view().periodAt(row.reading().time())).stream()
+        .allMatch(hasIdentityList);
   }
 
   private void flush(Map<EntryRef, ViewRow> pins) {

@@ -6,11 +6,12 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
-import io.parley.app.view.index.Trace;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.rows.Key;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,7 +20,28 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a period that its next statement reads. For one thread. */
+/**
+ * Works out a period's next statement. Closings, previews, totals and the hold on retention all use
+ * it, so they agree.
+ *
+ * <p>The statement covers what lies between the period's previous cursor and its own. A pass has
+ * three parts:
+ *
+ * <ol>
+ *   <li>The traces in that range give the counts of the entries that are gone.
+ *   <li>{@link Billing} judges each row in that range, with its copies. The rows that count are
+ *       billed.
+ *   <li>A row that an earlier statement has read, and that a correction in the range has voided,
+ *       moves to the voided ones. If it was billed, it is credited.
+ * </ol>
+ *
+ * <p>The view goes on changing during a pass. If a row turns into a trace, it could be counted
+ * twice or not at all, so those counts become unknown. If the winning copy of an event is removed,
+ * its rival could be billed as well, so the pass fails and is repeated.
+ *
+ * <p>In a supplement, {@code unique} counts only new values, so {@link #tally} also reads the rows
+ * that were billed before. For one thread.
+ */
 public final class Unbilled {
   /** Gets each row that the statement bills. */
   @FunctionalInterface
@@ -49,7 +71,7 @@ public final class Unbilled {
   private final PeriodRows rows;
   private final Period period;
   private final Slice slice;
-  private final VersionVector base;
+  private final VersionVector previousCursor;
   private final VersionVector upTo;
   private final History.Chunks chunks;
   private final Billing billing;
@@ -68,9 +90,9 @@ public final class Unbilled {
     this.history = history;
     this.rows = rows;
     this.period = period;
-    this.base = history.chain().cursor(period);
+    this.previousCursor = history.chain().cursor(period);
     this.upTo = upTo;
-    this.chunks = slice.isAll() ? History.after(rows, period, base) : this::readSlice;
+    this.chunks = slice.isAll() ? History.after(rows, period, previousCursor) : this::readSlice;
     this.billing = history.billing(rows, chunks, upTo);
   }
 
@@ -79,11 +101,11 @@ public final class Unbilled {
         chunk ->
             action.accept(
                 chunk.stream()
-                    .filter(row -> isInSlice(row) && !row.ref().isCoveredBy(base))
+                    .filter(row -> isInSlice(row) && !row.ref().isCoveredBy(previousCursor))
                     .toList());
     // A closed period usually has fewer late rows than one site has rows.
-    if (slice.keys().isEmpty() && base.size() > 0) {
-      rows.forEachAfter(period, base, unread);
+    if (slice.keys().isEmpty() && previousCursor.size() > 0) {
+      rows.forEachAfter(period, previousCursor, unread);
     } else {
       rows.forEachIn(period, slice, unread);
     }
@@ -100,8 +122,8 @@ public final class Unbilled {
 
   /** As {@link #forEach(Observer)}, and gives another the rows that the statement credits. */
   public Found forEach(Observer observer, Consumer<ViewRow> credits) {
-    Account gone = traces();
-    Account.Builder account = new Account.Builder().add(gone);
+    Account goneBefore = goneEntries();
+    Account.Builder account = new Account.Builder().add(goneBefore);
     Scan scan = new Scan(account, observer);
     chunks.forEach(scan::add);
     long[] credited = {0};
@@ -123,29 +145,24 @@ public final class Unbilled {
             credits.accept(row);
           }
         });
-    Account now = traces();
-    if (!now.equals(gone)) {
-      // A row that has left meanwhile may or may not have been passed.
+    Account goneAfter = goneEntries();
+    if (!goneAfter.equals(goneBefore)) {
+      // A row was removed during the scan, so these counts are unknown.
       account.addAnywhere(Fates.unknown(Fate.REPEATED, Fate.REJECTED, Fate.CONFLICT, Fate.ERASED));
-      if (now.total().count(Fate.LOST) != gone.total().count(Fate.LOST)) {
+      if (goneAfter.total().count(Fate.LOST) != goneBefore.total().count(Fate.LOST)) {
         account.addAnywhere(Fates.unknown(Fate.LOST));
       }
     }
     return new Found(account.build(), scan.repeats, credited[0]);
   }
 
-  private Account traces() {
+  private Account goneEntries() {
     Account.Builder account = new Account.Builder();
-    Consumer<List<Trace>> count =
-        chunk -> {
-          for (Trace trace : chunk) {
-            if (trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(base)) {
-              account.add(trace.site(), Fates.of(trace.fate(), 1));
-            }
-          }
-        };
-    rows.forEachTrace(period, count);
-    rows.forEachLostCredit(period, count);
+    Traces all = rows.traces();
+    Stream.of(Trace.Kind.UNSETTLED, Trace.Kind.CREDIT)
+        .flatMap(kind -> all.matching(kind, facts -> facts.period().equals(period.name())))
+        .filter(trace -> trace.ref().isCoveredBy(upTo) && !trace.ref().isCoveredBy(previousCursor))
+        .forEach(trace -> account.add(trace.facts().site(), Fates.of(trace.facts().fate(), 1)));
     return account.build();
   }
 
@@ -154,9 +171,9 @@ public final class Unbilled {
     private final Observer observer;
 
     /** The counted rows that have copies, by their identity, and also with the number of copies. */
-    private final IdentitySet passed = new IdentitySet();
+    private final IdentitySet counted = new IdentitySet();
 
-    private final IdentitySet passedAmong = new IdentitySet();
+    private final IdentitySet countedWithCopies = new IdentitySet();
     private long repeats;
 
     Scan(Account.Builder account, Observer observer) {
@@ -191,24 +208,24 @@ public final class Unbilled {
       }
     }
 
-    /** If a copy is erased after it was passed, its rival looks like the first. */
+    /** If a copy is erased after the scan has counted it, its rival looks like the first. */
     private void requireSameCopies(ViewRow row, List<ViewRow> copies) {
       Key identity = row.identity();
-      if (identity == null || (!row.copied() && !passed.has(identity))) {
+      if (identity == null || (!row.copied() && !counted.has(identity))) {
         return;
       }
-      long covered = copies.stream().filter(one -> one.ref().isCoveredBy(upTo)).count();
-      Key among =
+      long covered = copies.stream().filter(copy -> copy.ref().isCoveredBy(upTo)).count();
+      Key withCopies =
           new Key(
               ByteBuffer.allocate(Long.BYTES)
                   .putLong(IdentitySet.hash(identity) + covered)
                   .array());
-      if (passed.has(identity) && !passedAmong.has(among)) {
+      if (counted.has(identity) && !countedWithCopies.has(withCopies)) {
         throw new RowsChangedException(
             "Entries of %s were removed while it was read; try again".formatted(period.name()));
       }
-      passed.add(identity);
-      passedAmong.add(among);
+      counted.add(identity);
+      countedWithCopies.add(withCopies);
     }
   }
 
@@ -245,39 +262,45 @@ public final class Unbilled {
         || view.values().stream().noneMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
       return new Pass(tally, tally.lines(key -> 0), found);
     }
-    long[] present = {0};
-    Billing voided = history.billing(rows, action -> rows.forEachRevised(period, action), upTo);
+    long[] billedRows = {0};
+    Billing revisedBilling =
+        history.billing(rows, action -> rows.forEachRevised(period, action), upTo);
     rows.forEachIn(
         period,
         slice,
         chunk ->
             chunk.stream()
-                .filter(row -> row.ref().isCoveredBy(base) && wasBilled(row, voided))
+                .filter(
+                    row -> row.ref().isCoveredBy(previousCursor) && wasBilled(row, revisedBilling))
                 .forEach(
                     row -> {
-                      present[0]++;
+                      billedRows[0]++;
                       tally.addEarlier(row);
                     }));
-    boolean whole =
-        present[0] == earlier.stream().mapToLong(one -> one.summary().figures().entries()).sum();
+    boolean hasAllBilledRows =
+        billedRows[0]
+            == earlier.stream()
+                .mapToLong(statement -> statement.summary().figures().entries())
+                .sum();
     return new Pass(
         tally,
         tally.lines(
             key ->
-                whole
+                hasAllBilledRows
                     ? 0
                     : earlier.stream()
-                        .mapToLong(one -> history.source().entriesOf(one, key))
+                        .mapToLong(statement -> history.source().entriesOf(statement, key))
                         .sum()),
         found);
   }
 
-  private boolean wasBilled(ViewRow row, Billing voided) {
+  private boolean wasBilled(ViewRow row, Billing revisedBilling) {
     if (row.status() != Status.VOIDED) {
       return row.status() == Status.COUNTED;
     }
     List<ViewRow> alone = List.of(row);
-    return voided.statusWhenRead(row, rows.copies(alone).getOrDefault(row.identity(), List.of()))
+    return revisedBilling.statusWhenRead(
+            row, rows.copies(alone).getOrDefault(row.identity(), List.of()))
         == Status.COUNTED;
   }
 }

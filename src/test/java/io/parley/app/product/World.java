@@ -17,6 +17,7 @@ import io.parley.node.state.Appended;
 import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.ExpiryCell;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
@@ -114,6 +115,7 @@ final class World implements AutoCloseable {
     rest();
     say("two days pass; close every period, and compare");
     comparison.closeAll();
+    rebuild();
     return comparison.reached;
   }
 
@@ -169,12 +171,28 @@ final class World implements AutoCloseable {
         company.clusters().forEach(this::backUp);
       }
       case RESTORE -> restoreHq();
-      case RESTORE_NODE -> restoreNode(node.id);
+      case RESTORE_NODE -> {
+        if (hq.size == 1) {
+          restoreHq();
+        } else {
+          restoreNode(node.id);
+        }
+      }
       case RESTORE_SHOP -> shop.ifPresent(this::restoreShop);
       case ZONE, STANDARD_TIME -> changeZone(kind == Step.Kind.STANDARD_TIME);
       case CORRECT -> clerks.correct(cluster, any(cluster.nodes()), random);
       case RIVALS -> correctInSplit(node);
       case REPRICE -> reprice(node);
+      case REBUILD -> {
+        say("rest, and compare");
+        rest();
+        rebuild();
+      }
+      case NEW_NODE -> replaceNode(node.id);
+      case PERIODLESS -> {
+        say("define a view without periods at %s", node.id);
+        company.definePeriodless(node);
+      }
     }
   }
 
@@ -204,6 +222,35 @@ final class World implements AutoCloseable {
     comparison.compare(false);
   }
 
+  /** Call it after a comparison. */
+  private void rebuild() {
+    say("build the views of all nodes again");
+    Figures before = comparison.figures(hq.first());
+    hq.nodes().forEach(node -> hq.restart(node.id, node.disk.withoutIndexes()));
+    before.require(comparison.figures(hq.first()), "a rebuilt view answers as before");
+  }
+
+  private void replaceNode(String id) {
+    if (hq.size == 1) {
+      return;
+    }
+    say("rest, give %s an empty disk, and rest", id);
+    rest();
+    Figures before = comparison.figures(hq.first());
+    List<Object> log = logOfHq();
+    hq.restart(id, Disk.empty());
+    rest();
+    // Minutes have passed, in which an entry may have expired or a period closed.
+    if (log.equals(logOfHq())) {
+      before.require(comparison.figures(hq.first()), "a new node answers as before");
+    }
+  }
+
+  private List<Object> logOfHq() {
+    Server node = hq.first();
+    return List.of(node.state().entries(), Set.copyOf(node.disk.store().all(ExpiryCell.KIND)));
+  }
+
   private void close(Server node, boolean force) {
     if (company.hasView(node)) {
       long time = company.clock.now() - DAY * (random.nextInt(2) + (force ? 0 : 1));
@@ -229,10 +276,11 @@ final class World implements AutoCloseable {
   private void eraseKey(Cluster cluster, Server node) {
     String key = "k" + random.nextInt(3);
     say("erase the key %s at %s of %s", key, node.id, cluster.name);
-    erase(
-        node,
-        node.data.retention().erasingKey(key, null, "asked", null),
-        sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name)));
+    Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
+    Predicate<Sale> covered =
+        sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name));
+    erase(node, node.data.retention().erasingKey(key, null, "asked", null), covered);
+    model.eraseEarlierVersions(covered, seen);
   }
 
   /** A view waits for an entry that has arrived without its body, until its erasure has too. */
@@ -247,7 +295,8 @@ final class World implements AutoCloseable {
       JsonObject entry = any(found);
       int number = Integer.parseInt(entry.getJsonObject("fields").getString("sale"));
       say("erase the entry of sale %d that a search at %s shows", number, node.id);
-      eraseEntry(node, Origin.parse(entry.getString("origin")), entry.getInt("sequence"), number);
+      eraseEntry(
+          hq, node, Origin.parse(entry.getString("origin")), entry.getInt("sequence"), number);
     }
   }
 
@@ -258,18 +307,19 @@ final class World implements AutoCloseable {
       Copy copy = any(own);
       Appended place = tills.places.get(copy);
       say("erase an entry of sale %d at %s", copy.sale.number(), shop.name);
-      eraseEntry(shop.first(), place.origin(), place.sequence(), copy.sale.number());
+      eraseEntry(shop, shop.first(), place.origin(), place.sequence(), copy.sale.number());
     }
   }
 
-  private void eraseEntry(Server node, Origin origin, long sequence, int number) {
+  private void eraseEntry(Cluster cluster, Server node, Origin origin, long sequence, int number) {
+    Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
     erase(
         node,
         node.data
             .retention()
             .erasing(origin, sequence, "asked", null, state -> new IllegalStateException("absent")),
         sale -> sale.number() == number);
-    model.eraseCorrectionsOf(number);
+    model.eraseEventOf(number, seen);
   }
 
   private void limit(Cluster cluster, Step.Kind kind) {
@@ -291,7 +341,10 @@ final class World implements AutoCloseable {
                       kind == Step.Kind.ARCHIVE ? limit : now.archive())
                   .write(batch);
             });
-    model.allowsLoss |= kind == Step.Kind.HARD_LIMIT;
+    if (kind == Step.Kind.HARD_LIMIT) {
+      model.allowsLoss = true;
+      comparison.losses.hardLimitAt(cluster.name);
+    }
     cluster.signs |= kind == Step.Kind.ARCHIVE;
   }
 
@@ -342,6 +395,7 @@ final class World implements AutoCloseable {
       node.commit(node.views.deleting(Company.VIEW));
       comparison.releaseHold();
       model.allowsLoss = true;
+      comparison.losses.viewDeleted();
     }
   }
 
@@ -385,6 +439,7 @@ final class World implements AutoCloseable {
     try {
       company.defineView(node, model.prices.next(), from);
       model.prices.changed(from, company.clock.now());
+      comparison.losses.viewRebuilt();
     } catch (MergeConflictException e) {
       say("  refused: %s", e.getMessage());
       Disagreement.unless(
@@ -452,12 +507,10 @@ final class World implements AutoCloseable {
 
   /** The others have all that the node had, so nothing is lost. */
   private void restoreNode(String id) {
-    if (hq.size > 1) {
-      say("rest, restore %s alone, and rest", id);
-      company.rest();
-      hq.restart(id, backups.get(hq).backup().disks().get(id).restored(company.clock.now()));
-      company.rest();
-    }
+    say("rest, restore %s alone, and rest", id);
+    company.rest();
+    hq.restart(id, backups.get(hq).backup().disks().get(id).restored(company.clock.now()));
+    company.rest();
   }
 
   private void restoreShop(Cluster shop) {
@@ -472,6 +525,7 @@ final class World implements AutoCloseable {
     say("hq starts again with a %s time of UTC%+d", isStandard ? "standard" : "daylight", offset);
     ChangingZone.set(offset, isStandard);
     comparison.zoneHasChanged = true;
+    comparison.losses.viewRebuilt();
     hq.nodes().forEach(hq::restart);
   }
 

@@ -77,8 +77,9 @@ public final class Statements implements BilledPeriods, StatementHolds {
    * The outcome of a closing.
    *
    * @param statement the new one, or the period's last if nothing was new
+   * @param supplements those of other periods, which credit the events that have moved to this one
    */
-  public record Closed(Statement statement, boolean created) {}
+  public record Closed(Statement statement, boolean created, List<Statement> supplements) {}
 
   private static final long FAR_AHEAD = TimeUnit.DAYS.toMicros(366);
 
@@ -100,7 +101,7 @@ public final class Statements implements BilledPeriods, StatementHolds {
     this.parts = parts;
     this.catalog =
         new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
-    this.reader = new StatementReader(catalog, parts.log());
+    this.reader = new StatementReader(catalog, parts.log(), parts.views()::removals);
     this.restores = new Restores(parts);
     this.work = new ClosingWork(parts, catalog, restores);
   }
@@ -191,6 +192,14 @@ public final class Statements implements BilledPeriods, StatementHolds {
   @Override
   public Optional<ViewDefinition> billedDefinition(String name) {
     return statementsOf(name).definition();
+  }
+
+  @Override
+  public long unbilled(View view) {
+    return books(view).periods().stream()
+        .filter(one -> one.state() != PeriodStatus.State.EXCLUDED)
+        .mapToLong(PeriodStatus::unbilled)
+        .sum();
   }
 
   @Override

@@ -62,6 +62,7 @@ public final class Views {
   private final CachedCells<ExpiryCell, RemovalSet.Expiries> expiries;
   private final Indexer.Source source;
   private final FreshEntries fresh;
+  private final TraceRecords traces;
   private volatile Runnable onBacklog = () -> {};
   private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
 
@@ -94,6 +95,7 @@ public final class Views {
         new CachedCells<>(store, generation, ErasureCell.KIND, RemovalSet.Erasures::new);
     this.expiries = new CachedCells<>(store, generation, ExpiryCell.KIND, RemovalSet.Expiries::new);
     this.fresh = new FreshEntries(generation, Runtime.getRuntime().maxMemory() / 16);
+    this.traces = new TraceRecords(writer, store, generation);
     this.source =
         new Indexer.Source(
             new Directory(segments),
@@ -103,6 +105,7 @@ public final class Views {
             this::isStillIn,
             writer::state,
             () -> new RemovalSet(erasures.get(), expiries.get()),
+            traces::get,
             view -> unguarded(view, log));
   }
 
@@ -121,6 +124,7 @@ public final class Views {
   public void committed(Changes changes) {
     erasures.committed(changes);
     expiries.committed(changes);
+    traces.committed(changes);
     if (views.isEmpty()) {
       fresh.clear();
     } else if (fresh.committed(changes)) {
@@ -143,16 +147,16 @@ public final class Views {
 
   /** Creates or replaces a view. A changed one is built again. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
-    return defining(name, definition, definition);
+    return defining(name, definition, List.of());
   }
 
   /**
    * As {@link #defining(String, ViewDefinition)}.
    *
-   * @param fallback is stored instead while a node does not know the lenient rules
+   * @param fallbacks the first that all nodes can read is stored if one cannot read the definition
    */
   public Write<DefinitionService.Stored> defining(
-      String name, ViewDefinition definition, ViewDefinition fallback) {
+      String name, ViewDefinition definition, List<ViewDefinition> fallbacks) {
     for (StreamPattern one : definition.streams()) {
       // The parser must accept it, because an earlier release may have signed such a definition.
       if (definition.period() != null && StatementStreams.holdsNotices(one.text())) {
@@ -164,14 +168,14 @@ public final class Views {
     return new Write<>(
         batch -> {
           try {
-            if (definition.needsLaterNodes()) {
-              batch.require(ViewDefinition.LENIENT_SINCE);
-            }
+            batch.require(definition.protocol());
           } catch (UnknownKindException e) {
-            if (fallback.needsLaterNodes()) {
+            if (fallbacks.isEmpty()) {
               throw e;
             }
-            return storing(name, fallback).operation().stage(batch);
+            return defining(name, fallbacks.get(0), fallbacks.subList(1, fallbacks.size()))
+                .operation()
+                .stage(batch);
           }
           return preferred.operation().stage(batch);
         },
@@ -203,11 +207,16 @@ public final class Views {
    * Retention waits only for a view that is defined, so its statements must know of other times.
    */
   private <T> Write<T> noting(String name, @Nullable ViewDefinition next, Write<T> write) {
+    // The index is about to be discarded, and only its rows can give the traces of recent removals.
+    all().stream()
+        .filter(view -> view.name().equals(name) && view.hasPeriods())
+        .forEach(view -> view.reach(VersionVector.EMPTY));
     return new Write<>(
         batch -> {
           ViewDefinition before = Overruns.withPeriods(batch, name);
           T result = write.operation().stage(batch);
           Overruns.redefined(batch, name, before, next, expiries.get());
+          DroppedVersions.redefined(batch, name, before, next);
           return result;
         },
         write.bytes());
@@ -313,7 +322,7 @@ public final class Views {
   boolean advance(boolean ticked) {
     List<Definition> now = refresh();
     if (isSame(now, cleared.withoutViews())) {
-      return false;
+      return traces.publish();
     }
     List<View> all = List.copyOf(views.values());
     RemovalSet.Erasures due = all.isEmpty() ? RemovalSet.Erasures.NONE : erasures.get();
@@ -326,6 +335,7 @@ public final class Views {
       more |= view.advance();
     }
     boolean endsRound = ticked && !more;
+    more |= traces.publish();
     for (View view : all) {
       more |= view.maintain(endsRound);
     }
