@@ -162,7 +162,7 @@ public final class Applications {
       all.put(
           "the sites get them",
           transfers.sites().all().stream()
-              .flatMap(one -> one.site().rules().getDownList().stream())
+              .flatMap(one -> List.copyOf(one.site().rules().getDownList()).stream())
               .distinct()
               .toList());
       transfers

@@ -64,11 +64,16 @@ public final class HardLimitWarnings {
 
   private void committed(Changes changes) {
     for (NamedCell cell : changes.put()) {
-      if (CellKinds.setsLimits(cell)
-          || (anyLimit && cell.kind().equals(CellKinds.definitions().kind()))) {
+      if (setsLimits(cell) || (anyLimit && cell.kind().equals(CellKinds.definitions().kind()))) {
         outdated = true;
       }
     }
+  }
+
+  /** The label rules out most cells without the cost of a table of policies. */
+  private static boolean setsLimits(NamedCell cell) {
+    return CellKinds.traits(cell.kind()).label().equals("retention")
+        && CellKinds.policies(List.of(cell)).concerns("**");
   }
 
   private void tick() {

@@ -151,9 +151,4 @@ public final class CellKinds {
     }
     return kind.read(stamp, content);
   }
-
-  /** Whether a cell holds the limits of a stream or a pattern. */
-  public static boolean setsLimits(NamedCell cell) {
-    return cell instanceof RetentionCell || cell instanceof PatternPolicyCell;
-  }
 }
