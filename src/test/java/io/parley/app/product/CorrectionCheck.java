@@ -16,8 +16,43 @@ import java.util.function.Predicate;
  * Checks that what a correction has replaced counts nowhere.
  *
  * @param present the copies whose bodies the log still has
+ * @param conflicts the timestamps of the entries that the view lists as conflicts
+ * @param rejected the same for rejected entries
  */
-record CorrectionCheck(Model model, Set<Copy> present) {
+record CorrectionCheck(
+    Model model, Set<Copy> present, Set<Long> conflicts, Set<Long> rejected, Excuses excuses) {
+  /** Whether the view lists a correction of this entry's event, because its credit is lost. */
+  boolean isListedAsUncredited(Copy copy) {
+    return model.arrivalsOf(copy).stream().anyMatch(one -> conflicts.contains(one.time()))
+        && excuses.use(
+            "a listed conflict, because the credit's entry is gone", List.of(copy.original()));
+  }
+
+  /** An unreadable replacement is listed as rejected, so an account must have the conflict. */
+  private boolean isReportedBesideRejection(List<Copy> event, List<JsonObject> periods) {
+    return model.arrivalsOf(event.get(0)).stream().anyMatch(one -> rejected.contains(one.time()))
+        && event.stream()
+            .anyMatch(
+                one ->
+                    Comparison.periodAt(model.time(one), periods)
+                            .getJsonObject("account")
+                            .getInt("conflicts", 1)
+                        > 0)
+        && excuses.use("a lost credit, whose replacement is listed as rejected", event);
+  }
+
+  /** How many of the listed conflicts are corrections that the log has lost. */
+  long goneConflicts() {
+    return model.arrivals.stream()
+        .filter(one -> conflicts.contains(one.time()))
+        .filter(
+            one ->
+                one.correction() != null
+                    && isGone(one.correction())
+                    && mayLackCredit(one.correction()))
+        .count();
+  }
+
   /** Whether it need not count. A correction that has never arrived has not lost to another. */
   boolean isSettled(Copy copy) {
     return model.isVoided(copy) && (copy.corrects == null || copy.stored > 0);
@@ -37,7 +72,10 @@ record CorrectionCheck(Model model, Set<Copy> present) {
   /** The corrections without an event that may be reported, because they get no credit. */
   List<Copy> doubtfulVoids() {
     return model.copies.stream()
-        .filter(one -> (one.isVoid || one.state != State.LIVE) && mayLackCredit(one))
+        .filter(
+            one ->
+                (one.isVoid || one.state != State.LIVE || !model.isReadable(one.sale))
+                    && mayLackCredit(one))
         .toList();
   }
 
@@ -98,6 +136,11 @@ record CorrectionCheck(Model model, Set<Copy> present) {
     for (List<Copy> event : owed) {
       List<Copy> versions = model.versionsOf(event.get(0));
       unless(
+          isListedAsUncredited(event.get(0)) || isReportedBesideRejection(event, periods),
+          "a lost credit is listed",
+          versions,
+          periods);
+      unless(
           versions.stream()
               .noneMatch(
                   one ->
@@ -109,18 +152,11 @@ record CorrectionCheck(Model model, Set<Copy> present) {
     }
   }
 
-  /**
-   * A billed sale that is gone cannot be credited, and so stays in the totals of its period. The
-   * retry of a sale whose corrections are all gone may count if the totals report a loss.
-   */
-  void checkTotals(List<Item> items, List<Item> billed, boolean reportLoss) {
+  /** A billed sale that is gone cannot be credited, and so stays in the totals of its period. */
+  void checkTotals(List<Item> items, List<Item> billed) {
     for (List<Copy> event : voidedAmong(items, "a total")) {
-      boolean forgotten =
-          model.allowsLoss
-              && model.versionsOf(event.get(0)).stream()
-                  .noneMatch(one -> one.corrects != null && present.contains(one));
       unless(
-          (counted(event, billed, "a statement").isPresent() || (forgotten && reportLoss))
+          counted(event, billed, "a statement").isPresent()
               && event.stream().anyMatch(this::isGone),
           "totals have no voided sale",
           model.versionsOf(event.get(0)));

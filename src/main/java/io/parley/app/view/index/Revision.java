@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param correction null unless the row is that of a correction
  * @param voidedBy the first correction of each origin that takes the row's place. It stays when
  *     that is gone
- * @param corrected the {@link Sighting#event}s of the rows that a correction has voided, which stay
- *     when those are gone. A later rival of such a row has them too
+ * @param corrected the {@link Sighting#event}s and contents of the rows that a correction has
+ *     voided, which stay when those are gone. A later rival of such a row has them too
  */
 public record Revision(
     Key event, @Nullable Correction correction, List<Stamp> voidedBy, Set<Long> corrected) {
@@ -70,7 +70,7 @@ public record Revision(
     for (int i = 0; i < rows.size(); i++) {
       Correction correction = rows.get(i).correction();
       if (correction != null) {
-        covered.put(i, covered(correction, rows.get(i).stamp(), rows));
+        covered.put(i, covered(correction, rows.get(i), rows));
       }
     }
     covered.forEach(
@@ -100,7 +100,8 @@ public record Revision(
     covered.stream()
         .mapToObj(rows::get)
         .filter(row -> row.identified() != null && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0)
-        .forEach(row -> events.add(row.sighting().event()));
+        .forEach(
+            row -> events.addAll(List.of(row.sighting().event(), (long) row.sighting().content())));
     for (int i = 0; i < rows.size(); i++) {
       ViewRow row = rows.get(i);
       if (i == correction
@@ -129,13 +130,25 @@ public record Revision(
     Correction one = Objects.requireNonNull(later.correction());
     Correction other = Objects.requireNonNull(earlier.correction());
     return LOG_ORDER.compare(earlier.stamp(), later.stamp()) < 0
-        && (shareRows || one.isOfEventOf(other) || other.isOfEventOf(one));
+        && (shareRows
+            || one.isOfEventOf(other)
+            || other.isOfEventOf(one)
+            || hasVoided(later, other)
+            || hasVoided(earlier, one));
+  }
+
+  /**
+   * Whether a correction's row has voided the entry that another correction names, which may be
+   * gone.
+   */
+  private static boolean hasVoided(ViewRow row, Correction other) {
+    return Objects.requireNonNull(row.revision()).corrected.contains((long) other.content());
   }
 
   /** The positions of the rows that describe a correction's event. */
-  private static BitSet covered(Correction correction, Stamp stamp, List<ViewRow> rows) {
+  private static BitSet covered(Correction correction, ViewRow own, List<ViewRow> rows) {
     BitSet found = new BitSet();
-    Set<Long> events = new HashSet<>();
+    Set<Long> events = new HashSet<>(Objects.requireNonNull(own.revision()).corrected);
     for (int i = 0; i < rows.size(); i++) {
       ViewRow row = rows.get(i);
       if (row.correction() == null
@@ -150,7 +163,7 @@ public record Revision(
       ViewRow row = rows.get(i);
       if (row.identified() != null
           && events.contains(row.sighting().event())
-          && LOG_ORDER.compare(row.stamp(), stamp) < 0) {
+          && LOG_ORDER.compare(row.stamp(), own.stamp()) < 0) {
         found.set(i);
       }
     }
@@ -162,6 +175,14 @@ public record Revision(
     return row.revised(
         change.apply(
             before == null ? new Revision(row.event(), null, List.of(), Set.of()) : before));
+  }
+
+  Revision correcting(Set<Long> events) {
+    return new Revision(
+        event,
+        correction,
+        voidedBy,
+        Stream.concat(corrected.stream(), events.stream()).collect(Collectors.toSet()));
   }
 
   private Revision voided(Stamp by) {

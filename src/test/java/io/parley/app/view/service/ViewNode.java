@@ -22,6 +22,7 @@ import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.config.Settings;
+import io.parley.node.retention.ErasureReach;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -55,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -95,6 +97,9 @@ public final class ViewNode implements Writes {
   /** Runs before each search of the log. */
   Runnable searching = () -> {};
 
+  /** Runs before each read of the log's entries. */
+  public Runnable reading = () -> {};
+
   /** Null unless the node is in memory. */
   MemoryPages pages;
 
@@ -133,6 +138,9 @@ public final class ViewNode implements Writes {
             (proxy, method, arguments) -> {
               if (method.getName().equals("search")) {
                 searching.run();
+              }
+              if (Set.of("search", "entries").contains(method.getName())) {
+                reading.run();
               }
               return method.getName().equals("generation")
                   ? (Object) loads
@@ -365,5 +373,13 @@ public final class ViewNode implements Writes {
         .filter(index -> index.startsWith("view."))
         .anyMatch(
             index -> StoredTexts.of(segments, index).stream().anyMatch(one -> one.contains(text)));
+  }
+
+  /** Erases a correction as release 1.0.0 does, which leaves the other versions of its event. */
+  public void eraseAlone(Entry entry) {
+    write(
+        data.retention()
+            .erasingAlone(
+                entry.origin(), entry.sequence(), ErasureReach.UNRECORDED, "asked", null, null));
   }
 }
