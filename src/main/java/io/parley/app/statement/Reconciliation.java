@@ -226,8 +226,8 @@ public final class Reconciliation {
   /** A correction is a conflict if an entry that it takes back cannot be credited. */
   private ViewRow ruleOnCorrection(Billing billing, ViewRow row) {
     if (row.status() == Status.VOIDED) {
-      // A void may have been a conflict only because its credit was provisional.
-      return row.hasEvent() || billing.owing(row).isPresent() ? row : row.withoutEvent(null);
+      // A later correction reports the lost credit, if there is one.
+      return row.hasEvent() ? row : row.withoutEvent(null);
     }
     if (row.hasEvent()) {
       return hasIdentityLists(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;

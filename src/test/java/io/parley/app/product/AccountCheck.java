@@ -42,13 +42,31 @@ record AccountCheck(
   }
 
   private void checkAccount(JsonObject period) {
+    try {
+      checkAccount(period, List.of());
+    } catch (Disagreement e) {
+      List<Copy> moved = select(model.copies, one -> losses.mayHaveBeenIn(Bounds.of(period), one));
+      checkAccount(period, moved);
+      moved.forEach(one -> excuses.use(Losses.OLD_ZONE, List.of(one)));
+    }
+  }
+
+  /** The moved entries may or may not be in the period. */
+  private void checkAccount(JsonObject period, List<Copy> moved) {
     JsonObject account = period.getJsonObject("account");
     checkSum(account);
     Answers.list(account, "sites").forEach(AccountCheck::checkSum);
     Bounds bounds = Bounds.of(period);
-    List<Copy> copies = select(model.copies, one -> !one.isVoid && bounds.has(model.time(one)));
+    List<Copy> copies =
+        select(
+            model.copies,
+            one -> !one.isVoid && (bounds.has(model.time(one)) || moved.contains(one)));
     List<Copy> certain =
-        select(copies, one -> present.contains(one) || !isReportedWhereAppended(one, period));
+        select(
+            copies,
+            one ->
+                present.contains(one)
+                    || !(moved.contains(one) || isReportedWhereAppended(one, period)));
     long inStatements =
         billed.stream().filter(one -> one.bounds().equals(bounds)).mapToLong(Item::count).sum()
             - period.getInt("credits", 0);

@@ -49,6 +49,8 @@ final class Comparison {
   /** The erased entries that no statement had billed when all nodes knew of the erasure. */
   private final Set<Copy> neverToBill = new HashSet<>();
 
+  private final Set<Copy> readWithCorrection = new HashSet<>();
+
   /** From and to when no period may close by itself, because all nodes were restored. */
   private Bounds held = new Bounds(0, 0);
 
@@ -71,6 +73,7 @@ final class Comparison {
     finals.keySet().retainAll(finalsThen.keySet());
     neverToBill.clear();
     losses.restored();
+    readWithCorrection.clear();
     held = new Bounds(company.clock.now(), Long.MAX_VALUE);
   }
 
@@ -125,12 +128,14 @@ final class Comparison {
 
   /** Call it while the product is at rest. */
   void compare(boolean allClosed) {
-    events = model.events();
+
     present = withBodies(company.hq);
     for (Copy copy : present) {
       unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
     }
     losses.update(present);
+    separateUnrelated();
+    events = model.events();
     corrections =
         new CorrectionCheck(model, present, listed("conflict"), listed("rejected"), excuses);
     corrections.checkArrivals(this::hasGap);
@@ -197,6 +202,38 @@ final class Comparison {
       } else if (sale.isPresent()) {
         excuses.use(
             "a view without periods counts a voided event, of which versions are gone", event);
+      }
+    }
+  }
+
+  /**
+   * A sale that uses a forgotten id again is a rival only by its time. If the corrected sale went
+   * before a view had read it together with its correction, nothing knows that time, and the other
+   * sale rightly counts.
+   */
+  private void separateUnrelated() {
+    for (Model.Arrival arrival : model.arrivals) {
+      Copy corrected = arrival.original();
+      if (present.contains(corrected)) {
+        readWithCorrection.add(corrected);
+      } else if (!readWithCorrection.contains(corrected)
+          && losses.whyUnread(corrected).isPresent()) {
+        model.eventOf(corrected).stream()
+            .filter(
+                one ->
+                    !one.sale.equals(corrected.sale)
+                        && Math.abs(one.appended - corrected.appended)
+                            > Clock.micros(Model.ID_RETENTION))
+            .filter(
+                one ->
+                    Answers.items(new Answers(company.hq.first()).totals("by=sale,key,site"))
+                        .stream()
+                        .anyMatch(item -> item.sale() == one.sale.number()))
+            .filter(
+                one ->
+                    excuses.use(
+                        "a reused id counts, as the corrected sale's time is gone", List.of(one)))
+            .forEach(one -> model.unrelated.add(one.sale));
       }
     }
   }
@@ -387,6 +424,12 @@ final class Comparison {
     for (Copy copy : event) {
       JsonObject own = periodAt(model.time(copy), periods);
       if (isPartial(own)
+          || periods.stream()
+              .anyMatch(
+                  other ->
+                      isPartial(other)
+                          && losses.mayHaveBeenIn(Bounds.of(other), copy)
+                          && excuses.use(Losses.OLD_ZONE, event))
           || inPlaceOf(own, copy, periods)
               .filter(other -> isPartial(other) || isClosed(other))
               .isPresent()) {

@@ -1,6 +1,7 @@
 package io.parley.app.product;
 
 import io.parley.app.product.Model.Copy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,6 +10,8 @@ import java.util.Set;
 
 /** Knows for each entry whether a step has allowed it to go before a statement had read it. */
 final class Losses {
+  static final String OLD_ZONE = "a gone entry keeps the period that older zone rules gave it";
+
   private final Model model;
 
   /** The clusters that have had a hard limit. */
@@ -19,6 +22,9 @@ final class Losses {
   private final Set<Copy> gone = new HashSet<>();
 
   private boolean wasEverDeleted;
+
+  /** When the zone's rules last changed. */
+  private long zoneChanged;
 
   // These tell what has happened since the last comparison.
   private boolean deleted;
@@ -38,6 +44,23 @@ final class Losses {
 
   void viewRebuilt() {
     rebuilt = true;
+  }
+
+  void zoneChanged(long time) {
+    zoneChanged = time;
+    rebuilt = true;
+  }
+
+  /**
+   * Whether a change of the zone's rules may have moved a gone entry across a bound of this period.
+   */
+  boolean mayHaveBeenIn(Answers.Bounds period, Copy copy) {
+    long hour = Clock.micros(Duration.ofHours(1));
+    long time = model.time(copy);
+    return gone.contains(copy)
+        && copy.appended < zoneChanged
+        && Math.floorMod(time + hour, 24 * hour) < 2 * hour
+        && Math.min(Math.abs(time - period.start()), Math.abs(time - period.end())) < 2 * hour;
   }
 
   /** A backup brings entries back, and may be of a time at which the view was deleted. */

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -122,6 +123,9 @@ final class Model {
   /** Whether a step has let entries expire that no statement has billed. */
   boolean allowsLoss;
 
+  /** The sales whose only tie to an event was the time in a body that is gone. */
+  final Set<Sale> unrelated = new HashSet<>();
+
   private final boolean hasTime;
 
   /** Whether a hard limit may take entries that no statement has read. */
@@ -148,7 +152,8 @@ final class Model {
   private boolean countOnce(Copy one, Copy other) {
     return one.equals(other)
         || (shareId(one.sale, other.sale)
-            && (isSameEvent(one.sale, other.sale)
+            && ((isSameEvent(one.sale, other.sale)
+                    && unrelated.contains(one.sale) == unrelated.contains(other.sale))
                 || Math.abs(one.appended - other.appended) <= Clock.micros(ID_RETENTION)));
   }
 

@@ -525,7 +525,7 @@ final class World implements AutoCloseable {
     say("hq starts again with a %s time of UTC%+d", isStandard ? "standard" : "daylight", offset);
     ChangingZone.set(offset, isStandard);
     comparison.zoneHasChanged = true;
-    comparison.losses.viewRebuilt();
+    comparison.losses.zoneChanged(company.clock.now());
     hq.nodes().forEach(hq::restart);
   }
 
