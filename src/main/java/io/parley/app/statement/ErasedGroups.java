@@ -31,6 +31,9 @@ public final class ErasedGroups {
   private final Erasures erasures;
   private final long opened;
 
+  /** The erasures up to here were applied when the statement was made. */
+  private final VersionVector known;
+
   /** By {@link Cell#traceId}. */
   private final Map<Integer, Long> counts = new HashMap<>();
 
@@ -57,6 +60,12 @@ public final class ErasedGroups {
   /** At a site, the erasures of other sites, whose entries are among those from headquarters. */
   private final List<ErasureCell> relayed = new ArrayList<>();
 
+  /**
+   * The groups of earlier statements' entries whose erasure this one did not know, and that it may
+   * have credited.
+   */
+  private final Set<Integer> mayBeCredited = new HashSet<>();
+
   private final ReadHeaders headers;
   private final boolean ownKeys;
   private final long earliest;
@@ -74,6 +83,7 @@ public final class ErasedGroups {
     this.earliest = summary.figures().earliest();
     this.ownKeys = summary.heading().definition().key() == null;
     VersionVector cursor = summary.cursor();
+    this.known = cursor.merge(Objects.requireNonNullElse(summary.erasers(), VersionVector.EMPTY));
     List<ErasureCell> later =
         erasures.all().stream()
             .filter(one -> time(one) >= opened || isUnheard(one, summary, cursor))
@@ -102,6 +112,10 @@ public final class ErasedGroups {
         untracedSites.add(scope.site());
       }
     }
+  }
+
+  private boolean wasKnown(ErasureCell erasure) {
+    return erasure.version() <= known.get(erasure.origin());
   }
 
   private static long time(ErasureCell erasure) {
@@ -133,6 +147,19 @@ public final class ErasedGroups {
         .map(Trace.Erased::in)
         .filter(repeat -> repeat.time() >= opened)
         .forEach(repeat -> doubtful.add(repeat.group()));
+    if (statement.summary().figures().credited() > 0) {
+      Set<Long> heard =
+          erasures.all().stream()
+              .filter(this::wasKnown)
+              .map(ErasedGroups::time)
+              .collect(Collectors.toSet());
+      rows.traces()
+          .matching(Trace.Kind.ERASED, facts -> facts.period().equals(period))
+          .filter(trace -> !headers.covers(trace.ref()))
+          .map(Trace.Erased::in)
+          .filter(erased -> erased.time() >= opened || !heard.contains(erased.time()))
+          .forEach(erased -> mayBeCredited.add(erased.group()));
+    }
     Map<EntryRef, Trace.Erased> traced =
         rows.traces()
             .matching(
@@ -199,11 +226,20 @@ public final class ErasedGroups {
   }
 
   /**
-   * Whether totals must leave a credit out, because the erasure of its key hides what it takes
-   * back.
+   * Whether totals must leave a credit out, because an erasure hides what it takes back.
+   *
+   * @param hidden the {@link Cell#traceId}s of the groups that were left out of the period's
+   *     earlier statements
    */
-  public boolean hasCredit(Cell credit) {
-    return coversKey(erasures, credit, opened);
+  public boolean hasCredit(Cell credit, Set<Integer> hidden) {
+    return coversKey(erasures, credit, opened)
+        || (!hidden.isEmpty()
+            && hidden.contains(credit.traceId())
+            && (mayBeCredited.contains(credit.traceId())
+                || coversKey(
+                    new Erasures(erasures.all().stream().filter(one -> !wasKnown(one)).toList()),
+                    credit,
+                    0)));
   }
 
   /** Whether a group that was left out may also have had entries that were not erased. */

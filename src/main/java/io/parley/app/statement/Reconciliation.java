@@ -3,6 +3,7 @@ package io.parley.app.statement;
 import io.parley.app.view.Period;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.PeriodState;
+import io.parley.app.view.index.Rechecks;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.Ruling;
 import io.parley.app.view.index.ViewRow;
@@ -18,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>It <b>settles</b> the next final statement: it pins the rows that this has read, and their
  *       copies.
- *   <li>It compares the corrections again if a voided row has gone. One that has lost its credit
- *       becomes a conflict.
+ *   <li>It compares the {@link Rechecks} that removals have left. A correction that has lost its
+ *       credit becomes a conflict.
  *   <li>It compares the rows that are new since the last step.
  * </ol>
  *
@@ -59,7 +59,9 @@ public final class Reconciliation {
   private final Consumer<Ruling> target;
 
   /** A later change follows removals that this history does not know. */
-  private OptionalLong creditChanges;
+  private final Rechecks.Due rechecks;
+
+  private boolean rechecked;
 
   /**
    * @param history of the final statements only
@@ -79,7 +81,7 @@ public final class Reconciliation {
     this.upTo = upTo;
     this.hasIdentityList = hasIdentityList;
     this.target = target;
-    this.creditChanges = rows.creditChanges();
+    this.rechecks = rows.rechecks();
   }
 
   /** Returns whether there is more to do. */
@@ -100,18 +102,22 @@ public final class Reconciliation {
     // Another thread may have followed a newer chain than this one.
     long last = chain.last().map(statement -> statement.summary().serial()).orElse(0L);
     return last == state.serial()
-        && (compareCredits() || (!state.compared().covers(upTo) && compare(state.compared())));
+        && (recheck() || (!state.compared().covers(upTo) && compare(state.compared())));
   }
 
-  private boolean compareCredits() {
-    if (creditChanges.isEmpty()) {
+  private boolean recheck() {
+    if (rechecked || rechecks.isEmpty()) {
       return false;
     }
     if (!chain.all().isEmpty()) {
-      pin(rows::forEachRevised, null);
+      List<ViewRow> copies = rows.rowsOf(rechecks.copies());
+      pin(action -> action.accept(copies), null);
+      if (rechecks.corrections()) {
+        pin(rows::forEachRevised, null);
+      }
     }
-    target.accept(new Ruling.CreditsCompared(creditChanges.getAsLong()));
-    creditChanges = OptionalLong.empty();
+    target.accept(new Ruling.Rechecked(rechecks));
+    rechecked = true;
     return true;
   }
 
@@ -172,8 +178,11 @@ public final class Reconciliation {
                 pins.put(row.ref(), ruled);
               }
             }
-            // A row without copies was compared when its own statement was settled.
-            if (!row.copied() && !readByThisStatement && billing.isRead(row)) {
+            // A counted row without copies was compared when its own statement was settled.
+            if (!row.copied()
+                && row.status() == Status.COUNTED
+                && !readByThisStatement
+                && billing.isRead(row)) {
               continue;
             }
             billed[0] +=

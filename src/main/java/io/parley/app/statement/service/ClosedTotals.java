@@ -24,6 +24,7 @@ import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.Overruns;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -47,6 +48,9 @@ public final class ClosedTotals implements BilledPeriods.Totals {
 
   /** Whether the entries that a period has lost can be among the selected ones. */
   private final boolean selectsLosses;
+
+  /** The groups that erasures have taken from the statements of the period that is being read. */
+  private final Set<Integer> hidden = new HashSet<>();
 
   private boolean partial;
   private boolean includesErased;
@@ -154,6 +158,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
   private void readPeriod(
       ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> single) {
     Period period = ledger.definition().periodAt(start);
+    hidden.clear();
     for (Statement statement : chain.of(period)) {
       readStatement(new PeriodRows(rows), statement, cells, single);
     }
@@ -242,8 +247,21 @@ public final class ClosedTotals implements BilledPeriods.Totals {
     if (line.detail() == Line.Detail.NONE) {
       partial = true;
     }
+    for (Cell group : line.credits()) {
+      if (isReadable(group) && !erased.hasCredit(group, hidden)) {
+        if (needsFields && line.detail() != Line.Detail.FIELDS) {
+          partial = true;
+        } else {
+          credit(group, cells);
+        }
+      }
+    }
     for (Cell group : line.groups()) {
-      if (!isReadable(group) || erased.hasAll(group)) {
+      if (!isReadable(group)) {
+        continue;
+      }
+      if (erased.hasAll(group)) {
+        hidden.add(group.traceId());
         continue;
       }
       if (needsFields && line.detail() != Line.Detail.FIELDS) {
@@ -253,15 +271,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
         cells.accept(group);
       }
     }
-    for (Cell group : line.credits()) {
-      if (isReadable(group) && !erased.hasCredit(group)) {
-        if (needsFields && line.detail() != Line.Detail.FIELDS) {
-          partial = true;
-        } else {
-          credit(group, cells);
-        }
-      }
-    }
+
     partial |= erased.mayHideTooMuch();
   }
 

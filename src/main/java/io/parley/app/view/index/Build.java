@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -74,11 +73,7 @@ final class Build {
   volatile VersionVector cursor = VersionVector.EMPTY;
   volatile PeriodState state;
 
-  /** Counts the changes that may have cost a correction its credit. */
-  final AtomicLong creditChanges = new AtomicLong();
-
-  /** That count when the corrections were last compared with the statements. */
-  volatile long creditsCompared;
+  final Rechecks rechecks = new Rechecks();
 
   /** The erasures that cover no row. Nothing may read the build while it is null. */
   volatile @Nullable Erasures hidden;
@@ -87,7 +82,6 @@ final class Build {
 
   private final NavigableMap<Long, Period> periods = new TreeMap<>();
   private boolean hasNewTraces;
-  private boolean creditsAtRisk;
 
   /** Is held while rows turn into traces, so that no reader counts an entry as both. */
   private final Object exchange = new Object();
@@ -198,10 +192,7 @@ final class Build {
 
   private Bytes.Writer progress() {
     // A restart forgets which comparison was due, and so must repeat all of them.
-    PeriodState stored =
-        creditsCompared == creditChanges.get()
-            ? state
-            : state.following(state.statement(), state.serial(), VersionVector.EMPTY);
+    PeriodState stored = rechecks.due().isEmpty() ? state : state.uncompared();
     Bytes.Writer out = new Bytes.Writer().vector(cursor).bytes(stored.encode());
     out.natural(counts.size());
     counts.forEach((part, its) -> part.write(out).bytes(its.encode()));
@@ -278,11 +269,6 @@ final class Build {
     tracing.settled(period, before, upTo, erasures);
   }
 
-  /** Has the corrections compared with the statements again, after the next write. */
-  void compareAgain() {
-    creditsAtRisk = true;
-  }
-
   /**
    * Drops the trace of an expired replacement, because its kept row now counts it as a conflict.
    */
@@ -332,10 +318,6 @@ final class Build {
         change.run();
         show(traces.plus(found));
       }
-    }
-    if (creditsAtRisk) {
-      creditsAtRisk = false;
-      creditChanges.incrementAndGet();
     }
   }
 

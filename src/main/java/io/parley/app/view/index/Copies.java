@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A view's entries with one identity. The log's order decides, unless a statement has decided. */
@@ -66,6 +67,10 @@ final class Copies {
 
   Optional<Copy> find(Stamp stamp) {
     return copies.stream().filter(copy -> copy.row.stamp().equals(stamp)).findFirst();
+  }
+
+  Stream<ViewRow> rows() {
+    return copies.stream().map(copy -> copy.row);
   }
 
   void remove(Copy copy) {

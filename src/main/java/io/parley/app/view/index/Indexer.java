@@ -297,8 +297,8 @@ public final class Indexer {
     if (!isWritable(now)) {
       return false;
     }
-    if (ruling instanceof Ruling.CreditsCompared credits) {
-      now.creditsCompared = credits.changes();
+    if (ruling instanceof Ruling.Rechecked rechecked) {
+      now.rechecks.done(rechecked.rows());
       return true;
     }
     if (ruling instanceof Ruling.Compared compared) {

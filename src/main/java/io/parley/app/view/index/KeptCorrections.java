@@ -169,7 +169,7 @@ final class KeptCorrections {
         }
       }
       if (correction != null && !expires && row.hasEvent()) {
-        build.compareAgain();
+        periods.creditsAtRisk = true;
       }
       if (!tracesOf(row.ref()).isEmpty()) {
         due.add(row.ref());
@@ -185,7 +185,7 @@ final class KeptCorrections {
       now.since(seen, Trace.Kind.CORRECTION).forEach(trace -> due.add(trace.ref()));
       // An original's period decides whether its correction is a conflict.
       if (now.since(seen, Trace.Kind.ORIGINAL).findAny().isPresent()) {
-        build.creditChanges.incrementAndGet();
+        build.rechecks.add(true, List.of());
       }
       seen = now;
     }

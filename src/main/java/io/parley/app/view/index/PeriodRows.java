@@ -13,14 +13,15 @@ import io.parley.app.view.rows.Position;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -177,10 +178,12 @@ public final class PeriodRows {
     return build.traces();
   }
 
-  /** Empty unless a correction may have lost its credit since the last comparison. */
-  public OptionalLong creditChanges() {
-    long changes = build.creditChanges.get();
-    return changes == build.creditsCompared ? OptionalLong.empty() : OptionalLong.of(changes);
+  public Rechecks.Due rechecks() {
+    return build.rechecks.due();
+  }
+
+  public List<ViewRow> rowsOf(Collection<EntryRef> entries) {
+    return new Verdicts(new ViewReader(build)).rowsOf(entries);
   }
 
   public PeriodState state() {

@@ -42,6 +42,10 @@ public record PeriodState(
     return new PeriodState(bounds, unreadErased, unreadExpired, id, number, upTo);
   }
 
+  PeriodState uncompared() {
+    return following(statement, serial, VersionVector.EMPTY);
+  }
+
   byte[] encode() {
     Bytes.Writer out = new Bytes.Writer().natural(bounds.byName().size());
     bounds.byName().forEach((name, one) -> out.text(name).text(one.start()).text(one.end()));

@@ -9,11 +9,15 @@ import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.trace.Coverage;
 import io.parley.app.view.trace.Trace;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the spans and traces of a view's periods in one step. Without periods it does nothing. */
@@ -23,6 +27,10 @@ final class PeriodWriter {
   private final Map<Span.Name, Span> spans = new HashMap<>();
   private final Map<Period, Integer> definitions = new HashMap<>();
   private @Nullable Period last;
+  private final Set<EntryRef> outliving = new HashSet<>();
+
+  /** Whether a correction may have lost its credit in this step. */
+  boolean creditsAtRisk;
 
   PeriodWriter(Build build) {
     this.build = build;
@@ -116,7 +124,7 @@ final class PeriodWriter {
     }
     if (awaitsStatement(row)) {
       // Its corrections may have lost their credit.
-      build.compareAgain();
+      creditsAtRisk = true;
       if (row.identity() == null && row.correction() == null) {
         Fate before = row.reading().rejection() == null ? Fate.VOIDED : Fate.REJECTED;
         build.tracing.add(new Trace(Trace.Kind.ORIGINAL, row.ref(), facts(row, before)), 1);
@@ -130,13 +138,12 @@ final class PeriodWriter {
     return new Trace.Facts(fate, periodOf(row).name(), row.stream(), row.site());
   }
 
-  /**
-   * Whether statements may have billed it, and have not credited it. The rows can lag behind them.
-   */
+  /** Whether statements may have billed it, and have not credited it. */
   private boolean mayBeInTotals(ViewRow row) {
     return row.status() == Status.COUNTED
         || (row.status() == Status.VOIDED
             && row.reading().rejection() == null
+            && row.ref().isCoveredBy(settled(row))
             && awaitsStatement(row));
   }
 
@@ -152,7 +159,24 @@ final class PeriodWriter {
     }
   }
 
+  /**
+   * Takes the rows that outlive a copy. The repeats of a counted row need no new verdict, unless
+   * one can pass for it.
+   */
+  void outlived(ViewRow removed, Stream<ViewRow> others) {
+    others
+        .filter(
+            other ->
+                removed.status() != Status.COUNTED
+                    || removed.sighting().isSameAppend(other.sighting()))
+        .forEach(other -> outliving.add(other.ref()));
+  }
+
+  /** Call it after the step's write. */
   void finish() {
+    if (view.period() != null && !build.rechecks.add(creditsAtRisk, outliving)) {
+      build.state = build.state.uncompared();
+    }
     build.spans.change(spans.values());
   }
 }

@@ -76,7 +76,7 @@ final class RowWriter {
     }
     revise();
     if (touched.stream().anyMatch(copy -> copy.isChanged() || copy.row.isUncreditedVoid())) {
-      build.compareAgain();
+      periods.creditsAtRisk = true;
     }
   }
 
@@ -96,6 +96,10 @@ final class RowWriter {
         Iterator<ViewRow> revised =
             Revision.apply(event.values().stream().map(copy -> copy.row).toList()).iterator();
         event.values().forEach(copy -> copy.row = revised.next());
+        // A later correction reports the lost credit in place of a void that it follows.
+        event.values().stream()
+            .filter(copy -> copy.row.status() == Status.VOIDED && !copy.row.hasEvent())
+            .forEach(copy -> copy.row = copy.row.withoutEvent(null));
         if (event.values().stream()
             .anyMatch(copy -> copy.stored == null && copy.row.correction() == null)) {
           build.kept.joined(event.values().stream().map(copy -> copy.row).toList());
@@ -153,6 +157,10 @@ final class RowWriter {
       ViewRow row = copy.row;
       copy.removed = true;
       copies.ifPresent(all -> all.remove(copy));
+      copies.ifPresent(
+          all ->
+              periods.outlived(
+                  row, all.rows().filter(other -> !expiries.covers(other.ref(), other.stream()))));
       boolean repeated = copies.filter(all -> all.hasContentOf(row.sighting())).isPresent();
       if (erasure != null) {
         periods.erased(row, erasure, !repeated);

@@ -24,8 +24,8 @@ public sealed interface Ruling {
   /** Records how far the rows were compared with the statements. */
   record Compared(VersionVector upTo) implements Ruling {}
 
-  /** Records that the corrections were compared after so many {@link PeriodRows#creditChanges}. */
-  record CreditsCompared(long changes) implements Ruling {}
+  /** Records that these rows were compared again. */
+  record Rechecked(Rechecks.Due rows) implements Ruling {}
 
   /** Builds the view again, because a statement that the rows follow is no longer final. */
   record Rebuild() implements Ruling {}
