@@ -1,11 +1,13 @@
 package io.parley.app.sink.sql;
 
 import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
 import io.parley.app.view.Correction;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -50,6 +52,7 @@ import java.util.TreeMap;
 final class Mirror {
   private final Table table;
   private final Rows rows;
+  private final NodeLog log;
   private final RemovalSet removals;
   private final VersionVector cursor;
   private final long start;
@@ -71,9 +74,11 @@ final class Mirror {
    * @param start a stale entry before this timestamp gets no new row, because nobody has asked for
    *     it
    */
-  Mirror(Table table, Rows rows, RemovalSet removals, VersionVector cursor, long start) {
+  Mirror(
+      Table table, Rows rows, NodeLog log, RemovalSet removals, VersionVector cursor, long start) {
     this.table = table;
     this.rows = rows;
+    this.log = log;
     this.removals = removals;
     this.cursor = cursor;
     this.start = start;
@@ -149,10 +154,11 @@ final class Mirror {
       if (staleBefore.contains(ref)) {
         stale.put(ref, false);
       }
-      if (message.isCorrection()) {
+      if (message.isCorrection() && !retained.isEmpty()) {
+        Map<ViewRow, Entry> voided = event.voidedBy(ref, log);
         retained.stream()
             .filter(kept -> !event.staysBilled(kept.row(), ref))
-            .filter(kept -> kept.isVoidedBy(message.entry(), event))
+            .filter(kept -> kept.isVoidedBy(message.entry(), voided))
             .toList()
             .forEach(this::giveUp);
       }

@@ -5,10 +5,10 @@ import io.parley.app.view.Correction;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewRow;
-import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.retention.Erasures;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -62,19 +62,23 @@ record RetainedRow(Rows rows, Stored row) {
     return isBefore(entry) && (!billable || hasContentOf(entry));
   }
 
-  /** Whether a correction of its event takes this row's place. */
-  boolean isVoidedBy(Entry entry, ViewEvent event) {
+  /**
+   * Whether a correction of its event takes this row's place.
+   *
+   * @param voided the copies that it voids in the view. A row may repeat one at another price
+   */
+  boolean isVoidedBy(Entry entry, Map<ViewRow, Entry> voided) {
     if (Rows.isReplacement(row)) {
       return Rows.replacementIds(entry).contains(row.id()) && (row.isDetached() || isBefore(entry));
     }
     Correction correction = Correction.in(entry).orElseThrow();
     boolean identified =
         row.id().startsWith(Message.idInView(correction.subject(), entry.stream()));
-    VersionVector upTo = VersionVector.EMPTY.with(entry.origin(), entry.version());
+
     return !identified
         || isCopyOf(correction)
-        || event.versions().values().stream()
-            .filter(version -> version.correction() == null && version.isVoidedAt(upTo))
+        || voided.values().stream().anyMatch(this::hasContentOf)
+        || voided.keySet().stream()
             .map(ViewRow::reading)
             .anyMatch(reading -> reading.rejection() == null && rows.isSameEvent(row, reading));
   }

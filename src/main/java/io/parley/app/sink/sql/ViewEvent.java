@@ -8,6 +8,8 @@ import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,6 +82,20 @@ record ViewEvent(
           .forEach(row -> eventOf.apply(row).uncredited.add(row.ref()));
     }
     return List.copyOf(events.values());
+  }
+
+  /** The copies that a correction voids, with their entries. It reads the log for each. */
+  Map<ViewRow, Entry> voidedBy(EntryRef correction, NodeLog log) {
+    VersionVector upTo = VersionVector.EMPTY.with(correction.origin(), correction.version());
+    Map<ViewRow, Entry> voided = new HashMap<>();
+    versions.forEach(
+        (ref, version) -> {
+          if (version.correction() == null && version.isVoidedAt(upTo)) {
+            log.entries(ref.origin(), ref.version() - 1, ref.version())
+                .forEach(entry -> voided.put(version, entry));
+          }
+        });
+    return voided;
   }
 
   /** Whether the totals keep a retained row in spite of a delivered correction. */
