@@ -10,7 +10,6 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
-import io.parley.app.view.service.ViewBehindException;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import java.sql.SQLException;
@@ -62,14 +61,17 @@ final class StaleEntries {
   }
 
   /** Asks the view, whose definition must be the one that the table's rows follow. */
-  <T> T readView(Function<ViewReader, T> query) {
+  <T> T readView(Function<ViewReader, T> query) throws TargetException {
     return log.read(
-        reader -> {
-          if (!new Verdicts(reader).definition().forTables().equals(rows.view)) {
-            throw new ViewBehindException("The sink's view has just been changed");
-          }
-          return query.apply(reader);
-        });
+            reader ->
+                Optional.of(reader)
+                    .filter(view -> new Verdicts(view).definition().forTables().equals(rows.view))
+                    .map(query))
+        .orElseThrow(
+            () ->
+                new TargetException(
+                    TargetException.Kind.OVERTAKEN,
+                    access.about("follows a view that has just been changed")));
   }
 
   /** Makes the next comparison a whole one. */
@@ -135,7 +137,7 @@ final class StaleEntries {
             .toList());
   }
 
-  private EntrySet compareAll(StoredEntrySet leftOut) throws SQLException {
+  private EntrySet compareAll(StoredEntrySet leftOut) throws SQLException, TargetException {
     EntrySet differing = new EntrySet();
     VersionVector read =
         readView(

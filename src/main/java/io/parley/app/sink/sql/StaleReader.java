@@ -5,7 +5,6 @@ import io.parley.app.sink.Target;
 import io.parley.app.sink.TargetException;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.crdt.VersionVector;
-import io.parley.node.state.EventLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import java.sql.SQLException;
@@ -25,6 +24,7 @@ import java.util.stream.Collectors;
  */
 final class StaleReader {
   private static final int PAGE = 1000;
+  private static final long PAGE_BYTES = 1 << 20;
 
   /** Entries whose versions are at most this far apart are read together. */
   private static final int MAX_GAP = 32;
@@ -64,7 +64,7 @@ final class StaleReader {
     List<Entry> read = new ArrayList<>();
     while (!queue.isEmpty()
         && passed.size() < PAGE
-        && read.stream().mapToLong(Entry::weight).sum() < EventLog.PAGE_BYTES) {
+        && read.stream().mapToLong(Entry::weight).sum() < PAGE_BYTES) {
       readRun(passed, read);
     }
     RemovalSet.Expiries expiries = log.removals().expiries();
