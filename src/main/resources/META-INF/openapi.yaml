@@ -936,11 +936,12 @@ paths:
       operationId: eraseEntry
       tags: [retention]
       summary: Erase an entry's payload and attributes on all nodes
-      description: Needs `parley-admin`, and is audited. It also erases the entry's equal copies, which have its identity, stream and content. The header stays, so the entry remains provable. Erasing twice is harmless. While a registered peer is too old for this, the response is 503.
+      description: Needs `parley-admin`, and is audited. It also erases the entry's equal copies, which have its identity, stream and content, and all versions of a corrected event. The header stays, so the entry remains provable. Erasing twice is harmless. While a registered peer is too old for this, the response is 503.
       parameters:
       - $ref: '#/components/parameters/origin'
       - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
       - {name: reason, in: query, required: true, schema: {$ref: '#/components/schemas/ErasureReason'}}
+      - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -982,6 +983,7 @@ paths:
       summary: Erase all earlier entries with a key on all nodes
       description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site. While a registered peer is too old for this, the response is 503.
       parameters:
+      - {name: dryRun, in: query, description: 'Erase nothing, and only report the effect on views and statements', schema: {type: boolean, default: false}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -8860,7 +8862,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `versions`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -8897,6 +8899,15 @@ components:
               view: {type: string}
               period: {type: string}
               entries: {type: integer, format: int64}
+        uncredited:
+          type: array
+          description: Those of `unbilled` that were billed and then corrected, and can no longer be credited
+          items: {$ref: '#/components/schemas/ErasedInPeriod'}
+        staysInTotals:
+          type: array
+          description: The billed entries that it takes, and that totals include again once their period has expired
+          items: {$ref: '#/components/schemas/ErasedInPeriod'}
+        dryRun: {type: boolean, description: 'Present if nothing was erased. `entries`, `more` and `skippedStreams` then say nothing'}
         remaining:
           type: array
           description: For a key, the entries and statement lines that still have it as a view's key or as a field's value
@@ -8907,10 +8918,11 @@ components:
               view: {type: string}
               in: {type: string, enum: [entries, statements]}
               field: {type: string, description: Absent for the view's key}
+              summaries: {type: boolean, description: 'Present if summaries from 1.0.0 or earlier hold a text of the key as the `latest` value that `field` names'}
               count: {type: integer, format: int64}
               erasable: {type: boolean}
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
-        copiesUnknown: {type: boolean, description: 'Present if the entry had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
+        copiesUnknown: {type: boolean, description: 'Present if the entry or its original had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), of a key (`keyHash`, optionally `stream`), or of a site's entry whose copy is no longer in the log (`site` and `stream`)
@@ -8928,6 +8940,13 @@ components:
         stream: {$ref: '#/components/schemas/StreamName'}
         time: {$ref: '#/components/schemas/Time'}
         reason: {$ref: '#/components/schemas/ErasureReason'}
+    ErasedInPeriod:
+      type: object
+      required: [view, period, entries]
+      properties:
+        view: {type: string}
+        period: {type: string}
+        entries: {type: integer, format: int64}
     ErasurePage:
       type: object
       required: [items]
@@ -10309,6 +10328,7 @@ components:
         key: {type: string}
         defined: {$ref: '#/components/schemas/Time'}
         problem: {type: string, description: Why it does not fit the view any more}
+        keyErasedAt: {type: string, description: A site that has erased its key since it was defined}
     ThresholdPage:
       type: object
       required: [items, more]

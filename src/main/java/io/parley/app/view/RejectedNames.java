@@ -1,9 +1,8 @@
 package io.parley.app.view;
 
-import io.parley.app.view.payload.Payload;
 import io.parley.json.DefinitionJson;
-import io.parley.json.JsonTree;
 import io.parley.json.Pointer;
+import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import io.parley.replica.Entry;
 import java.nio.charset.StandardCharsets;
@@ -32,9 +31,7 @@ public final class RejectedNames {
 
   private static @Nullable EntryValues parse(ViewDefinition view, byte[] payload) {
     try {
-      return new EntryValues(
-          new Payload(JsonTree.parse(new String(payload, StandardCharsets.UTF_8)), true),
-          view.formulas());
+      return EntryValues.of(view, payload, Selection.ALL);
     } catch (UnreadableException e) {
       return null;
     }
