@@ -292,7 +292,9 @@ class CorrectedTablesTest {
       expireUpTo(unreadable);
       correct(replaced, 19);
       correct(voided, null);
-      Entry last = a.node.correct(Correction.of(unreadable, IdWindow.EMPTY), unreadable, "k", "{}");
+      Entry last =
+          a.node.correct(
+              Correction.of(unreadable, IdWindow.EMPTY), unreadable, "k", "{'t':'noon','n':1}");
       assertViewsTable(91, 92, 93);
       assertEquals(2, a.node.views.get("v").status(stream -> true).counts().conflicts());
       expireUpTo(last);
@@ -309,6 +311,18 @@ class CorrectedTablesTest {
       expireUpTo(billed);
       run();
       assertViewsTable();
+    }
+
+    @Test
+    void aRowThatExpiresBeforeItsNewPriceIsReported() {
+      Entry sale = a.node.append("sales", "k", "1", sale(2, 2));
+      run();
+      pause(true);
+      changeFromFebruary();
+      expireUpTo(sale);
+      pause(false);
+      assertViewsTable(2);
+      assertTrue(a.sinks.status("dwh").overrun() > 0);
     }
 
     @Test
