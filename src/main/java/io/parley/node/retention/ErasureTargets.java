@@ -283,13 +283,23 @@ public final class ErasureTargets {
         : withCopies(header).stream().map(one -> one.reaching(reach));
   }
 
-  /** Finds only the entry itself. */
+  /**
+   * Finds only the entry itself, whose versions follow when its erasure is stable. An entry that is
+   * erased already gets no new erasure, so its versions are found now.
+   */
   Target withoutCopies(
       Origin origin,
       long sequence,
       ErasureReach reach,
       Function<ReplicaState, RuntimeException> absent) {
-    return target(origin, sequence, absent, header -> List.of(alone(header).reaching(reach)));
+    return target(
+        origin,
+        sequence,
+        absent,
+        header ->
+            isErased(header) && reach == ErasureReach.EVENT
+                ? withVersions(header, reach)
+                : List.of(alone(header).reaching(reach)));
   }
 
   private Target target(EntryRef entry, Function<Entry, List<Found>> read) {

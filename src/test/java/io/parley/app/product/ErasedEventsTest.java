@@ -113,6 +113,14 @@ class ErasedEventsTest {
     assertEquals("[[], [], []]", keysAtRest());
   }
 
+  @Test
+  void anEntryTakesItsEventAlthoughTheOtherEndHasJustErasedItsOldKey() {
+    move(at("hq"), "bob");
+    erase(at("hq"), "key", "ann");
+    erase(at("berlin"), "entry", "ann");
+    assertEquals("[[], [], []]", keysAtRest());
+  }
+
   private Cluster cluster(String name) {
     return company.clusters().stream()
         .filter(one -> one.name.equals(name))

@@ -7,6 +7,7 @@ import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.KeyErasure;
 import io.parley.app.site.proto.Relayed;
 import io.parley.crdt.Origin;
+import io.parley.entry.ErasureReach;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
 import io.parley.replica.Absence;
@@ -88,9 +89,6 @@ final class ExpiredCopyErasure {
     if (source.isSite()) {
       erasures.getKeysList().forEach(this::addKey);
     }
-    if (!mayHaveRowsWithoutBodies(host)) {
-      return;
-    }
     findCopies(erasures.getEntriesList(), patterns);
     if (source.isSite()) {
 
@@ -152,12 +150,20 @@ final class ExpiredCopyErasure {
     return headers;
   }
 
-  /** Adds a header whose body has expired or is lost, and returns false for any other. */
-  private boolean addIfExpired(Entry header, EntryErasure erasure) {
+  /**
+   * Adds a header whose body has expired or is lost, and returns whether that is so. One that a key
+   * has erased is added too if its whole event must go, which may have moved to another key.
+   */
+  private boolean addHeader(Entry header, EntryErasure erasure) {
     Absence absence = header.absence();
-    return !header.hasBody()
-        && (absence == null || absence.cause() != Absence.Cause.ERASED)
-        && headers.add(ErasedEntry.namedBy(erasure, header));
+    boolean erased = absence != null && absence.cause() == Absence.Cause.ERASED;
+    ErasedEntry named = ErasedEntry.namedBy(erasure, header);
+    if (erased
+        && named.reach() == ErasureReach.EVENT
+        && ErasureReach.stored(host.store(), named.ref()) != ErasureReach.EVENT) {
+      headers.add(named);
+    }
+    return !header.hasBody() && !erased && headers.add(named);
   }
 
   private void findCopies(List<EntryErasure> erasures, Set<String> patterns) {
@@ -180,14 +186,14 @@ final class ExpiredCopyErasure {
         continue;
       }
       Entry header = copies.header().orElse(null);
-      if (header == null) {
+      if (header == null && mayHaveRowsWithoutBodies(host)) {
         addScoped(
             identity,
             one.getStream(),
             List.of(),
             copies.scope(host.now()),
             source.isSite() ? one : null);
-      } else if (addIfExpired(header, one) && one.hasCopies() && source.isSite()) {
+      } else if (header != null && addHeader(header, one) && one.hasCopies() && source.isSite()) {
         // The erasure of a header names its copies, but not the entries that equal them.
         addForForwarding(one);
       }
@@ -258,8 +264,10 @@ final class ExpiredCopyErasure {
     Optional<Entry> header = host.entry(ref, EntryFilter.ALL);
     header
         .filter(one -> one.digest().equals(digest))
-        .ifPresent(original -> addIfExpired(original, erasure));
-    if (header.isEmpty() && ref.isCoveredBy(host.state().cuts())) {
+        .ifPresent(original -> addHeader(original, erasure));
+    if (header.isEmpty()
+        && mayHaveRowsWithoutBodies(host)
+        && ref.isCoveredBy(host.state().cuts())) {
       pendingErasures.add(
           new PendingErasure(
               (stamp, locks) -> new ErasureCell(stamp, reason, by, digest, null, locks, ref),
