@@ -42,11 +42,15 @@ record Event(List<Version> copies, List<Version> corrections) {
   /** The versions of an entry's event, among the entries that share its id. */
   static EventVersions versionsOf(Version named, List<Version> related) {
     // Originals without bodies look alike, and would join the events that have reused an id.
-    Predicate<Version> comparable =
-        one -> one.isCorrection() || one.content() != null || one.equals(named);
+    Predicate<Version> comparable = one -> one.isCorrection() || one.content() != null;
+    boolean idIsShared = related.stream().filter(one -> !one.isCorrection()).count() > 1;
     Event event =
         among(related.stream().filter(comparable).toList()).stream()
-            .filter(one -> one.all().anyMatch(named::equals))
+            .filter(
+                one ->
+                    comparable.test(named)
+                        ? one.all().anyMatch(named::equals)
+                        : one.hasLost(named, idIsShared))
             .findFirst()
             .orElse(null);
     if (event == null || event.corrections.isEmpty()) {
@@ -57,6 +61,16 @@ record Event(List<Version> copies, List<Version> corrections) {
             .filter(one -> !one.isCorrection() && (one.equals(named) || event.hasSettled(one)));
     return new EventVersions(
         Stream.concat(originals, event.corrections.stream()).map(Version::forErasure).toList());
+  }
+
+  /**
+   * Whether an original without a body was this event's. The header of a site's copy has only the
+   * time of its arrival, which events that have reused an id can share.
+   */
+  private boolean hasLost(Version original, boolean idIsShared) {
+    EntryRef place = EntryRef.of(original.header());
+    return corrections.stream().anyMatch(one -> place.equals(one.event().original()))
+        || (copies.isEmpty() && has(original) && (site() == null || !idIsShared));
   }
 
   /**
