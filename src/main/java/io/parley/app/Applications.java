@@ -14,6 +14,7 @@ import io.parley.app.site.service.Transfers;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.statement.service.StatementTask;
 import io.parley.app.statement.service.Statements;
+import io.parley.app.statement.service.VoidedEvents;
 import io.parley.app.threshold.service.Notifier;
 import io.parley.app.threshold.service.ThresholdTask;
 import io.parley.app.threshold.service.Thresholds;
@@ -103,6 +104,9 @@ public final class Applications {
                 node.time(),
                 transfers == null ? SiteReports.NONE : transfers.sites(),
                 restores::latest));
+    VoidedEvents voided = new VoidedEvents(views, statements);
+    corrections.checkGoneEventsWith(
+        (stream, entries) -> voided.warnings(stream, () -> entries.apply(node.time().getAsLong())));
     thresholds =
         new Thresholds(
             new Thresholds.Parts(views, statements, writer, store, data.log(), log, node.time()));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -208,5 +209,22 @@ class PricesTest extends CommandFixture {
       parley("recompute", cluster.url("n1") + "/parley", "bill", period, "--policy", policy)
           .expect(0, "ok");
     }
+  }
+
+  @Test
+  void aLoadSaysWhyUndoneRowsThatHaveExpiredDoNotCount() throws IOException {
+    define(TWO);
+    Path rows = file("id,t,n\na,2020-01-05,1\nb,2020-01-05,2\nc,2020-01-05,3\n");
+    String load = "append s --csv --id-field id";
+    parley(load, rows).expect(0);
+    parley("append s --undo", rows).expect(0);
+    parley("close bill 2020-01").expect(0);
+    parley("streams set s --retention 1s --yes").expect(0);
+    cluster.advance(Duration.ofHours(1));
+    parley(load, rows, "--dry-run").expect(0, "as voided", "2 more");
+    cluster.advance(Duration.ofDays(8));
+    parley(load, rows).expect(0, "Appended 3", "as voided", "another id");
+    assertEquals(List.of(), rows("search bill"));
+    assertNoWarning(piped("id,t,n\nd,2020-01-05,1\n", load));
   }
 }

@@ -89,7 +89,11 @@ public final class ErasedGroups {
             .filter(one -> time(one) >= opened || isUnheard(one, summary, cursor))
             .toList();
     List<ErasureCell> unheard = later.stream().filter(one -> time(one) < opened).toList();
-    this.unheardKeys = unheard.stream().filter(one -> one.entry() == null).toList();
+    // A site's erasure can be older than the statement, although its record here is newer.
+    this.unheardKeys =
+        later.stream()
+            .filter(one -> one.entry() == null && Math.min(time(one), until(one)) < opened)
+            .toList();
     Set<EntryRef> traced = readTraces(statement, rows, unheard);
     this.outside = new HashMap<>(counts);
     boolean unread =
@@ -116,6 +120,12 @@ public final class ErasedGroups {
 
   private boolean wasKnown(ErasureCell erasure) {
     return erasure.version() <= known.get(erasure.origin());
+  }
+
+  /** The time before which the erasure of a key takes entries. */
+  private static long until(ErasureCell erasure) {
+    Provenance.Scope scope = erasure.scope();
+    return scope == null ? time(erasure) : scope.to();
   }
 
   private static long time(ErasureCell erasure) {
@@ -260,8 +270,7 @@ public final class ErasedGroups {
     long until = 0;
     for (ErasureCell one : unheardKeys) {
       if (coversKey(new Erasures(List.of(one)), group, earliest)) {
-        Provenance.Scope scope = one.scope();
-        until = Math.max(until, scope == null ? time(one) : scope.to());
+        until = Math.max(until, until(one));
       }
     }
     return until;

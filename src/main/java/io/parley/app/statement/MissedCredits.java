@@ -81,7 +81,8 @@ record MissedCredits(
             .toList();
     if (possible.isEmpty()
         || Stream.concat(listed(Kind.VOIDED, row), originals(row)).findAny().isPresent()
-        || (rows.traces().find(Trace.Kind.ORIGINAL, original).isEmpty()
+        || (rows.traces().find(Trace.Kind.ORIGINAL, original).stream()
+                .noneMatch(trace -> trace.facts().fate() == Fate.VOIDED)
             && !history.source().isGoneUnlisted(original))) {
       return Optional.empty();
     }

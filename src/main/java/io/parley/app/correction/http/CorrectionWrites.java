@@ -31,6 +31,7 @@ import io.parley.replica.internal.Corrections;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -83,12 +84,13 @@ public final class CorrectionWrites {
     List<Change> changes = lines.stream().map(this::read).toList();
     if (dryRun) {
       List<Outcome> outcomes = corrections.dryRun(stream, changes, by());
-      return CompletableFuture.completedFuture(() -> json(outcomes));
+      Map<Long, String> warnings = corrections.warnings(stream, changes, outcomes);
+      return CompletableFuture.completedFuture(() -> json(outcomes, warnings));
     }
     List<String> places = lines.stream().map(Lines.Line::place).toList();
     return new DataWrite<>(
             corrections.correcting(stream, changes, by(), body.length),
-            this::json,
+            outcomes -> json(outcomes, Map.of()),
             List.of("correct", stream, many, body))
         .commit(key, data)
         .exceptionally(
@@ -142,12 +144,12 @@ public final class CorrectionWrites {
     }
   }
 
-  private JsonObjectBuilder json(List<Outcome> outcomes) {
+  private JsonObjectBuilder json(List<Outcome> outcomes, Map<Long, String> warnings) {
     // The right to append does not include reading what others have written.
     boolean reads = caller.rights().mayReadStream(stream);
-    return many
-        ? Json.object().add("items", Json.array(outcomes, one -> json(one, reads)))
-        : json(outcomes.get(0), reads);
+    List<JsonObjectBuilder> items = outcomes.stream().map(one -> json(one, reads)).toList();
+    warnings.forEach((index, text) -> items.get(index.intValue()).add("warning", text));
+    return many ? Json.object().add("items", Json.array(items, item -> item)) : items.get(0);
   }
 
   private JsonObjectBuilder json(Outcome outcome, boolean reads) {

@@ -21,6 +21,7 @@ import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -35,6 +36,7 @@ public final class CorrectionService implements EventVersions.Finder {
   private final EventLog log;
   private final String siteKind;
   private volatile Consumer<Entry> guard = event -> {};
+  private volatile GoneEvents.Check goneEvents = (stream, entries) -> Map.of();
 
   /** {@code siteKind} is the kind of the definitions of sites. */
   public CorrectionService(
@@ -74,6 +76,15 @@ public final class CorrectionService implements EventVersions.Finder {
   public List<Outcome> dryRun(String stream, List<Change> changes, String by) {
     return plan(stream, changes, by, false)
         .dryRun(permission(stream, CorrectionLocks.read(store::named)));
+  }
+
+  public void checkGoneEventsWith(GoneEvents.Check check) {
+    goneEvents = check;
+  }
+
+  /** By the position of a change in a {@link #dryRun}; see {@link GoneEvents}. */
+  public Map<Long, String> warnings(String stream, List<Change> changes, List<Outcome> outcomes) {
+    return goneEvents.warnings(stream, now -> GoneEvents.entries(stream, changes, outcomes, now));
   }
 
   private static Runnable permission(String stream, CorrectionLocks locks) {

@@ -1,6 +1,5 @@
 package io.parley.app.view.index;
 
-import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
@@ -9,7 +8,6 @@ import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
-import io.parley.app.view.trace.Trace;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
@@ -266,24 +264,8 @@ final class Build {
     VersionVector before = settled.getOrDefault(period.start(), VersionVector.EMPTY);
     settled.put(period.start(), upTo);
     spans.settle(period.start(), upTo);
+    kept.settling(period);
     tracing.settled(period, before, upTo, erasures);
-  }
-
-  /**
-   * Drops the trace of an expired replacement, because its kept row now counts it as a conflict.
-   */
-  void accountedFor(List<ViewRow> rows) {
-    List<Trace> counted =
-        rows.stream()
-            .filter(ViewRow::isUncreditedVoid)
-            .flatMap(row -> traces().find(Trace.Kind.UNSETTLED, row.ref()).stream())
-            .filter(trace -> trace.facts().fate() != Fate.ERASED)
-            .toList();
-    if (!counted.isEmpty()) {
-      Traces obsolete = Traces.of(counted, List.of());
-      tracing.drop(obsolete);
-      show(traces().minus(obsolete));
-    }
   }
 
   Traces traces() {

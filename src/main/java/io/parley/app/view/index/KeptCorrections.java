@@ -2,6 +2,7 @@ package io.parley.app.view.index;
 
 import io.parley.app.view.Correction;
 import io.parley.app.view.Fate;
+import io.parley.app.view.Period;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.trace.Trace;
@@ -9,6 +10,7 @@ import io.parley.app.view.trace.Traces;
 import io.parley.merkle.Hash;
 import io.parley.replica.EntryRef;
 import io.parley.replica.Stamp;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps a correction in force after its entry, or the entry that it has voided, is gone.
@@ -176,6 +179,53 @@ final class KeptCorrections {
       }
     }
     return keptAll;
+  }
+
+  /**
+   * Drops the traces for which the row of a correction now stands, so that no account counts both.
+   */
+  void written(List<ViewRow> rows) {
+    Traces all = build.traces();
+    List<Trace> counted = new ArrayList<>();
+    for (ViewRow row : rows) {
+      if (row.isUncreditedVoid()) {
+        all.find(Trace.Kind.UNSETTLED, row.ref()).stream()
+            .filter(trace -> trace.facts().fate() != Fate.ERASED)
+            .forEach(counted::add);
+      }
+      if (isConflict(row) || row.status() == ViewRow.Status.VOIDED) {
+        counted.addAll(all.find(Trace.Kind.CREDIT, row.ref()));
+      }
+    }
+    if (!counted.isEmpty()) {
+      Traces obsolete = Traces.of(counted, List.of());
+      build.tracing.drop(obsolete);
+      build.show(all.minus(obsolete));
+    }
+  }
+
+  /**
+   * Keeps the period of each gone entry that a correction names, before a statement takes its trace
+   * over.
+   */
+  void settling(Period period) {
+    Traces all = build.traces();
+    if (build.hasCorrections
+        && all.groups(Trace.Kind.UNSETTLED)
+            .anyMatch(group -> group.facts().period().equals(period.name()))) {
+      new PeriodRows(new ViewReader(build))
+          .forEachRevised(
+              chunk ->
+                  chunk.stream()
+                      .flatMap(row -> Stream.ofNullable(row.correction()))
+                      .flatMap(correction -> Stream.ofNullable(correction.original()))
+                      .flatMap(original -> all.find(Trace.Kind.UNSETTLED, original).stream())
+                      .filter(trace -> trace.facts().fate() != Fate.VOIDED)
+                      .forEach(
+                          trace ->
+                              build.tracing.add(
+                                  new Trace(Trace.Kind.ORIGINAL, trace.ref(), trace.facts()), 1)));
+    }
   }
 
   /** Writes some rows that the cursor has passed, and returns whether more are due. */

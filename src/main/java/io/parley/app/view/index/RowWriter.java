@@ -278,7 +278,7 @@ final class RowWriter {
           periods.finish();
         });
     if (build.hasCorrections) {
-      build.accountedFor(touched.stream().map(copy -> copy.row).toList());
+      build.kept.written(touched.stream().map(copy -> copy.row).toList());
     }
 
     for (Copy copy : touched) {

@@ -21,7 +21,10 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
     UNSETTLED,
     /** It was erased, and a statement's line may have it. Its detail is an {@link Erased}. */
     ERASED,
-    /** It was voided, and has no id by which a statement could tell its period. */
+    /**
+     * A correction names it, and no statement can tell its period. It counts as voided only if it
+     * has no id.
+     */
     ORIGINAL,
     /** It is a correction that must stay in force. Its detail is what its header has said. */
     CORRECTION,
