@@ -76,9 +76,9 @@ async function close(tab, where) {
   for (let waited = false; ; waited = true) {
     const response = await call('POST', where, {signal: tab.signal, timeout: TIMEOUT});
     if (response.status !== 202) {
-      /** @type {Statement} */
+      /** @type {Statement & {supplements?: Statement[]}} */
       const statement = await response.json();
-      const outcome = `${titleOf(statement)} of ${statement.period} is ${statement.status}.`;
+      const outcome = [statement, ...statement.supplements ?? []].map(one => `${titleOf(one)} of ${one.period} is ${one.status}.`).join(' ');
       // A closing that ended between two requests leaves nothing new for the second.
       return response.status === 201 || waited ? outcome : `Nothing is new. ${outcome}`;
     }

@@ -160,6 +160,15 @@ public final class Chain {
         all.stream().takeWhile(other -> !other.id().equals(one.id())).toList(), List.of());
   }
 
+  /**
+   * The supplements that were made just before a statement, in one closing and so with its cursor.
+   */
+  public List<Statement> issuedWith(Statement statement) {
+    return before(statement).all.stream()
+        .filter(other -> other.summary().logs().equals(statement.summary().logs()))
+        .toList();
+  }
+
   /** With a statement that this node has just written. */
   public Chain followedBy(Statement next) {
     return new Chain(Stream.concat(all.stream(), Stream.of(next)).toList(), superseded);

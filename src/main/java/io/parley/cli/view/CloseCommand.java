@@ -78,6 +78,14 @@ public final class CloseCommand extends OnePeriod {
         (closed.created() ? "Closed as " : "Nothing is new since ")
             + StatementTables.title(statement)
             + (values.isEmpty() ? "" : "; " + values));
+    for (Fields supplement : statement.objects("supplements")) {
+      terminal()
+          .error(
+              "note: it comes with %s; %s"
+                  .formatted(
+                      StatementTables.title(supplement),
+                      StatementTables.values(supplement.object("values"), Fields.of())));
+    }
     StatementTables.warnings(statement).stream()
         .filter(one -> known.texts("warnings").stream().noneMatch(one::endsWith))
         .forEach(terminal()::error);

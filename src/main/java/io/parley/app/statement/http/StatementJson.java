@@ -17,6 +17,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Periods and statements, as clients see them. */
@@ -58,7 +59,11 @@ enum StatementJson {
       return Json.object();
     }
     ViewDefinition version = view.at(status.period());
-    return ViewJson.warnings(notes.warnings(status.period()))
+    return ViewJson.warnings(
+            Stream.concat(
+                    notes.warnings(status.period()).stream(),
+                    notes.supplements(status.period()).stream())
+                .toList())
         .add("definition", version.json())
         .add(
             "unbilledValues",
@@ -70,7 +75,11 @@ enum StatementJson {
     if (!closed.created()) {
       warnings.addAll(notes.warnings(closed.statement().period()));
     }
-    return WHOLE.statement(closed.statement()).addAll(ViewJson.warnings(List.copyOf(warnings)));
+    JsonObjectBuilder json = WHOLE.statement(closed.statement());
+    if (!closed.supplements().isEmpty()) {
+      json.add("supplements", Json.array(closed.supplements(), WHOLE::statement));
+    }
+    return json.addAll(ViewJson.warnings(List.copyOf(warnings)));
   }
 
   static JsonObjectBuilder bounds(ViewDefinition view, Period period) {

@@ -15,12 +15,10 @@ import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Reports;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,9 +46,6 @@ final class Closer {
   private @Nullable Target target;
   private @Nullable String written;
 
-  /** The ids of all that it has written, also for other periods and in earlier attempts. */
-  private final List<String> issued = new ArrayList<>();
-
   /**
    * @param barrier one that was written after the order was due, if there is any
    */
@@ -76,7 +71,7 @@ final class Closer {
             || order.by() == null
             || now >= deadline
             || !reports.unreachable().isEmpty()) {
-          result.complete(new Closed(own, true, supplements(chain)));
+          result.complete(new Closed(own, true, chain.issuedWith(own)));
         }
         return false;
       }
@@ -134,15 +129,10 @@ final class Closer {
             .orElse(false);
   }
 
-  private List<Statement> supplements(Chain chain) {
-    return chain.all().stream()
-        .filter(one -> issued.contains(one.id()) && !one.period().equals(order.period()))
-        .toList();
-  }
-
   private boolean unchanged(Chain chain) {
     List<Statement> closed = chain.of(order.period());
-    result.complete(new Closed(closed.get(closed.size() - 1), false, supplements(chain)));
+    Statement last = closed.get(closed.size() - 1);
+    result.complete(new Closed(last, false, chain.issuedWith(last)));
     return false;
   }
 
@@ -208,13 +198,18 @@ final class Closer {
       }
       return false;
     }
-    int before = issued.size();
-    BooleanSupplier sameLog = () -> parts.log().local().generation() == generation;
-    if (Closing.run(
-        parts, ledger, chain, order, target.state(), rows, without, sameLog, issued::add)) {
-      written = issued.get(issued.size() - 1);
-    }
+    written =
+        Closing.run(
+                parts,
+                ledger,
+                chain,
+                order,
+                target.state(),
+                rows,
+                without,
+                () -> parts.log().local().generation() == generation)
+            .orElse(null);
     deadline = parts.time().getAsLong() + SEAL_TIMEOUT;
-    return issued.size() > before || unchanged(chain);
+    return written != null || unchanged(chain);
   }
 }

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,10 +91,9 @@ final class Closing implements Unbilled.Observer {
    * @param rows has read the log up to that state
    * @param missing the nodes that have not reported
    * @param unchanged whether the state's versions still name the same writes
-   * @param issued gets the id of each
-   * @return false if the period is closed and nothing is new
+   * @return the statement's id; empty if the period is closed and nothing is new
    */
-  static boolean run(
+  static Optional<String> run(
       Statements.Parts parts,
       Ledger ledger,
       Chain chain,
@@ -103,8 +101,7 @@ final class Closing implements Unbilled.Observer {
       ReplicaState state,
       ViewReader rows,
       List<String> missing,
-      BooleanSupplier unchanged,
-      Consumer<String> issued) {
+      BooleanSupplier unchanged) {
     if (new PeriodRows(rows).hasCorrections()) {
       // Only then is a void that gets no credit among the period's rows.
       ledger.follow(rows, chain, true);
@@ -120,7 +117,7 @@ final class Closing implements Unbilled.Observer {
           new Closing(parts, ledger, extended, new Order(order.view(), period, forced, order.by()));
       Summary summary = closing.write(state, rows, missing).orElse(null);
       if (summary == null && period.equals(order.period())) {
-        return false;
+        return Optional.empty();
       }
       if (summary == null || summary.figures().credited() < owed.of(period)) {
         throw new RowsChangedException(
@@ -128,12 +125,12 @@ final class Closing implements Unbilled.Observer {
       }
       Entry written =
           closing.output().finish(summary, () -> rows.isCurrent() && unchanged.getAsBoolean());
-      issued.accept(summary.id());
+
       extended =
           extended.followedBy(
               new Statement(summary, written.stamp(), written.sequence(), null, true));
     }
-    return true;
+    return extended.last().map(Statement::id);
   }
 
   /** Writes all but the summary. Returns none if the period is closed and nothing is new. */

@@ -1,6 +1,7 @@
 package io.parley.app.statement.service;
 
 import io.parley.app.statement.Chain;
+import io.parley.app.statement.OwedCredits;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.DroppedVersion;
 import io.parley.app.view.Measure;
@@ -82,6 +83,25 @@ public final class ClosingNotes {
         .unbilled(rows, chain, period, ledger.view.cursor())
         .forEach((row, rules) -> billed.add(row), credited::add);
     return Sums.net(values, billed, credited);
+  }
+
+  /**
+   * Announces the {@link OwedCredits} that a closing would issue. It blocks as {@link Books} does.
+   */
+  public List<String> supplements(Period period) {
+    return ledger
+        .read(
+            chain,
+            false,
+            rows ->
+                new OwedCredits(ledger.history(chain), rows, ledger.view.cursor()).before(period))
+        .value()
+        .stream()
+        .map(
+            owing ->
+                "the closing also makes a supplement of %s, to credit events that were moved out of it"
+                    .formatted(owing.name()))
+        .toList();
   }
 
   /** For a period's next statement. It does not wait for the view. */
