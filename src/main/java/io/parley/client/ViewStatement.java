@@ -82,6 +82,14 @@ public final class ViewStatement {
     return statement.texts("warnings");
   }
 
+  /**
+   * The supplements of other periods that its closing has made first, to credit moved events. Only
+   * the result of a closing has them.
+   */
+  public List<ViewStatement> supplements() {
+    return statement.objects("supplements", one -> new ViewStatement(nodes, one));
+  }
+
   /** The number of its entries. */
   public long entries() {
     return statement.number("entries");

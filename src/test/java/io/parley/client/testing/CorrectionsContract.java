@@ -127,6 +127,16 @@ public interface CorrectionsContract extends ClientContract {
     assertTrue(dropped.get(0).contains("fields.shop"), dropped::toString);
     assertEquals(dropped, view.period("2020-04").warnings());
     assertEquals(dropped, view.closePeriod("2020-04").warnings());
+
+    sales()
+        .eventWithId("100-02")
+        .replace(sale("19.00").replace("-03-", "-05-"), Codec.json(), "moved");
+    assertTrue(view.period("2020-05").warnings().get(0).contains("supplement of 2020-03"));
+    assertEquals(
+        List.of("2020-03 3 1"),
+        view.closePeriod("2020-05").supplements().stream()
+            .map(one -> one.period() + " " + one.number() + " " + one.credited())
+            .toList());
   }
 
   @Test
