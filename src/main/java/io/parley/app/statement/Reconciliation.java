@@ -53,6 +53,7 @@ public final class Reconciliation {
 
   private final History history;
   private final Chain chain;
+  private final Chain issued;
   private final PeriodRows rows;
   private final VersionVector upTo;
   private final Predicate<Statement> hasIdentityList;
@@ -65,12 +66,14 @@ public final class Reconciliation {
 
   /**
    * @param history of the final statements only
+   * @param issued also has the provisional ones
    * @param upTo how far the rows have read the log
    * @param hasIdentityList whether a statement still has its list of identities
    * @param target commits a ruling, or throws
    */
   public Reconciliation(
       History history,
+      Chain issued,
       PeriodRows rows,
       VersionVector upTo,
       Predicate<Statement> hasIdentityList,
@@ -78,6 +81,7 @@ public final class Reconciliation {
     this.history = history;
     this.chain = history.chain();
     this.rows = rows;
+    this.issued = issued;
     this.upTo = upTo;
     this.hasIdentityList = hasIdentityList;
     this.target = target;
@@ -112,7 +116,7 @@ public final class Reconciliation {
     if (!chain.all().isEmpty()) {
       List<ViewRow> copies = rows.rowsOf(rechecks.copies());
       pin(action -> action.accept(copies), null);
-      if (rechecks.corrections()) {
+      if (rechecks.corrections() && !history.lacking().isEmpty()) {
         pin(rows::forEachRevised, null);
       }
     }
@@ -239,7 +243,14 @@ public final class Reconciliation {
       return row.hasEvent() ? row : row.withoutEvent(null);
     }
     if (row.hasEvent()) {
-      return hasIdentityLists(row) ? row.with(billing.judge(row, List.of()).status(), false) : row;
+      // A provisional statement may have its credit, so it is judged when the next one is settled.
+      boolean provisional =
+          !billing.isRead(row)
+              && row.ref()
+                  .isCoveredBy(issued.cursor(history.view().periodAt(row.reading().time())));
+      return !provisional && hasIdentityLists(row)
+          ? row.with(billing.judge(row, List.of()).status(), false)
+          : row;
     }
     return row.withoutEvent(
         billing

@@ -42,6 +42,8 @@ final class TableCheck {
   /** Those of the above whose report a restore may have undone. */
   private final Set<Copy> restored = new HashSet<>();
 
+  private boolean wasRestored;
+
   // These are as of the comparison that is under way.
   private Set<Copy> present;
   private long skipsLeft;
@@ -86,6 +88,7 @@ final class TableCheck {
   }
 
   void restoring() {
+    wasRestored = true;
     noteReports();
     List.of(overrun, skipped, dropped).forEach(restored::addAll);
   }
@@ -193,6 +196,10 @@ final class TableCheck {
     return excuse(
             copies.stream().anyMatch(copy -> isGone(copy) && copy.state != State.LIVE),
             "erased, but a statement keeps it in the totals",
+            copies)
+        || excuse(
+            wasRestored && copies.stream().allMatch(copy -> copy.state == State.EITHER),
+            "stays erased, although a restore has brought it back",
             copies)
         || isMissed(copies)
         || excuse(

@@ -236,6 +236,16 @@ final class Mirror {
 
     private void deleteOrDefer(Stored row) {
       ViewRow version = row.ref().map(event.versions()::get).orElse(null);
+      if (version != null && version.status() == ViewRow.Status.DUPLICATE && !hasNewRow) {
+        // A rewind may have skipped the equal copy that counts now.
+        event.versions().values().stream()
+            .filter(
+                other ->
+                    lacksRow(other)
+                        && other.identified() != null
+                        && other.sighting().content() == version.sighting().content())
+            .forEach(other -> stale.put(other.ref(), true));
+      }
       if (version != null
           && !hasNewRow
           && !version.isVoidedAt(cursor)
@@ -248,10 +258,16 @@ final class Mirror {
 
     private boolean isAwaited(ViewRow version) {
       EntryRef ref = version.ref();
+      return lacksRow(version)
+          && (!ref.isCoveredBy(cursor)
+              || staleBefore.contains(ref)
+              || stale.getOrDefault(ref, false));
+    }
+
+    private boolean lacksRow(ViewRow version) {
       return version.status() == ViewRow.Status.COUNTED
-          && !current.containsKey(ref)
-          && !event.delivered().containsKey(ref)
-          && (!ref.isCoveredBy(cursor) || staleBefore.contains(ref));
+          && !current.containsKey(version.ref())
+          && !event.delivered().containsKey(version.ref());
     }
   }
 }

@@ -26,6 +26,8 @@ record Positions(Session session, String table) {
   /** The epoch of the row that belongs to the whole table. */
   private static final long OWNER = 0;
 
+  private static final long CHANGE_TIMES = 1;
+
   /**
    * @param refused covers the entries that were parked
    * @param times for each origin, a timestamp that no write up to {@code reached} exceeds. Older
@@ -151,6 +153,15 @@ record Positions(Session session, String table) {
 
   void putView(String stored) throws SQLException {
     annex(Annex.VIEW).putText(OWNER, stored);
+  }
+
+  /** The times at which the rows change from one of the view's definitions to the next. */
+  Optional<String> changeTimes() throws SQLException {
+    return annex(Annex.MIRRORED).texts(List.of(CHANGE_TIMES)).values().stream().findFirst();
+  }
+
+  void putChangeTimes(String times) throws SQLException {
+    annex(Annex.MIRRORED).putText(CHANGE_TIMES, times);
   }
 
   /** The number of transactions that have mirrored entries of a view. */

@@ -69,7 +69,10 @@ record RetainedRow(Rows rows, Stored row) {
    */
   boolean isVoidedBy(Entry entry, Map<ViewRow, Entry> voided) {
     if (Rows.isReplacement(row)) {
-      return Rows.replacementIds(entry).contains(row.id()) && (row.isDetached() || isBefore(entry));
+      // The ids that a shop and headquarters give to the replacements of one event differ in their
+      // beginning.
+      String ending = Rows.replacementId("", Correction.in(entry).orElseThrow());
+      return row.id().endsWith(ending) && (row.isDetached() || isBefore(entry));
     }
     Correction correction = Correction.in(entry).orElseThrow();
     boolean identified =

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -172,8 +173,8 @@ final class StaleEntries {
    * Marks the entries of the periods whose definition is no longer the one that the rows follow.
    */
   void markChangedPeriods(Session session) throws SQLException, TargetException {
-    ViewDefinition before = access.outdated(session).orElse(null);
-    if (before == null) {
+    Optional<ViewDefinition> outdated = access.outdated(session);
+    if (outdated.isEmpty() && (rows.view == null || rows.view.earlier().isEmpty())) {
       return;
     }
     // The view has to fill again, so it is read before the lock is taken.
@@ -181,14 +182,22 @@ final class StaleEntries {
     ViewDefinition view =
         Objects.requireNonNull(rows.view)
             .with(readView(reader -> new Verdicts(reader).definition().closed()));
+    // New rules of the zone can move a change of definition, and with it some entries.
+    List<Long> changeTimes =
+        view.earlier().stream().map(one -> view.periodNamed(one.until()).start()).toList();
+    boolean moved =
+        !access.positions(session).changeTimes().equals(Optional.of(changeTimes.toString()));
+    if (outdated.isEmpty() && !moved) {
+      return;
+    }
+    ViewDefinition before = outdated.orElse(view);
     Map<Period, Boolean> periods = new HashMap<>();
     LongPredicate changed =
         time ->
             periods.computeIfAbsent(
                 view.periodAt(time), period -> !before.at(period).hasMeaningOf(view.at(period)));
     EntrySet stale = readView(reader -> countedIn(new PeriodRows(reader), view, changed));
-    if (!access.locked(session).isCoveredBy(read)
-        || !access.outdated(session).equals(Optional.of(before))) {
+    if (!access.locked(session).isCoveredBy(read) || !access.outdated(session).equals(outdated)) {
       throw access.overtaken();
     }
     // Only the table knows the entries that a new filter skips, and those that have expired.
@@ -198,13 +207,27 @@ final class StaleEntries {
         !page.isEmpty();
         page = table.after(page.get(page.size() - 1).id(), PAGE)) {
       page.stream()
-          .filter(row -> row.position().filter(at -> changed.test(at.getValue())).isPresent())
+          .filter(
+              row ->
+                  row.position()
+                      .filter(
+                          at ->
+                              changed.test(at.getValue())
+                                  || (moved
+                                      && isNear(at.getValue(), changeTimes)
+                                      && !row.hasExpired(log.removals())))
+                      .isPresent())
           .forEach(row -> stale.add(row.ref().orElseThrow()));
     }
     Positions positions = access.positions(session);
     StoredEntrySet.stale(positions).addAll(stale);
     positions.putView(view.stored());
+    positions.putChangeTimes(changeTimes.toString());
     session.connection.commit();
+  }
+
+  private static boolean isNear(long time, List<Long> others) {
+    return others.stream().anyMatch(other -> Math.abs(time - other) <= TimeUnit.HOURS.toMicros(3));
   }
 
   private static EntrySet countedIn(PeriodRows all, ViewDefinition view, LongPredicate periods) {

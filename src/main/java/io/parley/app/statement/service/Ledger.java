@@ -136,7 +136,7 @@ final class Ledger {
   void follow(ViewReader rows, Chain chain, boolean background) {
     if (Catalog.obstacle(chain, definition()) == null) {
       VersionVector upTo = view.cursor();
-      reconciler.follow(rows, history(chain.sealed()), upTo, background);
+      reconciler.follow(rows, history(chain.sealed()), chain, upTo, background);
     }
   }
 
@@ -231,10 +231,15 @@ final class Ledger {
       if (definition().excludes(period)) {
         continue;
       }
-      needed.add(
-          sealed.of(period).size() == closed.size()
-              ? found.needed()
-              : Needed.beyond(sealed.cursor(period), one.getValue()));
+      if (sealed.of(period).size() == closed.size()) {
+        needed.add(found.needed());
+      } else {
+        needed.add(Needed.beyond(sealed.cursor(period), one.getValue()));
+        if (!sealed.cursor(period).covers(new PeriodRows(rows).corrections(period))) {
+          // If a provisional credit is superseded, another statement needs the billed entry.
+          needed.add(late(rows, sealed, period, one.getValue()).needed());
+        }
+      }
     }
     return new Review(periods, read, needed, work);
   }

@@ -1,5 +1,6 @@
 package io.parley.app.statement.service;
 
+import io.parley.app.statement.Chain;
 import io.parley.app.statement.History;
 import io.parley.app.statement.Reconciliation;
 import io.parley.app.statement.Statement;
@@ -33,7 +34,8 @@ final class Reconciler {
    * @param background whether to go on however long it takes
    * @throws ViewBehindException if it has not finished
    */
-  void follow(ViewReader read, History history, VersionVector upTo, boolean background) {
+  void follow(
+      ViewReader read, History history, Chain issued, VersionVector upTo, boolean background) {
     PeriodRows rows = new PeriodRows(read);
     if (!background
         && !rows.hasRivals()
@@ -46,6 +48,7 @@ final class Reconciler {
     Reconciliation work =
         new Reconciliation(
             history,
+            issued,
             rows,
             upTo,
             one -> whole.computeIfAbsent(one.id(), id -> reader.opening(one).isPresent()),

@@ -265,6 +265,7 @@ final class Build {
     settled.put(period.start(), upTo);
     spans.settle(period.start(), upTo);
     kept.settling(period);
+    rechecks.add(hasCorrections, List.of());
     tracing.settled(period, before, upTo, erasures);
   }
 
