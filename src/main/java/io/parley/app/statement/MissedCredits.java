@@ -36,11 +36,19 @@ record MissedCredits(
   private boolean owesOriginal(Statement statement, ViewRow row) {
     return IdentityBlock.find(lists.apply(statement), row.event()).stream()
         .map(Listed::sighting)
-        .filter(billed -> billed == null || correction(row).covers(billed))
+        .filter(
+            billed ->
+                billed == null || correction(row).covers(billed) || correctsRivalOf(row, billed))
         .anyMatch(
             billed ->
                 Stream.concat(listed(Kind.VOIDED, row), originals(row))
                     .noneMatch(other -> billed == null || billed.isSameAppend(other)));
+  }
+
+  /** The correction of a conflict also takes the place of the entry that had won. */
+  private static boolean correctsRivalOf(ViewRow row, Sighting billed) {
+    return billed.appended() < row.stamp().timestamp()
+        && Objects.requireNonNull(row.revision()).corrected().contains(billed.event());
   }
 
   private boolean owesReplacement(Statement statement, ViewRow row) {

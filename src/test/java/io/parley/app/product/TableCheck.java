@@ -203,7 +203,9 @@ final class TableCheck {
             copies)
         || isMissed(copies)
         || excuse(
-            model.isVoided(copies.get(0)) && copies.stream().anyMatch(this::isGone),
+            (model.isVoided(copies.get(0))
+                    || (copies.get(0).stored > 1 && copies.get(0).corrects != null))
+                && copies.stream().anyMatch(this::isGone),
             "voided, and then gone before its credit",
             copies);
   }
