@@ -215,6 +215,7 @@ public record MissedEntries(List<Missed> all) {
       both.clearTimes();
     }
     return both.setCount(one.getCount() + other.getCount())
+        .setOnlyOriginals(one.getOnlyOriginals() && other.getOnlyOriginals())
         .setFrom(Math.min(one.getFrom(), other.getFrom()))
         .setTo(Math.max(one.getTo(), other.getTo()))
         .setReported(Math.max(one.getReported(), other.getReported()))

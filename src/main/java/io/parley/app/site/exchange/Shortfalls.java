@@ -6,6 +6,7 @@ import io.parley.app.site.StoredSpans;
 import io.parley.app.site.proto.Missed;
 import io.parley.app.site.proto.MissedList;
 import io.parley.app.site.proto.Page;
+import io.parley.app.view.Correction;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.StreamPattern;
@@ -36,6 +37,7 @@ public final class Shortfalls {
         .setStream(entry.stream())
         .setOrigin(entry.origin().toString())
         .setErased(erased)
+        .setOnlyOriginals(Correction.in(entry).isEmpty())
         .setCount(1)
         .setFrom(entry.timestamp())
         .setTo(entry.timestamp())

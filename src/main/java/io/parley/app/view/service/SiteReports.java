@@ -31,7 +31,7 @@ public interface SiteReports {
   /**
    * Entries of one site that never arrived. The times are in microseconds since the epoch.
    *
-   * @param count -1 if it is unknown
+   * @param count -1 if it is unknown, or may include corrections
    * @param from the site appended none of them before this time
    * @param to the site appended none of them after this time
    * @param reported when this cluster learnt of it, by its own clock

@@ -101,11 +101,14 @@ record Completeness(
         continue;
       }
       for (Missed one : Shortfalls.of(host.records(), site).all()) {
+        // A correction belongs to the period of its original, or to none. An erased one arrives as
+        // a void.
+        boolean counted = one.getCount() > 0 && (one.getErased() || one.getOnlyOriginals());
         SiteReports.Shortfall next =
             new SiteReports.Shortfall(
                 site,
                 one.getErased() ? SiteReports.Cause.ERASED : SiteReports.Cause.LOST,
-                one.getCount() == 0 ? -1 : one.getCount(),
+                counted ? one.getCount() : -1,
                 one.getFrom(),
                 one.getTo(),
                 one.getReported());
