@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the entries that have an erased one's identity, stream and content, and would otherwise
@@ -94,21 +95,22 @@ final class EqualCopies {
   /** Erases a late copy under the first erasure's time, so that a wait for that one covers it. */
   static void eraseLate(
       WriteBatch batch, Entry entry, Consumer<WriteBatch> notes, ErasureCell first) {
+    eraseLate(batch, entry, notes, first.reason(), first.by(), first.absence().time());
+  }
+
+  static void eraseLate(
+      WriteBatch batch,
+      Entry entry,
+      Consumer<WriteBatch> notes,
+      String reason,
+      @Nullable String by,
+      long time) {
     EntryRef ref = EntryRef.of(entry);
     if (CellKinds.locks(batch, entry.stream()).lock(entry.stream()) == null
         && batch.named(ErasureCell.KIND, ref.toString()).stream()
             .noneMatch(one -> one.covers(entry))) {
       batch.write(
-          stamp ->
-              new ErasureCell(
-                  stamp,
-                  first.reason(),
-                  first.by(),
-                  entry.digest(),
-                  null,
-                  List.of(),
-                  ref,
-                  first.absence().time()));
+          stamp -> new ErasureCell(stamp, reason, by, entry.digest(), null, List.of(), ref, time));
       notes.accept(batch);
     }
   }

@@ -122,7 +122,20 @@ public final class RetentionService {
       String reason,
       @Nullable String by,
       Function<ReplicaState, RuntimeException> absent) {
-    return erasing(targets.withoutCopies(origin, sequence, reach, absent), reason, by);
+    Target target = targets.withoutCopies(origin, sequence, reach, absent);
+    return writing(
+        batch -> {
+          List<Found> all = target.all();
+          Erasures.Result result = erase(batch, all.get(0), reason, by);
+          // The other end has not named the further versions, and may have received them since.
+          // Only a late erasure, whose time precedes its record, is sent back there.
+          long time = batch.nextTimestamp() - 1;
+          for (Found version : all.subList(1, all.size())) {
+            EqualCopies.eraseLate(batch, version.header(), version.notes(), reason, by, time);
+          }
+          errors.removeErased(batch);
+          return result;
+        });
   }
 
   public Write<Erasures.Result> erasing(Target target, String reason, @Nullable String by) {

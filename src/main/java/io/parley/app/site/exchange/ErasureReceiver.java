@@ -9,14 +9,18 @@ import io.parley.app.site.proto.ErasureBatch;
 import io.parley.app.site.proto.ErasureMark;
 import io.parley.app.site.proto.KeyErasure;
 import io.parley.app.site.proto.Progress;
+import io.parley.app.site.proto.Reach;
 import io.parley.app.site.proto.Ref;
 import io.parley.app.site.proto.Relayed;
+import io.parley.app.view.Correction;
 import io.parley.crdt.Origin;
+import io.parley.entry.ErasureReach;
 import io.parley.entry.FirstWrite;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
@@ -124,7 +128,46 @@ public record ErasureReceiver(ExchangeHost host) {
       return (int) found.stream().map(ErasedEntry::ref).distinct().count();
     }
     expired.commit();
-    return spared + search.erase(found, reason, Original.writer(source.name()));
+    spared += search.erase(found, reason, Original.writer(source.name()));
+    // Headquarters may have received these since, so they are erased in the site's own name, which
+    // sends the erasure back.
+    return source.isSite()
+        ? spared
+        : spared + search.erase(correctionsOfCut(erasures.getEntriesList(), search), reason, null);
+  }
+
+  /** The corrections of erased events whose originals have no header left that leads to them. */
+  private List<ErasedEntry> correctionsOfCut(List<EntryErasure> erasures, Search search) {
+    Set<EntryRef> originals = new HashSet<>();
+
+    Set<String> streams = new HashSet<>();
+    for (EntryErasure one : erasures) {
+      if (one.hasOriginal() && one.getReach() == Reach.EVENT) {
+        EntryRef ref =
+            new EntryRef(
+                Origin.parse(one.getOriginal().getOrigin()), one.getOriginal().getVersion());
+        if (host.entry(ref, EntryFilter.ALL).isEmpty()) {
+          originals.add(ref);
+          streams.add(one.getStream());
+        }
+      }
+    }
+    List<ErasedEntry> found = new ArrayList<>();
+    if (!originals.isEmpty()) {
+      // The identity of their corrections is unknown if they had no id, so all headers are read.
+      for (Origin origin : host.state().origins().keySet()) {
+        search.scan(
+            host.index(),
+            Position.filter(streams),
+            origin,
+            one ->
+                Correction.in(one)
+                    .map(Correction::original)
+                    .filter(originals::contains)
+                    .ifPresent(original -> found.add(new ErasedEntry(one, ErasureReach.EVENT))));
+      }
+    }
+    return found;
   }
 
   private static Optional<Entry> original(EntryErasure erasure, Search search) {
