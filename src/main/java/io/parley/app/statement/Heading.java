@@ -35,6 +35,12 @@ public record Heading(
   /** As the {@link #LENIENT_RULES}, for a period that a correction concerns. */
   public static final int CORRECTION_RULES = 4;
 
+  /** Marks a summary with {@code latestIn}, whose null values earlier verifiers take for wrong. */
+  private static final int LATEST_IN_RULES = 5;
+
+  /** Has the statement's {@link #rules} in such a summary. */
+  private static final String OPENING_RULES = "openingRules";
+
   /** The first protocol version whose nodes can read statements with the {@link #REUSE_RULES}. */
   public static final int REUSE_SINCE = 17;
 
@@ -77,7 +83,16 @@ public record Heading(
     return Records.object().add("view", view).add("period", period.name()).add("number", number);
   }
 
+  /** The opening keeps its rules, so earlier verifiers still accept a customer's file. */
+  JsonObjectBuilder jsonWithLatestIn() {
+    return json(LATEST_IN_RULES).add(OPENING_RULES, rules);
+  }
+
   JsonObjectBuilder json() {
+    return json(rules);
+  }
+
+  private JsonObjectBuilder json(int needed) {
     ClosedBounds.Bounds bounds = definition.bounds(period);
     JsonObjectBuilder signed = Records.object(definition.json());
     JsonObjectBuilder json = title();
@@ -91,13 +106,16 @@ public record Heading(
         .add("end", bounds.end())
         .add(
             "definition",
-            rules == FIRST_RULES ? signed : Records.object().add(RULES, rules).addAll(signed));
+            needed == FIRST_RULES ? signed : Records.object().add(RULES, needed).addAll(signed));
   }
 
   /** Reads an opening or a summary, within {@link Records#read}. */
   public static Heading parse(JsonObject json) {
     JsonObject signed = Records.member(json, "definition").asJsonObject();
     long rules = signed.containsKey(RULES) ? Records.number(signed, RULES) : FIRST_RULES;
+    if (rules == LATEST_IN_RULES && json.containsKey(OPENING_RULES)) {
+      rules = Records.number(json, OPENING_RULES);
+    }
     long reading =
         json.containsKey(READING) ? Records.number(json, READING) : ViewDefinition.STRICT_RULES;
     long own = json.containsKey(VIEW_RULES) ? Records.number(json, VIEW_RULES) : reading;

@@ -25,6 +25,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -155,8 +156,11 @@ final class StatementWriter {
     if (!pending.isEmpty()) {
       flush();
     }
+    // A node of an earlier release shows only the texts that the summary itself has.
+    Map<String, Long> latestIn =
+        writer.status().protocol() < Summary.LATEST_IN_SINCE ? Map.of() : latest.versions();
     return new Summary.Place(
-        EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()), latest.versions());
+        EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()), latestIn);
   }
 
   /**
