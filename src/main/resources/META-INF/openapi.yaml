@@ -8922,6 +8922,7 @@ components:
               count: {type: integer, format: int64}
               erasable: {type: boolean}
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
+        numberReadAs: {type: string, description: 'Present if views read a JSON number that is written like the key as this other key, whose mentions stay'}
         copiesUnknown: {type: boolean, description: 'Present if the entry or its original had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
     Erasure:
       type: object
@@ -10328,6 +10329,7 @@ components:
         key: {type: string}
         defined: {$ref: '#/components/schemas/Time'}
         problem: {type: string, description: Why it does not fit the view any more}
+        numberReadAs: {type: string, description: 'Present if the view reads a JSON number that is written like the key as this other key, which the threshold does not match'}
         keyErasedAt: {type: string, description: A site that has erased its key since it was defined}
     ThresholdPage:
       type: object

@@ -1,6 +1,6 @@
 /** The dialogs that erase an entry, or all entries with a key. */
 
-import {path, send} from './client.js';
+import {path, Refusal, send} from './client.js';
 import {el} from './dom.js';
 import {count, number} from './text.js';
 import {button, checkbox, facts, field, input, originName} from './ui.js';
@@ -9,7 +9,7 @@ import {button, checkbox, facts, field, input, originName} from './ui.js';
 /** @import {View} from './view.js' */
 /** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]} & Impact} Result */
 /** @typedef {{view: string, period: string, entries: number}} InPeriod */
-/** @typedef {{unbilled: InPeriod[], uncredited?: InPeriod[], staysInTotals?: InPeriod[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean}} Impact */
+/** @typedef {{unbilled: InPeriod[], uncredited?: InPeriod[], staysInTotals?: InPeriod[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean, numberReadAs?: string}} Impact */
 /** @typedef {{view: string, in: string, field?: string, count: number, erasable: boolean, summaries?: boolean}} Place */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
@@ -36,10 +36,16 @@ const figureWarnings = ({uncredited = [], staysInTotals = []}) => [
 
 /**
  * Asks again if a dry run shows that a figure will be too high.
- * @type {(view: View, preview: Impact) => Promise<void>}
+ * @type {(view: View, preview: Promise<Impact>) => Promise<void>}
  */
 async function confirmFigures(view, preview) {
-  const notes = figureWarnings(preview);
+  const notes = await preview.then(figureWarnings, error => {
+    // An older node has no dry run. The erasure itself reports any other invalid request.
+    if (error instanceof Refusal && error.status === 400) {
+      return [];
+    }
+    throw error;
+  });
   if (notes.length > 0) {
     await view.confirm('Erase anyway', notes.map(note => el('p', {}, note)));
   }
@@ -49,12 +55,13 @@ async function confirmFigures(view, preview) {
  * What an erasure has taken from views and statements, and what it has left there.
  * @type {(impact: Impact) => string[]}
  */
-const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown, ...figures}) => [
+const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown, numberReadAs, ...figures}) => [
   ...(copiesUnknown ? ['It had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body.'] : []),
   ...unbilled.map(one => `This takes ${count(one.entries, 'entry', 'entries')} from period ${one.period} of view ${one.view} that no statement has billed.`),
   ...figureWarnings(figures),
   ...remaining.map(stillHeld),
   ...(remaining.some(place => place.erasable) ? ['To erase those too, repeat this for all streams and with mentions.'] : []),
+  ...(numberReadAs ? [`Views read such a number as ${numberReadAs}, which is another key. If it means the same, erase that too, with mentions.`] : []),
   ...(incompleteViews.length > 0 ? [`These views could not be searched completely: ${incompleteViews.join(', ')}.`] : []),
 ];
 
@@ -69,7 +76,7 @@ export function eraseEntryButton(view, row, onErased) {
     view.dialog({title: 'Erase entry', verb: 'Erase', danger: true, content}, async form => {
       const reason = encodeURIComponent(String(form.get('reason')).trim());
       const target = `${path('log', 'entries', row.origin, row.sequence, 'payload')}?reason=${reason}`;
-      await confirmFigures(view, await send('DELETE', `${target}&dryRun=true`));
+      await confirmFigures(view, send('DELETE', `${target}&dryRun=true`));
       /** @type {Result} */
       const result = await send('DELETE', target);
       onErased(other => other.path === row.path, result);
@@ -95,7 +102,7 @@ export function eraseKeyButton(view, initial, onErased) {
       const key = String(form.get('key'));
       const stream = String(form.get('stream')).trim() || undefined;
       const request = {key, stream, mentions: form.has('mentions'), reason: String(form.get('reason')).trim()};
-      await confirmFigures(view, await send('POST', 'log/erasures?dryRun=true', request));
+      await confirmFigures(view, send('POST', 'log/erasures?dryRun=true', request));
       /** @type {Result} */
       const result = await send('POST', 'log/erasures', request);
       const {entries, more, skippedStreams, skippedPatterns = []} = result;

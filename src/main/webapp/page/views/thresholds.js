@@ -8,7 +8,7 @@ import {rounded, withUnit} from './views/figures.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {Context, Section} from './views/detail.js' */
-/** @typedef {{name: string, value: string, at: string, key?: string, problem?: string}} Threshold */
+/** @typedef {{name: string, value: string, at: string, key?: string, problem?: string, numberReadAs?: string}} Threshold */
 /** @typedef {{period?: string, items: {name: string, total: string, crossed: boolean}[]}} Usage */
 
 const PAGE = 200;
@@ -86,7 +86,7 @@ export function thresholds({tab, query, definition, isReady, draw, signal}) {
   function columns() {
     /** @type {Column<Threshold>[]} */
     const all = [
-      ['Name', one => [el('strong', {}, one.name), one.problem && hint(`Not checked: ${one.problem}`)], 'fill'],
+      ['Name', one => [el('strong', {}, one.name), one.problem && hint(`Not checked: ${one.problem}`), one.numberReadAs && hint(`Its key matches only a string. The view reads such a number as ${one.numberReadAs}.`)], 'fill'],
       ['Key', one => one.key ?? el('em', {}, 'Each key')],
       ['Value', one => one.value],
       ['Level', one => amount(one.at, one.value), 'number'],

@@ -1,5 +1,6 @@
 package io.parley.app.view;
 
+import io.parley.app.view.payload.Decimals;
 import io.parley.crdt.InvalidInputException;
 import io.parley.json.Numeral;
 import io.parley.json.Pointer;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -259,6 +261,13 @@ public record ViewDefinition(
   /** Whether it takes entries from this stream. */
   public boolean reads(String stream) {
     return streams.stream().anyMatch(one -> one.matches(stream));
+  }
+
+  /** The text that the view gives a JSON number which is written like this, if it is another. */
+  public Optional<String> numberReadAs(String written) {
+    return rules < CANONICAL_RULES
+        ? Optional.empty()
+        : Optional.of(Decimals.canonical(written)).filter(text -> !text.equals(written));
   }
 
   /** All that decides what a statement holds. */

@@ -78,6 +78,11 @@ final class ErasureImpact {
           "note: to erase those too, repeat this with --mentions"
               + (oneStream ? " and without --stream" : ""));
     }
+    if (result.has("numberReadAs")) {
+      lines.add(
+          "warning: views read such a number as %1$s, which is another key. If it means the same, repeat this with --key %1$s --mentions"
+              .formatted(result.text("numberReadAs")));
+    }
     List<String> incomplete = result.texts("incompleteViews");
     if (!incomplete.isEmpty()) {
       lines.add(

@@ -8,6 +8,7 @@ import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
 import io.parley.replica.internal.StatementStreams;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,6 +74,7 @@ public final class ThresholdsCommand {
             one.has("key") ? one.text("key") : "(each)",
             one.text("value"),
             one.text("at"));
+        numberWarning(one).ifPresent(terminal()::warn);
         if (one.has("problem")) {
           terminal()
               .error(
@@ -108,8 +110,10 @@ public final class ThresholdsCommand {
       if (key != null) {
         body.json().addProperty("key", key);
       }
+      Fields stored = api().change("PUT", ownPath(), body);
+      numberWarning(stored).ifPresent(terminal()::warn);
       print(
-          api().change("PUT", ownPath(), body),
+          stored,
           "Set the threshold %s. Its notices go to the stream %s"
               .formatted(threshold, StatementStreams.ofNotices(name)));
     }
@@ -158,5 +162,14 @@ public final class ThresholdsCommand {
         terminal().error("warning: these totals lack entries that have expired");
       }
     }
+  }
+
+  private static Optional<String> numberWarning(Fields threshold) {
+    return Optional.of(threshold)
+        .filter(one -> one.has("numberReadAs"))
+        .map(
+            one ->
+                "%s matches only the string \"%s\". The view reads such a number as %s"
+                    .formatted(one.text("name"), one.text("key"), one.text("numberReadAs")));
   }
 }

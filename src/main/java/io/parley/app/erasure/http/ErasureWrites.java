@@ -84,13 +84,13 @@ public final class ErasureWrites {
     AssessedErasures.Assessed erasure =
         erasures.ofKey(new KeyRequest(key, stream.orElse(null), mentions), reason, by);
     Impact impact = erasure.impact();
-    JsonObject members =
+    JsonObjectBuilder members =
         json(impact)
             .add(
                 "remaining",
-                Json.array(List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining))
-            .build();
-    return prepared(erasure, members, reason, request);
+                Json.array(List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining));
+    erasures.numberReadAs(key).ifPresent(text -> members.add("numberReadAs", text));
+    return prepared(erasure, members.build(), reason, request);
   }
 
   private Prepared prepared(

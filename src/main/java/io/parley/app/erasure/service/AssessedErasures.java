@@ -132,6 +132,15 @@ public record AssessedErasures(
         impact(billing, mentions.remaining(further), search, false));
   }
 
+  /** The other text under which views have a key that a payload writes as a JSON number. */
+  public Optional<String> numberReadAs(String key) {
+    return views.all().stream()
+        .map(View::definition)
+        .filter(view -> view.key() != null || !view.fields().isEmpty())
+        .flatMap(view -> view.numberReadAs(key).stream())
+        .findFirst();
+  }
+
   private Map<View, BillingImpact> billingViews(
       Search search, Predicate<View> concerned, Predicate<ViewRow> hasErasedKey) {
     Map<View, BillingImpact> billing = new LinkedHashMap<>();

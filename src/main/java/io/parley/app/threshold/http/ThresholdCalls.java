@@ -153,6 +153,10 @@ public final class ThresholdCalls {
       Threshold threshold, View view, Function<Threshold, Optional<String>> erasingSites) {
     JsonObjectBuilder json = threshold.json().add("defined", Times.rfc3339(threshold.defined()));
     threshold.problem(view.definition()).ifPresent(problem -> json.add("problem", problem));
+    Optional.ofNullable(threshold.key())
+        .filter(key -> view.definition().key() != null)
+        .flatMap(view.definition()::numberReadAs)
+        .ifPresent(text -> json.add("numberReadAs", text));
     erasingSites.apply(threshold).ifPresent(site -> json.add("keyErasedAt", site));
     return json;
   }

@@ -4,7 +4,6 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.index.ViewReader;
-import io.parley.app.view.payload.Decimals;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
@@ -51,12 +50,12 @@ final class QueryWarnings {
   }
 
   private static Optional<String> hint(ViewDefinition view, String name, String value) {
-    String canonical = Decimals.canonical(value);
-    return view.rules() >= ViewDefinition.CANONICAL_RULES && !canonical.equals(value)
-        ? Optional.of(
-            "%s: nothing has exactly this value. The view reads such a number as %s"
-                .formatted(name, canonical))
-        : pattern(name, value);
+    return view.numberReadAs(value)
+        .map(
+            text ->
+                "%s: nothing has exactly this value. The view reads such a number as %s"
+                    .formatted(name, text))
+        .or(() -> pattern(name, value));
   }
 
   private static Optional<String> pattern(String name, String value) {

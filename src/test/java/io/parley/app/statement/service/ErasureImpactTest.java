@@ -4,10 +4,12 @@ import static io.parley.app.statement.service.StatementNode.VIEW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.erasure.service.AssessedErasures;
 import io.parley.app.erasure.service.Impact;
 import io.parley.app.erasure.service.KeyRequest;
+import io.parley.app.statement.Heading;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.query.Selection;
@@ -15,11 +17,13 @@ import io.parley.app.view.query.Slice;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.retention.ErasureForbiddenException;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,5 +185,28 @@ class ErasureImpactTest extends SalesFixture {
     assertEquals("6", total(a));
     expire("use.a");
     assertEquals("13", total(a));
+  }
+
+  @Test
+  void anotherSpellingOfANumberIsNamedAndStays() {
+    define("{'streams':'use.*','rules':3,'period':'month','key':'/who'}");
+    sell("'who':42.0,'n':7,'note':'as a number'");
+    sell("'who':'42.0','n':7,'note':'as a string'");
+    eraseKey("42.0", null, true);
+    assertEquals(List.of(), entriesWith("as a string"));
+    assertEquals(1, entriesWith("as a number").size());
+    assertEquals(Optional.of("42"), erasures().numberReadAs("42.0"));
+    assertEquals(Optional.empty(), erasures().numberReadAs("42"));
+  }
+
+  @Test
+  void onlyTheSummaryOfALatestTextNeedsALaterVerifier() {
+    Summary summary = close(JANUARY);
+    JsonObject stored = summary.json().build();
+    assertEquals(5, stored.getJsonObject("definition").getInt(Heading.RULES));
+    assertEquals(
+        Records.read(entriesWith("\"opening\"").get(0).payload(), json -> json),
+        Summary.parse(stored).heading().opening().build());
+    assertTrue(summary.heading().rules() <= Heading.CORRECTION_RULES);
   }
 }

@@ -164,4 +164,17 @@ class ThresholdAccessTest extends ThresholdFixture {
         assertThrows(ReplicationException.class, () -> write.operation().stage(batch)).getMessage();
     assertTrue(message.contains("old"), message);
   }
+
+  @Test
+  void aKeyThatNoNumberMatchesIsPointedOut() {
+    a.node.define(
+        "other",
+        "{'streams':'own','rules':3,'period':'month','key':'/who','values':{'n':{'count':true}}}");
+    ThresholdCalls calls =
+        new ThresholdCalls(a.thresholds, a.node.views, a.statements, EntryFilter.ALL, "other");
+    a.node.write(
+        a.thresholds.putting(
+            a.node.views.get("other"), "limit", "{\"value\":\"n\",\"at\":1,\"key\":\"42.0\"}"));
+    assertEquals("42", calls.one("limit").build().getString("numberReadAs"));
+  }
 }
