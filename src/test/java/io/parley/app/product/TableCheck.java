@@ -203,9 +203,8 @@ final class TableCheck {
             copies)
         || isMissed(copies)
         || excuse(
-            (model.isVoided(copies.get(0))
-                    || (copies.get(0).stored > 1 && copies.get(0).corrects != null))
-                && copies.stream().anyMatch(this::isGone),
+            (model.isVoided(copies.get(0)) && copies.stream().anyMatch(this::isGone))
+                || (copies.get(0).stored > 1 && comparison.isHeldBack(copies)),
             "voided, and then gone before its credit",
             copies);
   }

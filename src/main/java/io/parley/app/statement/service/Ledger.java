@@ -85,8 +85,8 @@ final class Ledger {
     boolean holdsFor(String last, List<Span> now, VersionVector corrected) {
       return statement.equals(last)
           && corrections.equals(corrected)
-          && (account.equals(Account.EMPTY)
-                  && now.stream().allMatch(span -> span.gone().equals(Fates.NONE))
+          && ((account.equals(Account.EMPTY)
+                  && now.stream().allMatch(span -> span.gone().equals(Fates.NONE)))
               ? PeriodRows.ends(spans).covers(PeriodRows.ends(now))
               : spans.equals(now));
     }

@@ -100,10 +100,17 @@ record Completeness(
       if (site.equals(Provenance.HQ)) {
         continue;
       }
+      // A site that runs 1.0.0 does not say what it has lost.
+      boolean sendsOnlyOriginals =
+          directory
+              .find(site)
+              .filter(one -> one.problem() == null && !one.rules().getCorrections())
+              .isPresent();
       for (Missed one : Shortfalls.of(host.records(), site).all()) {
         // A correction belongs to the period of its original, or to none. An erased one arrives as
         // a void.
-        boolean counted = one.getCount() > 0 && (one.getErased() || one.getOnlyOriginals());
+        boolean counted =
+            one.getCount() > 0 && (one.getErased() || one.getOnlyOriginals() || sendsOnlyOriginals);
         SiteReports.Shortfall next =
             new SiteReports.Shortfall(
                 site,
