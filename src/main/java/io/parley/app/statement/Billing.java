@@ -2,7 +2,6 @@ package io.parley.app.statement;
 
 import io.parley.app.statement.IdentityBlock.Kind;
 import io.parley.app.statement.IdentityBlock.Listed;
-import io.parley.app.view.Fate;
 import io.parley.app.view.Period;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.ViewDefinition;
@@ -153,7 +152,7 @@ public final class Billing {
     Statement reader = readerOf(row).orElse(null);
     return reader == null
         ? owing(row).isPresent()
-        : reader.summary().account().total().mayHave(Fate.CONFLICT)
+        : reader.mayHaveNewConflicts()
             && IdentityBlock.sightings(identities(reader), Kind.REPLACEMENTS, row.event())
                 .noneMatch(Listed.sightingOf(row)::equals);
   }

@@ -48,7 +48,8 @@ final class CorrectionDoubts {
     Correction correction = row.correction();
     return correction != null
         && summary.previous() != null
-        && mayHave(Fate.CONFLICT)
+        && summary.heading().rules() >= Heading.CORRECTION_RULES
+        && stored.statement.mayHaveNewConflicts()
         && (!copies.gone().isEmpty() || coverage.unseen(rows) > 0);
   }
 

@@ -142,43 +142,46 @@ final class KeptCorrections {
       ViewRow row = removal.row();
       List<ViewRow> versions = events.getOrDefault(row.event(), List.of());
       Correction correction = row.correction();
+      boolean erased = correction != null && removal.erasure() != null;
+      boolean expired = correction != null && !erased && build.view.period() != null;
       boolean outlived =
           versions.stream()
-              .filter(
-                  one ->
-                      one.correction() == null
-                          ? !one.voidedBy().isEmpty() || Revision.isRival(one)
-                          : one.voidedBy().contains(row.stamp()))
+              .filter(version -> dependsOn(version, row))
               .anyMatch(
-                  one -> !leaving.contains(one.ref()) && !expiries.covers(one.ref(), one.stream()));
-      boolean expires = removal.erasure() == null;
-      // A rebuild could not tell the site of an erased correction, and a kept one must not outlast
-      // a later one.
-      boolean needed =
-          outlived
-              || periods.awaitsStatement(row)
-              || (correction != null
-                  && (!expires
-                      || correction.appended() <= unguarded
-                      || (row.status().isListed() && build.view.period() != null)))
-              || versions.stream().anyMatch(this::has);
-      if (needed) {
+                  version ->
+                      !leaving.contains(version.ref())
+                          && !expiries.covers(version.ref(), version.stream()));
+      boolean unlisted =
+          periods.awaitsStatement(row)
+              || (correction != null && correction.appended() <= unguarded);
+      boolean mayLackCredit =
+          (expired && row.status() == ViewRow.Status.REJECTED)
+              || versions.stream().anyMatch(KeptCorrections::isConflict);
+      // A header lacks the site of an erased correction, and a kept correction must not outlast a
+      // later one.
+      if (outlived
+          || unlisted
+          || mayLackCredit
+          || erased
+          || versions.stream().anyMatch(this::has)) {
         keptAll &= keepAll(versions);
-        if (correction != null
-            && expires
-            && row.status() != ViewRow.Status.CORRECTION
-            && build.view.period() != null) {
+        if (expired && row.status() != ViewRow.Status.CORRECTION) {
           keptAll &= keep(row, periods.periodOf(row).name());
         }
       }
-      if (correction != null && !expires && row.hasEvent()) {
-        periods.creditsAtRisk = true;
-      }
+      periods.creditsAtRisk |= erased && row.hasEvent();
       if (!tracesOf(row.ref()).isEmpty()) {
         due.add(row.ref());
       }
     }
     return keptAll;
+  }
+
+  /** Whether a build that lacks a removed row might count another version of its event. */
+  private static boolean dependsOn(ViewRow version, ViewRow removed) {
+    return version.correction() == null
+        ? !version.voidedBy().isEmpty() || Revision.isRival(version)
+        : version.voidedBy().contains(removed.stamp());
   }
 
   /**
