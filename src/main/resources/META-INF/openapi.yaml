@@ -10391,7 +10391,7 @@ components:
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64, description: Of the entry with its summary}
         warnings: {type: array, items: {type: string}, description: 'The definitions that were dropped before it, and the entries that lack what the filter reads. They are not signed, and are absent in a list and for a link'}
-        supplements: {type: array, items: {$ref: '#/components/schemas/Statement'}, description: 'Only in the response to a closing. The supplements of other periods that it has made first, to credit events that were moved out of them'}
+        supplements: {type: array, items: {type: object, additionalProperties: true, description: The fields of a Statement}, description: 'Only in the response to a closing. The supplements of other periods that it has made first, to credit events that were moved out of them'}
     StatementValues:
       type: object
       description: Numbers are exact decimals. `unique` is null except for a whole key. In a supplement it counts only new values, and is null if earlier entries are gone

@@ -170,7 +170,7 @@ public final class StatementReader implements History.Source {
             header ->
                 header.header().identity() == null
                     && ((header.absence() != null && !header.isArchived())
-                        || removals.get().covers(header)));
+                        || removals.get().mayCover(header)));
   }
 
   @Override

@@ -124,7 +124,7 @@ final class Build {
 
   /** Whether a commit was made with this fingerprint, and from logs that these ones continue. */
   static boolean fits(Map<String, String> data, Key fingerprint, ReplicaState logs) {
-    if (!fingerprint.toString().equals(data.get(FINGERPRINT))) {
+    if (!data.getOrDefault(FINGERPRINT, "").startsWith(fingerprint.toString())) {
       return false;
     }
     for (Bytes.Reader in = reader(data, LOGS); in.hasMore(); ) {
@@ -175,7 +175,8 @@ final class Build {
             });
     return Map.of(
         FINGERPRINT,
-        fingerprint.toString(),
+        // After a downgrade, 1.0.0 must build the view again, because it would not miss the traces.
+        fingerprint + (traces().isEmpty() ? "" : " traced"),
         LOGS,
         text(heads),
         TRACING,

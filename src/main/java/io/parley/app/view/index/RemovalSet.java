@@ -192,10 +192,16 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
   }
 
   /** Whether a record covers an entry, although its body is still here. */
-  public boolean covers(Entry entry) {
+  boolean covers(Entry entry) {
     ExpiryCell expiry = expiries.byPart.get(new Part(entry.origin(), entry.stream()));
     List<ErasureCell> candidates = erasures.candidates(entry);
     return (expiry != null || !candidates.isEmpty())
         && Removals.absence(entry, expiry, () -> candidates).isPresent();
+  }
+
+  /** The same for a header, which has only the partition of its key. */
+  public boolean mayCover(Entry header) {
+    return expiries.covers(EntryRef.of(header), header.stream())
+        || erasures.candidates(header).stream().anyMatch(one -> one.coversHeader(header));
   }
 }

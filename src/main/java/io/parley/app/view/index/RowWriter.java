@@ -85,6 +85,10 @@ final class RowWriter {
     build.hasCorrections |= added.stream().anyMatch(row -> row.correction() != null);
     if (build.hasCorrections) {
       added.forEach(row -> events.putIfAbsent(row.event(), new LinkedHashMap<>()));
+      // A correction can turn a copy of its event into a conflict.
+      added.stream()
+          .filter(row -> row.correction() != null)
+          .forEach(row -> identities.putIfAbsent(row.event(), new Copies()));
       loadOriginals(added);
     }
     load(added);
