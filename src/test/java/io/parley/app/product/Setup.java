@@ -30,8 +30,9 @@ record Setup(
       // Corrections and changed definitions meet each other, and whatever else the seed takes.
       kinds.addAll(EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE));
     }
+    SplittableRandom further = new SplittableRandom(31 * seed);
     EnumSet.range(Step.Kind.REBUILD, Step.Kind.PERIODLESS).stream()
-        .filter(kind -> random.nextInt(100) < percent)
+        .filter(kind -> further.nextInt(100) < percent)
         .forEach(kinds::add);
     if (Math.floorMod(seed, 3) != 0) {
       // The bill must be exact unless these take entries, so most seeds go without them.
