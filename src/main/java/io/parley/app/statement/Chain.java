@@ -142,8 +142,16 @@ public final class Chain {
   /** The view that its statements were made with, and the changes that they show. */
   public Optional<ViewDefinition> definition() {
     ViewDefinition view = null;
-    for (List<Statement> closed : byPeriod.values()) {
-      Heading heading = closed.get(0).heading();
+    // A closing that has raced with a change can give a later period an older definition, which has
+    // fewer columns.
+    List<Heading> headings =
+        byPeriod.values().stream()
+            .map(closed -> closed.get(0).heading())
+            .sorted(
+                Comparator.comparingInt(
+                    one -> one.definition().fields().size() + one.definition().values().size()))
+            .toList();
+    for (Heading heading : headings) {
       ViewDefinition its = heading.definition().with(ClosedBounds.NONE);
       if (view == null) {
         view = its;

@@ -247,6 +247,7 @@ final class Mirror {
             .forEach(other -> stale.put(other.ref(), true));
       }
       if (version != null
+          && version.hasEvent()
           && !hasNewRow
           && !version.isVoidedAt(cursor)
           && event.versions().values().stream().anyMatch(this::isAwaited)) {
