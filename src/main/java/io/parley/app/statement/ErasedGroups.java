@@ -66,6 +66,9 @@ public final class ErasedGroups {
    */
   private final Set<Integer> mayBeCredited = new HashSet<>();
 
+  /** By group, the time of the last erasure of its key that has not taken its entries. */
+  private final Map<Integer, Long> spared = new HashMap<>();
+
   private final ReadHeaders headers;
   private final boolean ownKeys;
   private final long earliest;
@@ -149,6 +152,12 @@ public final class ErasedGroups {
     int definition = Trace.Erased.hashOf(statement.heading().definition());
     String period = statement.period().name();
     boolean dated = statement.heading().definition().time() != null;
+    rows.traces()
+        .matching(
+            Trace.Kind.ERASED,
+            facts -> facts.fate() == Fate.BILLED && facts.period().equals(period))
+        .map(Trace.Erased::in)
+        .forEach(kept -> spared.merge(kept.group(), kept.time(), Math::max));
     // Without a time, a repeat can be in another period than the billed entry that has expired.
     rows.traces()
         .matching(
@@ -219,7 +228,7 @@ public final class ErasedGroups {
 
   /** Whether totals must leave a group out, because its entries were erased. */
   public boolean hasAll(Cell group) {
-    if (coversKey(erasures, group, opened) || count(group) >= group.sums().count()) {
+    if (hasErasedKey(group) || count(group) >= group.sums().count()) {
       return true;
     }
     long until = unheardUntil(group);
@@ -242,7 +251,7 @@ public final class ErasedGroups {
    *     earlier statements
    */
   public boolean hasCredit(Cell credit, Set<Integer> hidden) {
-    return coversKey(erasures, credit, opened)
+    return hasErasedKey(credit)
         || (!hidden.isEmpty()
             && hidden.contains(credit.traceId())
             && (mayBeCredited.contains(credit.traceId())
@@ -255,6 +264,11 @@ public final class ErasedGroups {
   /** Whether a group that was left out may also have had entries that were not erased. */
   public boolean mayHideTooMuch() {
     return hidesTooMuch;
+  }
+
+  private boolean hasErasedKey(Cell group) {
+    long sparedUntil = spared.isEmpty() ? 0 : spared.getOrDefault(group.traceId(), 0L);
+    return coversKey(erasures, group, Math.max(opened, sparedUntil + 1));
   }
 
   private static boolean coversKey(Erasures some, Cell group, long since) {

@@ -9,6 +9,7 @@ import io.parley.app.product.Model.Copy;
 import io.parley.app.product.Model.Sale;
 import io.parley.app.product.Model.State;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +133,20 @@ record AccountCheck(
         account);
   }
 
+  /** One side of a split cannot know whether the other has got what a shop has dropped. */
+  private boolean wasClosedInSplit(JsonObject period) {
+    return Answers.list(period, "statements").stream()
+            .flatMap(one -> one.getJsonArray("missing").getValuesAs(JsonString::getString).stream())
+            .anyMatch(name -> !name.startsWith("site:"))
+        && model.copies.stream()
+            .filter(
+                one -> losses.isFromLimitedShop(one) && one.appended >= Bounds.of(period).start())
+            .anyMatch(
+                one ->
+                    excuses.use(
+                        "unknown counts after a shop's hard limit in a split", List.of(one)));
+  }
+
   /** An event is not appended before its time, so an entry from before a period is not of it. */
   private boolean mayHaveUnread(Bounds period) {
     return model.copies.stream()
@@ -154,7 +169,7 @@ record AccountCheck(
     JsonObject account = period.getJsonObject("account");
     unless(
         account.isNull(name)
-            ? mayHaveUnread(Bounds.of(period))
+            ? mayHaveUnread(Bounds.of(period)) || wasClosedInSplit(period)
             : min <= account.getInt(name) && account.getInt(name) <= max,
         "an account has what was " + name,
         min,

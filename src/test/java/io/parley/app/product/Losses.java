@@ -38,6 +38,10 @@ final class Losses {
     limited.add(cluster);
   }
 
+  boolean isFromLimitedShop(Copy copy) {
+    return !copy.site.equals(Company.HQ) && limited.contains(copy.site);
+  }
+
   void viewDeleted() {
     deleted = true;
   }

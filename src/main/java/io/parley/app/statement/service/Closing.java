@@ -155,12 +155,12 @@ final class Closing implements Unbilled.Observer {
       pass = unbilled.tally(null, Integer.MAX_VALUE, this);
     }
     Unbilled.Found found = pass.found();
+    Unseen unseen = ledger.unseen(rows, chain);
     Account account =
         found
             .account()
             .plus(
-                ledger
-                    .unseen(rows, chain)
+                (Missing.nodes(missing).isEmpty() ? unseen : unseen.withoutSiteCounts())
                     .of(period, earlier, found.account().total().count(Fate.UNBILLED) > 0));
     if (!earlier.isEmpty() && !account.needsStatement()) {
       return Optional.empty();

@@ -155,7 +155,7 @@ public final class ClosingNotes {
   }
 
   private static String warning(Observations.Skipped skipped) {
-    return "the view has skipped %s%s %s without %s%s, which its filter or where needs. No statement or account has such entries"
+    return "the view has skipped %s%s %s without %s%s, which its conditions read. No statement or account has such entries"
         .formatted(
             skipped.exact() ? "" : "up to ",
             skipped.count(),

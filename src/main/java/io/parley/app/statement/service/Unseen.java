@@ -24,6 +24,18 @@ import java.util.List;
 record Unseen(
     Views views, View view, Traces traces, List<Shortfall> shortfalls, long expiredBefore) {
 
+  /** For a statement that lacks nodes, which may have what a site has reported as gone. */
+  Unseen withoutSiteCounts() {
+    List<Shortfall> uncounted =
+        shortfalls.stream()
+            .map(
+                one ->
+                    new Shortfall(
+                        one.site(), one.cause(), -1, one.from(), one.to(), one.reported()))
+            .toList();
+    return new Unseen(views, view, traces, uncounted, expiredBefore);
+  }
+
   /**
    * What the period's next statement may lack.
    *

@@ -227,8 +227,8 @@ final class Build {
    * @param unguarded see {@link Indexer.Source#unguarded}
    */
   void remove(int weight, RemovalSet all, long unguarded, Upkeep.Data data) {
-    Collection<PendingRemovals.Removal> removed = removals.next(weight);
     RowWriter writer = new RowWriter(this);
+    Collection<PendingRemovals.Removal> removed = removals.next(weight, writer.periods::spared);
     writer.remove(removed, all.expiries(), unguarded);
     writer.finish();
     if (removed.stream().anyMatch(one -> one.erasure() == null)) {

@@ -21,7 +21,10 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +81,12 @@ final class PendingRemovals {
     }
   }
 
-  /** The next rows for {@link RowWriter#remove}, which have about this weight. */
-  Collection<Removal> next(int weight) {
+  /**
+   * The next rows for {@link RowWriter#remove}, which have about this weight.
+   *
+   * @param spared gets the rows that stay, because they have an erased key only in their payload
+   */
+  Collection<Removal> next(int weight, BiConsumer<ViewRow, ErasureCell> spared) {
     Map<Stamp, Removal> found = new LinkedHashMap<>();
     return index.read(
         snapshot -> {
@@ -87,7 +94,8 @@ final class PendingRemovals {
           for (int left = weight; left > 0 && !more && !isEmpty(); left -= SEARCH_WEIGHT) {
             ErasureCell erasure = erasures.peekFirst();
             int max = left / ROW_WEIGHT + 1;
-            List<ViewRow> rows = erasure == null ? expire(snapshot, max) : erase(snapshot, max);
+            List<ViewRow> rows =
+                erasure == null ? expire(snapshot, max) : erase(snapshot, max, spared);
             for (ViewRow row : rows) {
               found.putIfAbsent(row.stamp(), new Removal(row, erasure));
               left -= RowWriter.weightOf(row.reading());
@@ -99,7 +107,8 @@ final class PendingRemovals {
         });
   }
 
-  private List<ViewRow> erase(Snapshot snapshot, int max) throws IOException {
+  private List<ViewRow> erase(Snapshot snapshot, int max, BiConsumer<ViewRow, ErasureCell> spared)
+      throws IOException {
     ErasureCell erasure = erasures.getFirst();
     EntryRef entry = erasure.entry();
     List<ViewRow> rows;
@@ -116,7 +125,12 @@ final class PendingRemovals {
     if (erasing == null) {
       erasures.removeFirst();
     }
-    return rows.stream().filter(row -> row.isErasedBy(erasure)).toList();
+    Map<Boolean, List<ViewRow>> erased =
+        rows.stream().collect(Collectors.partitioningBy(row -> row.isErasedBy(erasure)));
+    erased.getOrDefault(false, List.of()).stream()
+        .filter(row -> entry == null && !Objects.equals(row.entryKey(), row.reading().key()))
+        .forEach(row -> spared.accept(row, erasure));
+    return erased.getOrDefault(true, List.of());
   }
 
   private List<ViewRow> expire(Snapshot snapshot, int max) throws IOException {

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +26,7 @@ final class PeriodWriter {
   private final Map<Span.Name, Span> spans = new HashMap<>();
   private final Map<Period, Integer> definitions = new HashMap<>();
   private @Nullable Period last;
+  private final Set<Trace.Facts> sparedGroups = new HashSet<>();
   private final Set<EntryRef> outliving = new HashSet<>();
 
   /** Whether a correction may have lost its credit in this step. */
@@ -85,24 +85,11 @@ final class PeriodWriter {
     long time = erasure.absence().time();
     boolean traced = trace(row, Fate.ERASED);
     // The erasure of a line's key hides the line without any trace.
-    boolean hidesLine =
-        erasure.entry() == null && Objects.equals(row.entryKey(), row.reading().key());
+    boolean hidesLine = erasure.entry() == null && view.at(periodOf(row)).key() == null;
     boolean repeatsGoneEntry =
         row.status() == Status.DUPLICATE && standsAlone && row.reading().rejection() == null;
     if (!hidesLine && !view.excludes(periodOf(row)) && (repeatsGoneEntry || mayBeInTotals(row))) {
-      Cell group =
-          new Cell(
-              row.stream(),
-              row.site(),
-              row.reading().key(),
-              row.reading().fields(),
-              new Sums(List.of()));
-      int definition =
-          definitions.computeIfAbsent(
-              periodOf(row), period -> Trace.Erased.hashOf(view.at(period)));
-      Trace.Facts facts =
-          facts(row, repeatsGoneEntry ? Fate.REPEATED : Fate.ERASED)
-              .with(new Trace.Erased(group.traceId(), definition, time).encode());
+      Trace.Facts facts = factsWithGroup(row, repeatsGoneEntry ? Fate.REPEATED : Fate.ERASED, time);
       traced &= build.tracing.add(new Trace(Trace.Kind.ERASED, row.ref(), facts), 1);
     }
     if (!traced) {
@@ -132,6 +119,35 @@ final class PeriodWriter {
     }
     return row.ref().isCoveredBy(settled(row))
         || build.tracing.add(new Trace(Trace.Kind.UNSETTLED, row.ref(), facts(row, fate)), 1);
+  }
+
+  /** Keeps a billed group in the totals, although an erasure has named the key of its line. */
+  void spared(ViewRow row, ErasureCell erasure) {
+    String key = row.reading().key();
+    long time = erasure.absence().time();
+    if (view.period() != null
+        && key != null
+        && ErasureCell.hashOf(key).equals(erasure.target())
+        && row.stamp().timestamp() < time
+        && row.ref().isCoveredBy(settled(row))) {
+      Trace.Facts facts = factsWithGroup(row, Fate.BILLED, time);
+      if (sparedGroups.add(facts)) {
+        build.tracing.add(new Trace(Trace.Kind.ERASED, row.ref(), facts), 1);
+      }
+    }
+  }
+
+  private Trace.Facts factsWithGroup(ViewRow row, Fate fate, long erased) {
+    Cell group =
+        new Cell(
+            row.stream(),
+            row.site(),
+            row.reading().key(),
+            row.reading().fields(),
+            new Sums(List.of()));
+    int definition =
+        definitions.computeIfAbsent(periodOf(row), period -> Trace.Erased.hashOf(view.at(period)));
+    return facts(row, fate).with(new Trace.Erased(group.traceId(), definition, erased).encode());
   }
 
   private Trace.Facts facts(ViewRow row, Fate fate) {

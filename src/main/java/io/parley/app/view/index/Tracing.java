@@ -103,7 +103,10 @@ final class Tracing {
         trace ->
             !trace.ref().isCoveredBy(before)
                 && all.find(trace.kind(), trace.ref()).stream()
-                    .anyMatch(one -> known.contains(Trace.Erased.in(one).time()));
+                    .anyMatch(
+                        one ->
+                            one.facts().fate() != Fate.BILLED
+                                && known.contains(Trace.Erased.in(one).time()));
     replica.drop(
         all.select(
             facts -> facts.period().equals(period.name()),

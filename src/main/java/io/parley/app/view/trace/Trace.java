@@ -19,7 +19,10 @@ public record Trace(Kind kind, EntryRef ref, Facts facts) {
      * No final statement had read it. The next one counts it in its account, which ends the trace.
      */
     UNSETTLED,
-    /** It was erased, and a statement's line may have it. Its detail is an {@link Erased}. */
+    /**
+     * It was erased, and a statement's line may have it. Its detail is an {@link Erased}. If its
+     * fate is billed, the erasure has named only its line's key, and has spared it.
+     */
     ERASED,
     /**
      * A correction names it, and no statement can tell its period. It counts as voided only if it

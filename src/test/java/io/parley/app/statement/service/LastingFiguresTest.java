@@ -112,4 +112,18 @@ class LastingFiguresTest extends SalesFixture {
                     && records.value(one).length > 0)
         .count();
   }
+
+  @Test
+  void anErasureThatHasTakenNoEntryDoesNotLowerTheTotalAtItsExpiry() {
+    define(DATED.replace("'period'", "'key':'/mail','period'"));
+    sale("1", "2027-01-05", 7);
+    sale(a, "use.a", "bob", "2", "2027-01-05", 5);
+    close(JANUARY);
+    pass(Duration.ZERO);
+    a.node.erase("bob@example.org");
+    assertEquals("12", total(a));
+    expire("use.a");
+    assertEquals(0, stored("use.a"));
+    assertEquals("12", total(a));
+  }
 }
