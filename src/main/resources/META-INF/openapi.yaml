@@ -8918,7 +8918,7 @@ components:
               view: {type: string}
               in: {type: string, enum: [entries, statements]}
               field: {type: string, description: Absent for the view's key}
-              summaries: {type: boolean, description: 'Present if summaries from 1.0.0 or earlier hold a text of the key as the `latest` value that `field` names'}
+              summaries: {type: boolean, description: 'Present if summaries with rules before 3 hold a text of the key as the `latest` value that `field` names'}
               count: {type: integer, format: int64}
               erasable: {type: boolean}
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}

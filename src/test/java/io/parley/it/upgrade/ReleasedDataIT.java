@@ -137,6 +137,9 @@ class ReleasedDataIT {
   private Server server(ServerSetup setup, SavedFiles saved) throws IOException {
     Cluster.stopShared();
     Map<String, String> settings = new HashMap<>(setup.settings());
+    // Otherwise the node publishes the traces of its views, which changes its digest and cursors.
+    settings.putIfAbsent(
+        "parley.gossip.max-protocol", Integer.toString(Released.newest().protocol()));
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", Files.createDirectories(saved.archive()).toString());
     settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());

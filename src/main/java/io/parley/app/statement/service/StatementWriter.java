@@ -5,6 +5,7 @@ import io.parley.app.statement.IdentityBlock;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Summary;
+import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
@@ -156,9 +157,13 @@ final class StatementWriter {
     if (!pending.isEmpty()) {
       flush();
     }
-    // A node of an earlier release shows only the texts that the summary itself has.
+    // Nodes and verifiers of 1.0.0 need the texts in the summary, so views of their rules keep them
+    // there.
     Map<String, Long> latestIn =
-        writer.status().protocol() < Summary.LATEST_IN_SINCE ? Map.of() : latest.versions();
+        writer.status().protocol() < Summary.LATEST_IN_SINCE
+                || heading.definition().rules() < ViewDefinition.CANONICAL_RULES
+            ? Map.of()
+            : latest.versions();
     return new Summary.Place(
         EntryRef.of(opening), opened(), linesAfter, Hash.of(hash.digest()), latestIn);
   }

@@ -29,14 +29,16 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Replicates the {@link Traces} of all views as records, which nodes of 1.0.0 store and pass on
- * too. A record is named {@code view/SPACE/NAME}, where the space stands for a view and its
- * calendar. Thread-safe.
+ * Replicates the {@link Traces} of all views as records. A record is named {@code view/SPACE/NAME},
+ * where the space stands for a view and its calendar. Thread-safe.
  */
 final class TraceRecords {
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> CELLS = CellKinds.records();
   private static final String PREFIX = "view/";
   private static final int RECORDS_AT_ONCE = 64;
+
+  /** The first protocol version whose nodes read traces. Until all do, each keeps its own. */
+  private static final int SINCE = 18;
 
   private final Writes writer;
   private final Store store;
@@ -149,12 +151,10 @@ final class TraceRecords {
     return more;
   }
 
-  /**
-   * Returns false if the changes must wait, as during a drain or for a peer that knows no records.
-   */
+  /** Returns false if the changes must wait, as during a drain or an upgrade. */
   private boolean commit(String prefix, TraceReplica.Outgoing changes) {
     GossipStatus status = writer.status();
-    if (!status.writable() || status.importing()) {
+    if (!status.writable() || status.importing() || status.protocol() < SINCE) {
       return false;
     }
     try {

@@ -35,7 +35,7 @@ class ErasureImpactTest extends SalesFixture {
   @BeforeEach
   void defineView() {
     define(
-        "{'streams':'use.*','time':'/t','period':'month','key':'/who','fields':{'for':'/for'},'values':{'n':{'sum':'/n'},'note':{'latest':'/note','optional':true}}}");
+        "{'streams':'use.*','time':'/t','rules':3,'period':'month','key':'/who','fields':{'for':'/for'},'values':{'n':{'sum':'/n'},'note':{'latest':'/note','optional':true}}}");
     sell("'who':'bob','n':5,'note':'plain'");
   }
 

@@ -284,7 +284,10 @@ class RecomputedCreditsTest extends SalesFixture {
 
   @Test
   void aSummaryWithoutItsLatestTextRecomputes() {
-    define(DATED.replace("'unique':'/n'", "'latest':'/mail'"));
+    define(
+        DATED
+            .replace("'unique':'/n'", "'latest':'/mail'")
+            .replace("'period'", "'rules':3,'period'"));
     sale("1", "2027-01-05", 7);
     close(JANUARY);
     expect(JANUARY, "ok statement 1");
