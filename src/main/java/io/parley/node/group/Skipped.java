@@ -8,6 +8,7 @@ import io.parley.node.state.WholeLog;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex;
 import io.parley.replica.Partitions;
 import io.parley.replica.WriteBatch;
 import java.util.List;
@@ -67,7 +68,8 @@ public record Skipped(long entries, boolean exact, long oldest) {
     long start = group.definition().from();
     EntryFilter filter =
         new EntryFilter(group.definition().filter().streams(), null, from, Math.max(from, start));
-    return scan(filter, List.of(cursor), log, cursor, here, MAX_PAGES);
+    // The entries may have been archived and cut since the rewind.
+    return scan(filter, List.of(cursor), log.index(), cursor, here, MAX_PAGES);
   }
 
   private static List<VersionVector> cursors(Group group) {
@@ -81,13 +83,13 @@ public record Skipped(long entries, boolean exact, long oldest) {
 
   private static Skipped scan(
       Group group, long start, WholeLog log, VersionVector from, VersionVector upTo, int pages) {
-    return scan(filter(group, start), cursors(group), log, from, upTo, pages);
+    return scan(filter(group, start), cursors(group), log.local(), from, upTo, pages);
   }
 
   private static Skipped scan(
       EntryFilter filter,
       List<VersionVector> cursors,
-      WholeLog log,
+      LogIndex log,
       VersionVector from,
       VersionVector upTo,
       int pages) {
@@ -98,7 +100,7 @@ public record Skipped(long entries, boolean exact, long oldest) {
       for (long after = least.get(origin); after < upTo.get(origin); ) {
         List<Entry> page;
         try {
-          page = log.local().headers(filter, origin, after, upTo.get(origin), PAGE);
+          page = log.headers(filter, origin, after, upTo.get(origin), PAGE);
         } catch (DamagedException e) {
           // A rewind is how a group gets past a damaged entry.
           return found.plus(new Skipped(1, false, filter.from()));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** Closes a month on the page of a running node. {@link StatementFileTest} has the bad files. */
 @NullMarked
@@ -108,7 +109,8 @@ class PageStatementsIT extends ApiTest {
 
     page.logIn(server);
     page.browser().get(server.url() + "/parley/#views?view=" + name + "&show=editor");
-    page.fill("main", "Time zone", "Europe/Berlin");
+    // The editor fills a cleared field again when it is drawn, so this types over the text.
+    page.find(".editor [name=zone]").sendKeys(Keys.chord(Keys.CONTROL, "a"), "Europe/Berlin");
     page.press("Save view");
     page.see("dialog", "n * 2");
     page.press("Drop definitions");

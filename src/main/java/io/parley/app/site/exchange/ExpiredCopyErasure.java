@@ -185,7 +185,7 @@ final class ExpiredCopyErasure {
       if (copies.hasBody()) {
         continue;
       }
-      Entry header = copies.header().orElse(null);
+      Entry header = copies.header().filter(found -> !arrivedAfter(found, one)).orElse(null);
       if (header == null && mayHaveRowsWithoutBodies(host)) {
         addScoped(
             identity,
@@ -198,6 +198,25 @@ final class ExpiredCopyErasure {
         addForForwarding(one);
       }
     }
+  }
+
+  /**
+   * An erased entry is not sent, so a copy that came after the erasure was first applied has reused
+   * its id.
+   */
+  private boolean arrivedAfter(Entry copy, EntryErasure erasure) {
+    List<?> request =
+        List.of(
+            Wire.hash(erasure.getSubject()),
+            erasure.getStream(),
+            List.of(source.name(), erasure.getWritten().getTime()));
+    return erasure.getHasIdentity()
+        && host.removals().erasures().all().stream()
+            .anyMatch(
+                one ->
+                    one.scope() != null
+                        && one.timestamp() < copy.timestamp()
+                        && request(one).equals(request));
   }
 
   /** Adds a record that takes nothing here, and only carries an erasure to the other sites. */
