@@ -152,7 +152,7 @@ public final class Billing {
     Statement reader = readerOf(row).orElse(null);
     return reader == null
         ? owing(row).isPresent()
-        : reader.mayHaveNewConflicts()
+        : chain.mayHaveNewConflicts(reader)
             && IdentityBlock.sightings(identities(reader), Kind.REPLACEMENTS, row.event())
                 .noneMatch(Listed.sightingOf(row)::equals);
   }

@@ -1,6 +1,8 @@
 package io.parley.app.statement;
 
 import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
@@ -185,5 +187,18 @@ public final class Chain {
   /** Only the statements that are final. */
   public Chain sealed() {
     return new Chain(all.stream().takeWhile(Statement::isSealed).toList(), List.of());
+  }
+
+  /**
+   * A supplement's account can hide a new conflict, because it subtracts an earlier one that it
+   * voids.
+   */
+  public boolean mayHaveNewConflicts(Statement statement) {
+    Fates fates = statement.summary().account().total();
+    return fates.mayHave(Fate.CONFLICT)
+        || (fates.count(Fate.VOIDED) > statement.summary().figures().credited()
+            && of(statement.period()).stream()
+                .filter(other -> other.summary().serial() < statement.summary().serial())
+                .anyMatch(earlier -> earlier.summary().account().total().mayHave(Fate.CONFLICT)));
   }
 }

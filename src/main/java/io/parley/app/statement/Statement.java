@@ -45,11 +45,4 @@ public record Statement(
     Fates fates = summary.account().total();
     return fates.count(Fate.REPEATED) + fates.count(Fate.CONFLICT) > 0;
   }
-
-  /** Its account can hide one, because an earlier conflict that it voids is subtracted. */
-  public boolean mayHaveNewConflicts() {
-    Fates fates = summary.account().total();
-    return fates.mayHave(Fate.CONFLICT)
-        || (heading().number() > 1 && fates.count(Fate.VOIDED) > summary.figures().credited());
-  }
 }

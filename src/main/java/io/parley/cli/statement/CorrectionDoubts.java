@@ -1,6 +1,7 @@
 package io.parley.cli.statement;
 
 import io.parley.app.statement.Billing;
+import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.Correction;
@@ -19,9 +20,11 @@ final class CorrectionDoubts {
   private final StoredStatement stored;
   private final Summary summary;
   private final Fates fates;
+  private final boolean mayHaveNewConflicts;
   private final Coverage coverage;
 
-  CorrectionDoubts(StoredStatement stored, Coverage coverage) {
+  CorrectionDoubts(StoredStatement stored, Coverage coverage, Chain chain) {
+    this.mayHaveNewConflicts = chain.mayHaveNewConflicts(stored.statement);
     this.stored = stored;
     this.summary = stored.statement.summary();
     this.fates = summary.account().total();
@@ -49,7 +52,7 @@ final class CorrectionDoubts {
     return correction != null
         && summary.previous() != null
         && summary.heading().rules() >= Heading.CORRECTION_RULES
-        && stored.statement.mayHaveNewConflicts()
+        && mayHaveNewConflicts
         && (!copies.gone().isEmpty() || coverage.unseen(rows) > 0);
   }
 

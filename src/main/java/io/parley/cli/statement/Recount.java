@@ -72,7 +72,7 @@ final class Recount {
     this.summary = stored.statement.summary();
     this.heading = summary.heading();
     this.statements = statements;
-    this.doubts = new CorrectionDoubts(stored, coverage);
+    this.doubts = new CorrectionDoubts(stored, coverage, statements.chain());
     this.billing =
         billing(statements, statements.chain().before(stored.statement), view, summary.cursor());
   }
