@@ -39,7 +39,8 @@ final class Membership implements MembershipObserver {
   public void duplicateNodeId(String node, String address) {
     LOG.log(
         System.Logger.Level.ERROR,
-        "parley.node-id: got {0} a second time, from {1}; want one member for each id",
+        "parley.node-id: got {0} a second time, from {1}; want one member for each id."
+            + " The default is the host name, so give each node of a host its own id",
         node,
         address);
   }

@@ -1,7 +1,9 @@
 package io.parley.hazelcast.tls;
 
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.logging.Filter;
 import java.util.logging.LogRecord;
@@ -55,7 +57,7 @@ final class ConnectionLog implements Filter {
     }
     logged++;
     if (line.getThrown() != null) {
-      line.setMessage(line.getMessage() + ": " + line.getThrown());
+      line.setMessage(line.getMessage() + ": " + explain(line.getThrown()));
       line.setThrown(null);
     }
     if (left > 0) {
@@ -63,5 +65,18 @@ final class ConnectionLog implements Filter {
       left = 0;
     }
     return true;
+  }
+
+  /** The JDK speaks of certificate paths, but most operators have only set a secret. */
+  private static String explain(Throwable failure) {
+
+    if (failure.getCause() instanceof CertificateException refusal) {
+      return "the other node has a different cluster secret, or one of the two has none. Give all"
+          + " nodes the same secret in parley.cluster.secret-file,"
+          + " or certificates of one authority, and check their clocks (SSLHandshakeException: "
+          + Objects.requireNonNullElse(refusal.getCause(), refusal).getMessage()
+          + ")";
+    }
+    return failure.toString();
   }
 }

@@ -108,14 +108,17 @@ public final class MemberCredentials {
     if (settings.get(MemberSettings.MEMBERS).isEmpty()) {
       LOG.log(
           Level.INFO,
-          "There is no cluster secret ({0}) and no other member: no node can join this one",
-          SECRET_FILE.name());
+          "There is no cluster secret ({0}) and no other member: no node can join this one."
+              + " To form a cluster, give all nodes the same secret, and set {1}",
+          SECRET_FILE.name(),
+          MemberSettings.MEMBERS.name());
       List<ClusterSecret> random = List.of(randomSecret());
       return MemberIdentity.ofSecrets(node, () -> random, time);
     }
     LOG.log(
         Level.WARNING,
-        "There is no cluster secret ({0}): every user of this machine may join, or be joined",
+        "There is no cluster secret ({0}): every user of this machine may join, or be joined,"
+            + " but no node that has a secret or lists no members. Give all nodes the same secret",
         SECRET_FILE.name());
     return null;
   }

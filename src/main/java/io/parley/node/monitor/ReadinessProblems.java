@@ -67,7 +67,10 @@ public final class ReadinessProblems {
     List<String> warnings = new ArrayList<>();
     List<String> missed = transport.missed();
     if (!missed.isEmpty()) {
-      warnings.add("hazelcast: alone, though parley.hazelcast.members has " + missed);
+      warnings.add(
+          "hazelcast: alone, though parley.hazelcast.members has "
+              + missed
+              + "; check that they run, and have the same cluster secret and cluster name");
     }
     if (!transport.splitFrom().isEmpty()) {
       warnings.add(

@@ -231,7 +231,7 @@ public final class GroupCommit {
   public static String duplicateId(String node) {
     return "parley.node-id: another member has the id "
         + node
-        + " and was there before this node; give this one another id and an empty database";
+        + " and was there before this node; restart this one with another id, which keeps its data";
   }
 
   /** Why a node that has not joined takes no writes. */
