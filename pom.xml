@@ -735,16 +735,16 @@
               <generatedTestSourcesDirectory>${project.build.directory}/generated-sources/jmh</generatedTestSourcesDirectory>
             </configuration>
           </execution>
-          <!-- An application that uses the client, in a folder of its own. -->
+          <!-- The starter has its own build. Here only the profile "lint" compiles it. -->
           <execution>
             <id>compile-example</id>
-            <phase>prepare-package</phase>
+            <phase>none</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>
             <configuration>
               <compileSourceRoots>
-                <compileSourceRoot>${project.basedir}/src/example/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/example/src/main/java</compileSourceRoot>
               </compileSourceRoots>
               <outputDirectory>${project.build.directory}/example-classes</outputDirectory>
               <generatedTestSourcesDirectory>${project.build.directory}/generated-sources/example</generatedTestSourcesDirectory>
@@ -761,6 +761,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
+              <include>src/example/src/*/java/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>1.28.0</version>
@@ -1069,7 +1070,7 @@
       </plugin>
 
       <!-- The client has its own copy of the core's packages that verify receipts, under other names, because two modules may not
-           share a package. Before the plugin that puts the client into the example. -->
+           share a package. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -1366,7 +1367,7 @@
               <target>
                 <jar destfile="${project.build.directory}/parley-core-sources.jar" update="false">
                   <fileset dir="src/main/java" includes="${core.packages}"/>
-                  <fileset dir="src/core"/>
+                  <fileset dir="src/core" includes="*.java"/>
                 </jar>
                 <javadoc destdir="${project.build.directory}/core-javadoc" failonerror="true" windowtitle="Parley's core"
                          classpath="${project.build.directory}/parley-core.jar:${org.jspecify:jspecify:jar}">
@@ -1378,7 +1379,7 @@
                   <fileset dir="src/main/java" includes="${client.packages}" excludes="io/parley/client/testing/**"/>
                 </jar>
                 <javadoc destdir="${project.build.directory}/client-javadoc" failonerror="true" windowtitle="Parley's client"
-                         classpath="${client.unshaded}:${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}">
+                         classpath="${client.unshaded}:${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}:${org.eclipse.microprofile.health:microprofile-health-api:jar}">
                   <fileset dir="src/main/java" includes="${client.packages}" excludes="io/parley/client/testing/**,**/internal/**"/>
                   <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
                 </javadoc>
@@ -1467,24 +1468,6 @@
               </target>
             </configuration>
           </execution>
-          <!-- Its classes are compiled with the tests'. -->
-          <execution>
-            <id>example</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <target>
-                <zip destfile="${project.build.directory}/parley-example.war" update="false">
-                  <fileset dir="src/example/webapp"/>
-                  <zipfileset dir="${project.build.directory}/example-classes" prefix="WEB-INF/classes"/>
-                  <zipfileset file="${project.build.directory}/parley-client.jar" prefix="WEB-INF/lib"/>
-                </zip>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
 
@@ -1551,6 +1534,7 @@
             <!-- A string, because a plain Boolean is refused. -->
             <it.maven>offline=${settings.offline}</it.maven>
             <it.maven.home>${maven.home}</it.maven.home>
+            <it.maven.repository>${settings.localRepository}</it.maven.repository>
             <it.wildfly.home>${wildfly.home}</it.wildfly.home>
             <it.payara.home>${payara.home}</it.payara.home>
             <it.wildfly.zip>${settings.localRepository}/org/wildfly/wildfly-dist/${wildfly.version}/wildfly-dist-${wildfly.version}.zip</it.wildfly.zip>
@@ -1899,6 +1883,8 @@
                   <target>
                     <ant antfile="src/dist/build.xml">
                       <property name="name" value="parley-${project.version}"/>
+                      <property name="version" value="${project.version}"/>
+                      <reference refid="maven.compile.classpath"/>
                       <property name="build" value="${project.build.directory}"/>
                     </ant>
                   </target>

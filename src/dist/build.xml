@@ -57,7 +57,40 @@
     </unzip>
   </target>
 
-  <target name="checksums" depends="licenses">
+  <macrodef name="publish">
+    <attribute name="jar"/>
+    <attribute name="folder" default="${home}/repository/io/parley/parley-@{jar}/${version}"/>
+    <sequential>
+      <copy file="src/@{jar}/pom.xml" tofile="@{folder}/parley-@{jar}-${version}.pom"/>
+      <copy todir="@{folder}">
+        <filelist dir="${build}" files="parley-@{jar}.jar,parley-@{jar}-sources.jar,parley-@{jar}-javadoc.jar"/>
+        <globmapper from="parley-@{jar}*" to="parley-@{jar}-${version}*"/>
+      </copy>
+    </sequential>
+  </macrodef>
+
+  <!-- A Maven repository, and the starter that builds from it. -->
+  <target name="repository" depends="files">
+    <javadoc destdir="${stage}/javadoc" failonerror="true" windowtitle="Parley's test cluster" classpathref="maven.compile.classpath">
+      <fileset dir="src/main/java" includes="io/parley/client/testing/*.java"/>
+      <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
+    </javadoc>
+    <jar destfile="${build}/parley-testing-javadoc.jar" basedir="${stage}/javadoc"/>
+    <publish jar="client"/>
+    <publish jar="core"/>
+    <publish jar="testing"/>
+    <checksum algorithm="SHA-1" fileext=".sha1">
+      <fileset dir="${home}/repository"/>
+    </checksum>
+    <copy todir="${home}/starter">
+      <fileset dir="src/example" includes="README.md,pom.xml,src/**"/>
+    </copy>
+    <replace file="${home}/starter/README.md" token="../docs/" value="../src/docs/"/>
+    <replace dir="${home}/src/docs" includes="**/*.md" encoding="UTF-8" token="../example" value="../../starter"/>
+    <replace file="${home}/README.md" encoding="UTF-8" token="(src/example" value="(starter"/>
+  </target>
+
+  <target name="checksums" depends="licenses,repository">
     <!-- {3} is the file's path from the project's folder. -->
     <checksum algorithm="SHA-256" todir="${stage}/sums" pattern="{0}  {3}">
       <fileset dir="${home}"/>

@@ -13,6 +13,7 @@ import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.CheckpointClient;
 import io.parley.it.support.Eventually;
+import io.parley.kiosk.Shop;
 import io.parley.ledger.Ledger;
 import io.parley.neighbour.Neighbour;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jboss.arquillian.container.test.api.ContainerController;
@@ -43,8 +43,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(WithOthersSuite.TAG)
 @Tag(Tier.FULL)
 class BesideOthersIT {
-  /** The WAR built from {@code src/example}. */
-  private static final Path EXAMPLE = Deployments.WAR.resolveSibling("parley-example.war");
+  private static final WebArchive EXAMPLE =
+      ShrinkWrap.create(WebArchive.class, "kiosk.war")
+          .addPackage(Shop.class.getPackage())
+          .addAsLibrary(Deployments.WAR.resolveSibling("parley-client.jar").toFile());
 
   private static final String NAME = "J%C3%BCrgen%20%E2%82%AC";
 
@@ -98,7 +100,7 @@ class BesideOthersIT {
       assertEquals(2, server.client().entries().size());
       assertEquals(0, server.client().verify().getJsonArray("mismatches").size());
 
-      String orders = server.url() + "/parley-example/shop/orders";
+      String orders = server.url() + "/kiosk/shop/orders";
       assertEquals("nothing today", call("GET", orders + "/offer", ""));
       call("PUT", orders + "/offer", "apples");
       assertEquals("apples", call("GET", orders + "/offer", ""));

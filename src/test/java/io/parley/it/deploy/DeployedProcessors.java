@@ -41,7 +41,7 @@ final class DeployedProcessors implements AutoCloseable {
   }
 
   /** The example must be deployed, and is not afterwards. */
-  void theExampleMetersUsage(Path example) {
+  void theExampleMetersUsage(WebArchive example) {
     meter("1", "ann", "{\"units\":3}").expect(201);
     meter("1", "ann", "{\"units\":3}").expect(200);
     meter("2", "bob", "{\"units\":5}").expect(201);
@@ -50,12 +50,12 @@ final class DeployedProcessors implements AutoCloseable {
     awaitUsage("{\"ann\":7,\"bob\":5}");
     assertParked(parley.group("metering"), "The event has no units");
 
-    server.deployments().undeploy("parley-example.war");
+    server.deployments().undeploy("kiosk.war");
     assertEquals(List.of(), parley.group("metering").status().members());
     meter("5", "bob", "{\"units\":1}").expect(201);
     server.deployments().deploy(example);
     awaitUsage("{\"ann\":7,\"bob\":6}");
-    server.deployments().undeploy("parley-example.war");
+    server.deployments().undeploy("kiosk.war");
   }
 
   private NodeClient.Answer meter(String id, String customer, String data) {
@@ -70,7 +70,7 @@ final class DeployedProcessors implements AutoCloseable {
   }
 
   private void awaitUsage(String json) {
-    String url = server.url() + "/parley-example/shop/usage";
+    String url = server.url() + "/kiosk/shop/usage";
     eventually(
         "the totals", () -> server.client().call("GET", url, null, null).body(), json::equals);
   }
@@ -83,7 +83,7 @@ final class DeployedProcessors implements AutoCloseable {
               Nodes.folder().resolve("order-counts.log"),
               "-cp",
               CLIENT.toString(),
-              "src/example/java/io/parley/example/OrderCounts.java",
+              "src/test/java/io/parley/kiosk/OrderCounts.java",
               server.url(),
               Admin.file().toString())) {
         program.awaitLine("eve: " + run);

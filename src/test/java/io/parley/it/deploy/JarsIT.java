@@ -54,7 +54,7 @@ class JarsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"src/client/pom.xml", "src/testing/pom.xml"})
+  @ValueSource(strings = {"src/client/pom.xml", "src/core/pom.xml", "src/testing/pom.xml"})
   void eachInstalledPomHasTheVersion(Path pom) throws Exception {
     String version = "\n  <version>" + System.getProperty("it.version") + "</version>";
     assertTrue(Files.readString(pom).contains(version));

@@ -27,19 +27,19 @@ import java.util.zip.ZipFile;
  * A server fresh from its distribution, started by its own script. It differs only in that it uses
  * free ports on loopback and calls no other host.
  */
-final class StockServer implements AutoCloseable {
+public final class StockServer implements AutoCloseable {
   private static final String JVM_OPTIONS =
       "-XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true -Duser.language=en";
 
-  final Path home;
-  final int http = Ports.reserved();
-  final int management = Ports.reserved();
-  final int member = Ports.reserved();
+  public final Path home;
+  public final int http = Ports.reserved();
+  public final int management = Ports.reserved();
+  public final int member = Ports.reserved();
   private final boolean payara;
   private ServerProcess process;
 
   /** Unpacks "wildfly" or "payara". */
-  StockServer(String product) throws IOException {
+  public StockServer(String product) throws IOException {
     payara = product.equals("payara");
     home = Nodes.folder().resolve("stock-" + product).toAbsolutePath();
     Server.delete(home);
@@ -106,7 +106,7 @@ final class StockServer implements AutoCloseable {
   }
 
   /** The folder with the server's configuration and data. */
-  Path base() {
+  public Path base() {
     return home.resolve(payara ? "glassfish/domains/domain1" : "standalone");
   }
 
@@ -115,11 +115,11 @@ final class StockServer implements AutoCloseable {
   }
 
   /** The log since the last start. */
-  String log() throws IOException {
+  public String log() throws IOException {
     return Files.readString(logFile());
   }
 
-  void start() throws Exception {
+  public void start() throws Exception {
     Files.deleteIfExists(logFile());
     if (payara) {
       run(0, home.resolve("bin/asadmin"), "start-domain");
@@ -147,7 +147,7 @@ final class StockServer implements AutoCloseable {
   }
 
   /** Runs a command with this server's environment, checks its exit code and returns its output. */
-  String run(int exitCode, Object... command) throws Exception {
+  public String run(int exitCode, Object... command) throws Exception {
     Path file = Files.createTempFile(home, "command", ".log");
     Process running = launch(file, command);
     try {
@@ -172,7 +172,7 @@ final class StockServer implements AutoCloseable {
     return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 
-  void stop() throws Exception {
+  public void stop() throws Exception {
     ProcessHandle running = ProcessHandle.of(process.pid()).orElseThrow();
     NodeWatch.release(running);
     if (payara) {
@@ -184,7 +184,7 @@ final class StockServer implements AutoCloseable {
   }
 
   /** SIGKILL. */
-  void kill() {
+  public void kill() {
     process.kill();
   }
 

@@ -9,6 +9,7 @@ import io.parley.Machine;
 import io.parley.it.Tier;
 import io.parley.it.dist.Host.Job;
 import io.parley.it.guide.Tutorial;
+import io.parley.it.server.Nodes;
 import io.parley.it.server.Ports;
 import io.parley.it.upgrade.ReleasedWar;
 import io.parley.released.OneRelease;
@@ -52,8 +53,7 @@ class DistributionIT {
   @Timeout(value = 35, unit = TimeUnit.MINUTES)
   static void startHeadquarters() throws Exception {
     host = new Host(folder);
-    String given = System.getProperty("it.distribution");
-    packed = given == null ? build() : Path.of(given).toAbsolutePath();
+    archive(host);
     unpack("read only");
     host.run("ln -s '../read only/bin/parley' '../read only/bin/parley-server' tools");
     hqPort = Ports.reserved(3);
@@ -81,8 +81,18 @@ class DistributionIT {
     host.run("chmod -R u+w .");
   }
 
+  /** The given distribution, or one that is built once for all tests of this JVM. */
+  static Path archive(Host host) throws Exception {
+    if (packed == null) {
+      String given = System.getProperty("it.distribution");
+      packed = given == null ? build(host) : Path.of(given).toAbsolutePath();
+    }
+    return packed;
+  }
+
   /** Commits the files as they are now to a new repository, and builds a clone of that. */
-  private static Path build() throws Exception {
+  private static Path build(Host host) throws Exception {
+    Path output = Files.createDirectories(Nodes.folder()).toAbsolutePath();
     host.run(
         """
         git init -q --bare origin
@@ -95,13 +105,14 @@ class DistributionIT {
         git clone -q "file://$PWD/origin" clone
         cd clone
         "$2/bin/mvn" -B -Pdist package
-        mv target/*.tar.gz* ..
+        mv target/*.tar.gz* "$3"
         cd ..
         rm -rf clone origin
         """,
         CHECKOUT,
-        System.getProperty("it.maven.home"));
-    return folder.resolve("parley-" + System.getProperty("it.version") + ".tar.gz");
+        System.getProperty("it.maven.home"),
+        output);
+    return output.resolve("parley-" + System.getProperty("it.version") + ".tar.gz");
   }
 
   private static void unpack(String name) throws Exception {

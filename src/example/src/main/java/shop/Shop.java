@@ -1,8 +1,7 @@
-package io.parley.example;
+package shop;
 
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 
-/** The shop's address is {@code /parley-example/shop}. */
-@ApplicationPath("/shop")
+@ApplicationPath("/")
 public class Shop extends Application {}

@@ -1,4 +1,4 @@
-package io.parley.example;
+package io.parley.kiosk;
 
 import io.parley.client.AppendOptions;
 import io.parley.client.Codec;

@@ -1,4 +1,4 @@
-package io.parley.example;
+package io.parley.kiosk;
 
 import io.parley.client.Parley;
 import jakarta.enterprise.context.RequestScoped;
