@@ -162,8 +162,7 @@ final class StaleEntries {
         next = block + 1;
       }
       // Those that have left the view stay recorded, because a restore can bring them back.
-      readView(reader -> new Verdicts(reader).rowsOf(onlyStored))
-          .forEach(row -> differing.add(row.ref()));
+      readView(reader -> reader.rowsAt(onlyStored)).forEach(row -> differing.add(row.ref()));
       onlyStored.stream().filter(entry -> !entry.isCoveredBy(read)).forEach(differing::add);
     }
     return differing;

@@ -39,8 +39,8 @@ record ViewEvent(
   static List<ViewEvent> read(ViewReader reader, NodeLog log, List<Message> messages) {
     Verdicts verdicts = new Verdicts(reader);
     Map<EntryRef, ViewRow> rows = new HashMap<>();
-    verdicts
-        .rowsOf(messages.stream().map(message -> EntryRef.of(message.entry())).toList())
+    reader
+        .rowsAt(messages.stream().map(message -> EntryRef.of(message.entry())).toList())
         .forEach(row -> rows.put(row.ref(), row));
     Map<Key, ViewEvent> events = new LinkedHashMap<>();
     Set<Key> withVersions = new HashSet<>();

@@ -183,7 +183,7 @@ public final class PeriodRows {
   }
 
   public List<ViewRow> rowsOf(Collection<EntryRef> entries) {
-    return new Verdicts(new ViewReader(build)).rowsOf(entries);
+    return new ViewReader(build).rowsAt(entries);
   }
 
   public PeriodState state() {

@@ -1,11 +1,8 @@
 package io.parley.app.view.index;
 
 import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.rows.Key;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -48,15 +45,7 @@ public final class Verdicts {
   /** Whether a final statement has read an entry whose event has this time. It costs no query. */
   public boolean isSettled(EntryRef entry, long time) {
     long period = build.view.periodAt(time).start();
-    synchronized (build) {
-      return entry.isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
-    }
-  }
-
-  /** The rows that it has of these entries, in any order. */
-  public List<ViewRow> rowsOf(Collection<EntryRef> entries) {
-    List<Key> names = entries.stream().map(ref -> Keys.row(ref.origin(), ref.version())).toList();
-    return Documents.rows(build.index.read(snapshot -> snapshot.named(names)));
+    return entry.isCoveredBy(build.settled.getOrDefault(period, VersionVector.EMPTY));
   }
 
   /** Of the rows that count, it reads only one column. */
