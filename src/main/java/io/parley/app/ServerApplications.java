@@ -18,6 +18,7 @@ import io.parley.node.DataServices;
 import io.parley.node.Platform;
 import io.parley.node.Plugin;
 import io.parley.node.Service;
+import io.parley.node.group.EventChanges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -35,6 +36,7 @@ public class ServerApplications implements Plugin {
   private volatile @Nullable Applications installed;
 
   @Produces final Service<CorrectionService> corrections = () -> running().corrections();
+  @Produces final Service<EventChanges> changes = () -> running().corrections();
   @Produces final Service<Views> views = () -> running().views();
   @Produces final Service<Statements> statements = () -> running().statements();
   @Produces final Service<BilledPeriods> billedPeriods = () -> running().statements();

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Keeps entries without a payload from a handler, which would fail on them for ever. For one
- * thread.
+ * Keeps entries without a payload from a handler, which would fail on them for ever, and warns of
+ * what the handler does not get. For one thread.
  */
 final class AbsentEntries {
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
   private final Consumer<String> warn;
+  private boolean toldOfCorrections;
   private long nextWarning = System.nanoTime();
 
   AbsentEntries(Consumer<String> warn) {
@@ -29,5 +30,13 @@ final class AbsentEntries {
               .formatted(entry.id().origin(), entry.id().sequence(), entry.stream(), absence));
     }
     return absence != null;
+  }
+
+  void skippedCorrections() {
+    if (!toldOfCorrections) {
+      toldOfCorrections = true;
+      warn.accept(
+          "skips corrections of its streams, so its results can differ from a view's. To follow them, let its handler take EventChange in place of Entry");
+    }
   }
 }

@@ -1,22 +1,26 @@
 package io.parley.client;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /** The tables that the client keeps in an application's database. */
 enum ApplicationTable {
   CURSOR(
       "parley_cursor",
+      "consumers then handle entries again",
       "CREATE TABLE parley_cursor (consumer VARCHAR(200) NOT NULL PRIMARY KEY,"
           + " changes BIGINT NOT NULL, reached TEXT NOT NULL)"),
   OUTBOX(
       "parley_outbox",
+      "writes are then lost or repeated",
       "CREATE TABLE parley_outbox (id VARCHAR(36) NOT NULL PRIMARY KEY, written BIGINT NOT NULL,"
           + " media_type VARCHAR(200) NOT NULL, payload BYTEA NOT NULL, node VARCHAR(500),"
           + " refused VARCHAR(1000));"
@@ -25,10 +29,15 @@ enum ApplicationTable {
   /** The caller may hold the pool's last connection. */
   private static final int TIMEOUT_SECONDS = 10;
 
+  private static final Pattern IN_MEMORY =
+      Pattern.compile("(?i)jdbc:(h2|hsqldb|derby|sqlite):(.*[:/])?mem(ory|FS|LZF)?:");
+
   private final String table;
+  private final String effectOfLoss;
   private final String definition;
 
-  ApplicationTable(String table, String definition) {
+  ApplicationTable(String table, String effectOfLoss, String definition) {
+    this.effectOfLoss = effectOfLoss;
     this.table = table;
     this.definition = definition;
   }
@@ -54,6 +63,7 @@ enum ApplicationTable {
 
   private boolean create(DataSource database) throws SQLException {
     try (Connection connection = database.getConnection()) {
+      warnUnlessDurable(connection);
       if (exists(connection)) {
         return false;
       }
@@ -72,6 +82,39 @@ enum ApplicationTable {
             e);
       }
     }
+  }
+
+  /** The default databases of both WildFly and Payara can lose commits. */
+  void warnUnlessDurable(Connection connection) throws SQLException {
+    // A password may follow.
+    String url = String.valueOf(connection.getMetaData().getURL()).split("[;?]", 2)[0];
+    if (IN_MEMORY.matcher(url).lookingAt()) {
+      warn(
+          "is IN MEMORY (%s), so EVERY RESTART LOSES IT".formatted(url),
+          "Name a lasting database in @Consumes(dataSource = ...), and for the outbox in parley.client.data-source");
+    } else if (url.startsWith("jdbc:h2:") && delaysWrites(connection)) {
+      warn(
+          "is in %s, which loses its last commits in a crash".formatted(url),
+          "Add ;WRITE_DELAY=0 to the URL");
+    }
+  }
+
+  private static boolean delaysWrites(Connection connection) {
+    try (Statement select = connection.createStatement();
+        ResultSet delay =
+            select.executeQuery(
+                "SELECT 1 FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = 'WRITE_DELAY' AND SETTING_VALUE <> '0'")) {
+      return delay.next();
+    } catch (SQLException olderVersion) {
+      return false;
+    }
+  }
+
+  private void warn(String problem, String advice) {
+    System.getLogger(Parley.class.getName())
+        .log(
+            System.Logger.Level.WARNING,
+            "The table %s %s, and %s. %s.".formatted(table, problem, effectOfLoss, advice));
   }
 
   private boolean exists(Connection connection) {

@@ -85,6 +85,16 @@ public final class AtomicBatch {
     return this;
   }
 
+  /** Appends an entry to a typed stream. */
+  public <T> AtomicBatch append(TypedStream<T> stream, T value) {
+    return append(stream, value, AppendOptions.DEFAULT);
+  }
+
+  /** As {@link #append(EventLog, Object, Codec, AppendOptions)}, to a typed stream. */
+  public <T> AtomicBatch append(TypedStream<T> stream, T value, AppendOptions options) {
+    return append(stream.log(), value, stream.codec(), options);
+  }
+
   /** As {@link Counter#add}. Adding 0 writes nothing, and has no result. */
   public AtomicBatch add(Counter counter, long change) {
     return change == 0 ? this : with(Kind.COUNTER, counter.name(), counter.adding(change));
@@ -153,6 +163,10 @@ public final class AtomicBatch {
       return CompletableFuture.completedFuture(result(sent, List.of()));
     }
     return nodes.write(write(sent)).thenApply(items -> result(sent, Json.items(items)));
+  }
+
+  OrderedWrite forOutbox() {
+    return OrderedWrite.batch(nodes.level(), writes.stream().map(part -> part.json(true)));
   }
 
   private Write write(List<Part> parts) {

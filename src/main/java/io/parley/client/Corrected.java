@@ -29,4 +29,19 @@ public final class Corrected {
   public String toString() {
     return "Corrected[outcome=%s, was=%s]".formatted(result.text("outcome"), was());
   }
+
+  /** For JSON-B. */
+  public boolean isChanged() {
+    return changed();
+  }
+
+  /** For JSON-B. */
+  public String getWas() {
+    return was();
+  }
+
+  /** For JSON-B. */
+  public Appended getId() {
+    return id();
+  }
 }

@@ -78,4 +78,44 @@ public final class Correction {
     return "Correction[stream=%s, void=%s, by=%s, reason=%s]"
         .formatted(stream(), isVoid(), by().orElse(""), reason().orElse(""));
   }
+
+  /** For JSON-B. */
+  public Appended getId() {
+    return id();
+  }
+
+  /** For JSON-B. */
+  public String getStream() {
+    return stream();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getKey() {
+    return key();
+  }
+
+  /** For JSON-B. */
+  public Instant getTime() {
+    return time();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getBy() {
+    return by();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getReason() {
+    return reason();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getOriginalOrigin() {
+    return originalOrigin();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getOriginalSequence() {
+    return originalSequence();
+  }
 }

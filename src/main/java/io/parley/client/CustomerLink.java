@@ -52,4 +52,24 @@ public final class CustomerLink {
   public String toString() {
     return "link " + id() + " until " + expires();
   }
+
+  /** For JSON-B. */
+  public String getId() {
+    return id();
+  }
+
+  /** For JSON-B. */
+  public URI getUrl() {
+    return url();
+  }
+
+  /** For JSON-B. */
+  public String getToken() {
+    return token();
+  }
+
+  /** For JSON-B. */
+  public Instant getExpires() {
+    return expires();
+  }
 }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Stores a consumer's position in a table of the application's database, in one transaction (JTA)
  * with the consumer's work. It creates the table {@code parley_cursor} if that is missing.
  *
- * <p>If an application runs on several servers, each may have a consumer of the same name. When
- * several are at the same position, one does the work and the others continue after it. Each
- * instance serves one consumer at a time.
+ * <p>If an application runs on several servers that share the database, each may have a consumer of
+ * the same name. When several are at the same position, one does the work and the others continue
+ * after it. Each instance serves one consumer at a time.
  */
 public final class DatabaseCursors implements CursorStore {
   /**
@@ -40,6 +40,8 @@ public final class DatabaseCursors implements CursorStore {
   /** The row's change count when it was loaded, plus this instance's changes since. */
   private long changes = NONE;
 
+  private boolean checked;
+
   /**
    * @param consumer the consumer's name, up to 200 characters
    * @param database must take part in the server's transactions, as a server's data sources do
@@ -57,6 +59,7 @@ public final class DatabaseCursors implements CursorStore {
     } catch (SQLException perhapsNoTable) {
       try {
         ApplicationTable.CURSOR.createIfMissing(database);
+        checked = true;
         return select();
       } catch (SQLException e) {
         throw failed(e);
@@ -71,6 +74,10 @@ public final class DatabaseCursors implements CursorStore {
                 "SELECT changes, reached FROM parley_cursor WHERE consumer = ?")) {
       select.setString(1, consumer);
       try (ResultSet rows = select.executeQuery()) {
+        if (!checked) {
+          checked = true;
+          ApplicationTable.CURSOR.warnUnlessDurable(connection);
+        }
         boolean known = rows.next();
         changes = known ? rows.getLong(1) : NONE;
         return known ? rows.getString(2) : "";

@@ -186,8 +186,8 @@ public final class EventLog extends LogView {
   }
 
   /**
-   * Its corrections, newest first, which other reads and consumers leave out. It reads further
-   * pages as they are consumed.
+   * Its corrections, newest first, which other reads leave out. It reads further pages as they are
+   * consumed.
    */
   public Stream<Correction> corrections() {
     String streams = filter.patterns().isEmpty() ? "**" : stream;
@@ -206,6 +206,6 @@ public final class EventLog extends LogView {
 
   /** An outbox for appends within the application's transactions. Run it in its own thread. */
   public Outbox outbox(DataSource database) {
-    return new Outbox(database, nodes, stream);
+    return new Outbox(database, nodes, stream, false);
   }
 }

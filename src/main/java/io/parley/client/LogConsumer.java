@@ -2,8 +2,12 @@ package io.parley.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,17 +33,25 @@ public final class LogConsumer implements Runnable, AutoCloseable {
 
   private final LogView log;
   private final CursorStore cursors;
-  private final Handler handler;
+  private final @Nullable Handler handler;
+  private final @Nullable Consumer<List<EventChange>> changeHandler;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final AbsentEntries absent =
-      new AbsentEntries(
-          warning -> LOG.log(System.Logger.Level.WARNING, "A consumer of the log " + warning));
+  private final AbsentEntries absent = new AbsentEntries(LogConsumer::warn);
   private volatile @Nullable String reached;
+  private volatile @Nullable RuntimeException failure;
   private volatile String start = "";
   private volatile boolean includesAbsent;
   private volatile boolean continuesAtCut;
 
-  LogConsumer(LogView log, CursorStore cursors, Handler handler) {
+  private record Page(List<JsonObject> entries, String next, boolean more) {}
+
+  /** It takes one of the two handlers. */
+  LogConsumer(
+      LogView log,
+      CursorStore cursors,
+      @Nullable Handler handler,
+      @Nullable Consumer<List<EventChange>> changeHandler) {
+    this.changeHandler = changeHandler;
     this.log = log;
     this.cursors = cursors;
     this.handler = handler;
@@ -85,6 +97,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     try {
       consume();
     } catch (RuntimeException e) {
+      failure = e;
       // Log it here, because an executor may swallow the exception.
       LOG.log(System.Logger.Level.ERROR, "A consumer of the log has ended", e);
       throw e;
@@ -111,10 +124,11 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     long nextStore = System.nanoTime();
     while (goesOn()) {
       reached = cursor;
-      EventLog.Page page;
+      Page page;
       try {
         page = read(cursor);
       } catch (UnavailableException e) {
+        failure = e;
         // No node answered within the timeout. Retry without limit.
         LOG.log(System.Logger.Level.WARNING, "A consumer of the log waits: {0}", e.getMessage());
         continue;
@@ -137,15 +151,21 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       }
       cursor = page.next();
       reached = cursor;
+      failure = null;
       if (!page.more() && isClosedSoon()) {
         return;
       }
     }
   }
 
-  private EventLog.Page read(String cursor) {
+  private Page read(String cursor) {
     try {
-      return log.read(cursor, PAGE);
+      JsonObject page = Outcome.of(log.feed(cursor, PAGE, changeHandler != null));
+      if (page.isTrue("skippedCorrections")) {
+        absent.skippedCorrections();
+      }
+      return new Page(
+          page.objects("items", Function.identity()), page.text("next"), page.isTrue("more"));
     } catch (CursorExpiredException e) {
       if (!continuesAtCut) {
         throw e;
@@ -154,16 +174,41 @@ public final class LogConsumer implements Runnable, AutoCloseable {
           System.Logger.Level.WARNING,
           "A consumer of the log continues at the cut: {0}",
           e.getMessage());
-      return new EventLog.Page(List.of(), e.first(), true);
+      return new Page(List.of(), e.first(), true);
     }
   }
 
-  private void handle(List<Entry> entries) {
-    List<Entry> wanted =
-        entries.stream().filter(entry -> includesAbsent || !absent.skips(entry)).toList();
-    if (!wanted.isEmpty()) {
-      handler.handle(wanted);
+  private void handle(List<JsonObject> items) {
+    if (changeHandler != null) {
+      List<EventChange> changes =
+          items.stream()
+              .filter(item -> isWanted(Entry.from(item)) || item.has("changes"))
+              .flatMap(item -> EventChange.in(item, ref -> false, LogConsumer::warn).stream())
+              .toList();
+      if (!changes.isEmpty()) {
+        changeHandler.accept(changes);
+      }
+      return;
     }
+    List<Entry> wanted = items.stream().map(Entry::from).filter(this::isWanted).toList();
+    if (!wanted.isEmpty()) {
+      Objects.requireNonNull(handler).handle(wanted);
+    }
+  }
+
+  private boolean isWanted(Entry entry) {
+    return includesAbsent || !absent.skips(entry);
+  }
+
+  private static void warn(String warning) {
+    LOG.log(System.Logger.Level.WARNING, "A consumer of the log " + warning);
+  }
+
+  /**
+   * Says why it has ended or waits. Empty if its last poll has succeeded. Any thread may call it.
+   */
+  public List<String> problems() {
+    return Stream.ofNullable(failure).map(Throwable::toString).toList();
   }
 
   /**

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Reads the entries of some streams, optionally of one key or period. The nodes do the filtering.
@@ -93,11 +94,16 @@ public class LogView {
 
   /** As {@link #read}, without waiting. */
   public CompletableFuture<Page> readAsync(String cursor, int max) {
+    return feed(cursor, max, false).thenApply(LogView::page);
+  }
+
+  CompletableFuture<JsonObject> feed(String cursor, int max, boolean changes) {
     return nodes
-        .readAfter(filter.addTo("log/feed?limit=" + limit(max)), cursor)
+        .readAfter(
+            filter.addTo("log/feed?limit=" + limit(max) + (changes ? "&corrections=changes" : "")),
+            cursor)
         .thenApply(Calls::object)
-        .thenApply(nodes.losses::check)
-        .thenApply(LogView::page);
+        .thenApply(nodes.losses::check);
   }
 
   private static int limit(int max) {
@@ -158,6 +164,11 @@ public class LogView {
 
   /** A consumer of these entries. Run it in an application thread. */
   public LogConsumer consumer(CursorStore cursors, LogConsumer.Handler handler) {
-    return new LogConsumer(this, cursors, handler);
+    return new LogConsumer(this, cursors, handler, null);
+  }
+
+  /** As {@link #consumer}, but it also follows corrections. It needs nodes of version 1.1.0. */
+  public LogConsumer changeConsumer(CursorStore cursors, Consumer<List<EventChange>> handler) {
+    return new LogConsumer(this, cursors, null, Objects.requireNonNull(handler, "handler"));
   }
 }

@@ -1,8 +1,11 @@
 package io.parley.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -59,13 +62,17 @@ public final class LoggedEvent {
   /** As {@link #replace}, without waiting. */
   public <T> CompletableFuture<Corrected> replaceAsync(
       T value, Codec<? super T> codec, String reason) {
+    return post(replacing(value, codec, reason));
+  }
+
+  <T> Map<String, String> replacing(T value, Codec<? super T> codec, String reason) {
     Map<String, String> request = request(reason);
     request.put("mediaType", Json.quoted(codec.mediaType()));
     request.put("base64", Json.quoted(Base64.getEncoder().encodeToString(codec.encode(value))));
     if (!key.isEmpty()) {
       request.put("key", key);
     }
-    return post(request);
+    return request;
   }
 
   /** Takes it back, so that it counts nowhere. It fails as {@link #replace} does. */
@@ -78,17 +85,27 @@ public final class LoggedEvent {
     return post(request(reason));
   }
 
-  private Map<String, String> request(String reason) {
+  Map<String, String> request(String reason) {
     Map<String, String> request = new LinkedHashMap<>(name);
     request.put("reason", Json.quoted(Arguments.attribute("reason", reason)));
     return request;
   }
 
   private CompletableFuture<Corrected> post(Map<String, String> request) {
-    String path = "streams/" + stream + "/corrections";
+
     return Feature.CORRECTIONS
-        .explained(nodes.call(MemberCalls.request("POST", path, Json.object(request))))
+        .explained(nodes.call(MemberCalls.request("POST", path(), Json.object(request))))
         .thenApply(Calls::object)
         .thenApply(Corrected::new);
+  }
+
+  OrderedWrite forOutbox(Map<String, String> request) {
+    byte[] event = (stream + new TreeMap<>(name)).getBytes(StandardCharsets.UTF_8);
+    return new OrderedWrite(
+        path(), nodes.level(), UUID.nameUUIDFromBytes(event).toString(), Json.object(request));
+  }
+
+  private String path() {
+    return "streams/" + stream + "/corrections";
   }
 }

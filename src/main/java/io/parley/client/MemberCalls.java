@@ -28,13 +28,14 @@ final class MemberCalls {
   /** Servers limit the length of a URL. */
   private static final int MAX_RANGES_CHARS = 2000;
 
-  record Item(int partition, String ref, boolean replay, Entry entry) {
+  record Item(int partition, String ref, boolean replay, Entry entry, JsonObject json) {
     static Item of(JsonObject json) {
       return new Item(
           (int) json.number("partition"),
           json.text("ref"),
           json.isTrue("replay"),
-          Entry.from(json));
+          Entry.from(json),
+          json);
     }
   }
 
@@ -48,14 +49,16 @@ final class MemberCalls {
       JsonObject cursors,
       Set<String> replayed,
       boolean more,
-      boolean overrun) {
+      boolean overrun,
+      boolean skippedCorrections) {
     static Page of(JsonObject json) {
       return new Page(
           json.objects("items", Item::of).stream().collect(Collectors.groupingBy(Item::partition)),
           json.object("cursors"),
           json.items("replayed").stream().map(Json::text).collect(Collectors.toSet()),
           json.isTrue("more"),
-          json.isTrue("overrun"));
+          json.isTrue("overrun"),
+          json.isTrue("skippedCorrections"));
     }
   }
 
@@ -168,7 +171,12 @@ final class MemberCalls {
                 Json.object(quoted),
                 "replay",
                 Json.array(replay, Json::quoted)));
-    String path = member + "/poll?limit=" + limit + (wait ? "&wait=" + POLL_WAIT : "");
+    String path =
+        member
+            + "/poll?limit="
+            + limit
+            + (wait ? "&wait=" + POLL_WAIT : "")
+            + (options.changeHandler() == null ? "" : "&corrections=changes");
     return node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT))
         .thenApply(Calls::object)
         .thenApply(Page::of);

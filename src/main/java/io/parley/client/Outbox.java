@@ -3,24 +3,31 @@ package io.parley.client;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * Makes appends part of an application's transaction. Each append stays in a table of the
- * application's database until a node has taken it. It reaches each consumer once, even if
+ * Makes appends, batches and corrections part of an application's transaction. Each stays in a
+ * table of the application's database until a node has taken it, and takes effect once, even if
  * processes are killed. It creates the table {@code parley_outbox} if that is missing.
  *
- * <p>Any thread may call {@link #append}. One thread calls {@link #run}, and {@link #close} stops
- * it. Each server of the application may run its own outbox on the same table. A running outbox
- * sends the rows of all streams.
+ * <p>The writes of one transaction, and of transactions that follow each other, take effect in
+ * order. The exception is an {@link EventLog#outbox} that only appends, whose order is approximate.
+ *
+ * <p>Any thread may write. One thread calls {@link #run}, and {@link #close} stops it; an injected
+ * outbox needs neither. Each server of the application may run its own outbox on the same table. A
+ * running outbox sends the rows of all streams.
  */
 public final class Outbox implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
 
   private static final long PAUSE_MILLIS = 100;
+  private static final int MAX_REFUSALS = 10;
 
   /** How long to wait for outstanding answers after closing. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(5);
@@ -34,10 +41,16 @@ public final class Outbox implements Runnable, AutoCloseable {
   private final String stream;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean warned = new AtomicBoolean();
+  private final OutboxProblems problems = new OutboxProblems();
+
+  /** Until it is set, appends get rows that older clients can send too. */
+  private volatile boolean ordered;
+
   private volatile boolean strict;
   private volatile boolean hasTable;
 
-  Outbox(DataSource database, Nodes nodes, String stream) {
+  Outbox(DataSource database, Nodes nodes, String stream, boolean ordered) {
+    this.ordered = ordered;
     this.table = new OutboxTable(database);
     this.nodes = nodes;
     this.stream = stream;
@@ -76,11 +89,12 @@ public final class Outbox implements Runnable, AutoCloseable {
 
   /** As {@link #append(Object, Codec)}, with a key or an identity. Other options are refused. */
   public <T> void append(T value, Codec<? super T> codec, AppendOptions options) {
-    try (Connection connection = table.database().getConnection()) {
-      append(connection, value, codec, options);
-    } catch (SQLException e) {
-      throw failure(e);
-    }
+    connected(connection -> append(connection, value, codec, options));
+  }
+
+  /** As {@link #append(Object, Codec, AppendOptions)}, to this stream. */
+  public <T> void append(TypedStream<T> stream, T value, AppendOptions options) {
+    add(new AtomicBatch(stream.log().nodes).append(stream, value, options));
   }
 
   /**
@@ -99,8 +113,89 @@ public final class Outbox implements Runnable, AutoCloseable {
    */
   public <T> void append(
       Connection connection, T value, Codec<? super T> codec, AppendOptions options) {
-    OutboxRow row =
-        OutboxRow.of(Append.of(stream, value, codec, options.requireOnlyAttributes("an outbox")));
+    Append append = Append.of(stream, value, codec, options.requireOnlyAttributes("an outbox"));
+    if (ordered) {
+      insert(
+          connection,
+          OrderedWrite.batch(nodes.level(), Stream.of(append.identified(Append.newId()).json())));
+    } else {
+      insert(connection, OutboxRow.of(append));
+    }
+  }
+
+  /** As {@link #add(Connection, AtomicBatch)}, in the calling thread's transaction. */
+  public void add(AtomicBatch batch) {
+    connected(connection -> add(connection, batch));
+  }
+
+  /**
+   * Commits a batch only if this connection's transaction commits. Do not also call its {@link
+   * AtomicBatch#commit}. If a node refuses it, as for a failed condition, it is among the {@link
+   * #problems}.
+   */
+  public void add(Connection connection, AtomicBatch batch) {
+    OrderedWrite write = batch.forOutbox();
+    if (!write.body().isEmpty()) {
+      insert(connection, write);
+    }
+  }
+
+  /**
+   * As {@link LoggedEvent#replace}, if the calling thread's transaction commits. The event may
+   * still be in the outbox.
+   */
+  public <T> void replace(LoggedEvent event, T value, Codec<? super T> codec, String reason) {
+    connected(connection -> replace(connection, event, value, codec, reason));
+  }
+
+  /** As {@link #replace(LoggedEvent, Object, Codec, String)}, in this connection's transaction. */
+  public <T> void replace(
+      Connection connection, LoggedEvent event, T value, Codec<? super T> codec, String reason) {
+    insert(connection, event.forOutbox(event.replacing(value, codec, reason)));
+  }
+
+  /**
+   * As {@link LoggedEvent#markVoid}, if the calling thread's transaction commits. The event may
+   * still be in the outbox.
+   */
+  public void markVoid(LoggedEvent event, String reason) {
+    connected(connection -> markVoid(connection, event, reason));
+  }
+
+  /** As {@link #markVoid(LoggedEvent, String)}, in this connection's transaction. */
+  public void markVoid(Connection connection, LoggedEvent event, String reason) {
+    insert(connection, event.forOutbox(event.request(reason)));
+  }
+
+  /**
+   * Says why rows of the table were refused, and what has held up its waiting rows in the last
+   * minute. Empty if all is well.
+   */
+  public List<String> problems() {
+    try {
+      return Stream.concat(
+              table.refusals(MAX_REFUSALS).stream().map(reason -> "A row is refused: " + reason),
+              table.nodes().isEmpty() ? Stream.empty() : problems.recent().stream())
+          .toList();
+    } catch (SQLException e) {
+      return List.of("The table cannot be read: " + e.getMessage());
+    }
+  }
+
+  private void connected(Consumer<Connection> write) {
+    try (Connection connection = table.database().getConnection()) {
+      write.accept(connection);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  private void insert(Connection connection, OrderedWrite write) {
+    ordered = true;
+    insert(connection, write.toRow());
+  }
+
+  private void insert(Connection connection, OutboxRow row) {
     try {
       OutboxTable.add(connection, row, this::onAutoCommit);
     } catch (SQLException e) {
@@ -122,14 +217,14 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /**
-   * Sends committed rows, roughly in write order. Runs until the outbox or its {@link Parley} is
-   * closed, or the thread is interrupted. Do not call it within a transaction. While a node is
-   * down, its rows go to the next node, except those that it may have taken without an identity. A
-   * row that is too large for the nodes stays, with the reason in {@code refused}.
+   * Sends committed rows. Runs until the outbox or its {@link Parley} is closed, or the thread is
+   * interrupted. Do not call it within a transaction. While a node is down, its rows go to the next
+   * node, except those that it may have taken without an identity. A row that is too large for the
+   * nodes stays, with the reason in {@code refused}.
    */
   @Override
   public void run() {
-    OutboxSender sender = new OutboxSender(table, nodes);
+    OutboxSender sender = new OutboxSender(table, nodes, problems);
     try {
       while (step(sender) || !isClosedWithin(PAUSE_MILLIS)) {
         if (closed.getCount() == 0 || nodes.isClosed() || Thread.currentThread().isInterrupted()) {
@@ -150,12 +245,12 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /** Runs one step. A database outage does not stop the outbox. */
-  private boolean step(OutboxSender sender) {
+  private boolean step(OutboxSender sender) throws InterruptedException {
     try {
       prepareTable();
       return sender.step();
     } catch (SQLException | IllegalArgumentException e) {
-      LOG.log(System.Logger.Level.WARNING, "parley_outbox: " + e.getMessage());
+      problems.report(String.valueOf(e.getMessage()));
       return false;
     }
   }
@@ -173,7 +268,10 @@ public final class Outbox implements Runnable, AutoCloseable {
     return closed.await(millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Stops sending and returns at once. {@link #run} ends when all answers are in, or after 5 s. */
+  /**
+   * Stops sending and returns at once. {@link #run} ends when all answers are in, or after 5 s. It
+   * waits for an ordered write up to the client's timeout.
+   */
   @Override
   public void close() {
     closed.countDown();

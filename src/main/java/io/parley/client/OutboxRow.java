@@ -1,6 +1,8 @@
 package io.parley.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A row of the outbox. An append with a stream, key or identity is stored as its line of a batch,
@@ -21,14 +23,23 @@ record OutboxRow(String id, long written, String mediaType, byte[] payload) {
   static OutboxRow of(Append append) {
     String id = Append.newId();
     long now = System.currentTimeMillis();
-    // A payload of the reserved type is wrapped too, or it would be taken for a line.
-    return append.needsStreams() || append.mediaType().equals(BATCH_LINE)
+    // A payload of a reserved type is wrapped too, or it would be taken for a line.
+    return append.needsStreams()
+            || List.of(BATCH_LINE, OrderedWrite.MEDIA_TYPE).contains(append.mediaType())
         ? new OutboxRow(
             id, now, BATCH_LINE, append.identified(id).json().getBytes(StandardCharsets.UTF_8))
         : new OutboxRow(id, now, append.mediaType(), append.bytes());
   }
 
-  boolean isBatchLine() {
+  /** The {@code node} of a new row. */
+  @Nullable String firstClaim() {
+    if (mediaType.equals(OrderedWrite.MEDIA_TYPE)) {
+      return OrderedClaim.NONE;
+    }
+    return isBatchLine() ? UNCLAIMED : null;
+  }
+
+  private boolean isBatchLine() {
     return mediaType.equals(BATCH_LINE);
   }
 

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,7 @@ final class OutboxSender {
   private static final Duration ABSENCE = Duration.ofSeconds(10);
 
   /** How long a stored row is retried for its level. After a day, a retry would append it again. */
-  private static final Duration LEVEL_RETRIES = Duration.ofHours(12);
+  static final Duration LEVEL_RETRIES = Duration.ofHours(12);
 
   /**
    * The claim of rows that rights or a limit keep out of their stream. It lets the rows of other
@@ -54,6 +55,7 @@ final class OutboxSender {
 
   private final OutboxTable table;
   private final Nodes nodes;
+  private final OrderedSender ordered;
 
   /** A separate client for each node. */
   private final Map<String, Nodes> single = new HashMap<>();
@@ -79,7 +81,8 @@ final class OutboxSender {
   /** Whether no node was available for the waiting rows. */
   private boolean stuck;
 
-  OutboxSender(OutboxTable table, Nodes nodes) {
+  OutboxSender(OutboxTable table, Nodes nodes, OutboxProblems problems) {
+    this.ordered = new OrderedSender(table, nodes, problems);
     this.table = table;
     this.nodes = nodes;
   }
@@ -89,21 +92,39 @@ final class OutboxSender {
       String id, long written, String node, Nodes client, @Nullable Throwable failure) {}
 
   /**
-   * Does what can be done now without waiting for an answer.
+   * Does what can be done now. It waits only for the response to ordered rows.
    *
    * @return whether there was any work
    */
-  boolean step() throws SQLException {
+  boolean step() throws SQLException, InterruptedException {
     boolean some = settle();
     some |= claim();
+    boolean hasOrdered = false;
     for (String node : table.nodes()) {
-      if (node.equals(POSTPONED)) {
+      if (node.startsWith(OrderedClaim.PREFIX)) {
+        hasOrdered = true;
+      } else if (node.equals(POSTPONED)) {
         resume();
       } else if (!node.equals(UNCLAIMED)) {
         some |= send(node);
       }
     }
-    return some;
+    return (hasOrdered && ordered.step()) || some;
+  }
+
+  /**
+   * The time in microseconds of the oldest append that ordered rows wait for, given {@link
+   * OutboxTable#oldestByClaim}.
+   */
+  static long oldestAppend(Map<String, Long> oldest) {
+    return oldest.entrySet().stream()
+        .filter(
+            claim ->
+                claim.getKey().isEmpty()
+                    || (claim.getKey().startsWith(IDENTIFIED) && !claim.getKey().equals(POSTPONED)))
+        .mapToLong(claim -> TimeUnit.MILLISECONDS.toMicros(claim.getValue()))
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /**

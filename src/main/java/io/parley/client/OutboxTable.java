@@ -6,7 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.sql.DataSource;
@@ -31,7 +35,7 @@ record OutboxTable(DataSource database) {
       insert.setLong(2, row.written());
       insert.setString(3, row.mediaType());
       insert.setBytes(4, row.payload());
-      insert.setString(5, row.isBatchLine() ? OutboxRow.UNCLAIMED : null);
+      insert.setString(5, row.firstClaim());
       insert.executeUpdate();
     }
   }
@@ -58,6 +62,53 @@ record OutboxTable(DataSource database) {
   List<String> nodes() throws SQLException {
     return texts(
         "SELECT DISTINCT node FROM parley_outbox WHERE node IS NOT NULL AND refused IS NULL", 0);
+  }
+
+  /**
+   * When the oldest row with each claim was written, as of one moment. Rows without a claim have an
+   * empty one.
+   */
+  Map<String, Long> oldestByClaim() throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT node, min(written) FROM parley_outbox WHERE refused IS NULL GROUP BY node");
+        ResultSet rows = select.executeQuery()) {
+      Map<String, Long> oldest = new HashMap<>();
+      while (rows.next()) {
+        oldest.put(Objects.toString(rows.getString(1), ""), rows.getLong(2));
+      }
+      return oldest;
+    }
+  }
+
+  /**
+   * The oldest rows with a claim, as of one moment. The same rows always come in the same order.
+   */
+  List<OutboxRow> oldest(String node, int max, int maxBytes) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT id, written, media_type, payload FROM parley_outbox WHERE node = ? AND refused IS NULL ORDER BY node, written")) {
+      select.setString(1, node);
+      select.setMaxRows(max);
+      List<OutboxRow> rows = new ArrayList<>();
+      try (ResultSet row = select.executeQuery()) {
+        for (long bytes = 0;
+            bytes < maxBytes && row.next();
+            bytes += rows.get(rows.size() - 1).payload().length) {
+          rows.add(
+              new OutboxRow(row.getString(1), row.getLong(2), row.getString(3), row.getBytes(4)));
+        }
+      }
+      rows.sort(Comparator.comparingLong(OutboxRow::written).thenComparing(OutboxRow::id));
+      return rows;
+    }
+  }
+
+  /** Some of the reasons why rows were refused. */
+  List<String> refusals(int max) throws SQLException {
+    return texts("SELECT DISTINCT refused FROM parley_outbox WHERE refused IS NOT NULL", max);
   }
 
   /** How many rows only this node may get. */
@@ -117,12 +168,54 @@ record OutboxTable(DataSource database) {
     change("UPDATE parley_outbox SET node = ? WHERE node = ?", List.of(before), after);
   }
 
+  /**
+   * As {@link #move}, in one statement, which a crash cannot divide. Returns the number of rows.
+   */
+  int moveTogether(List<String> ids, String before, String after) throws SQLException {
+    return changeTogether(
+        "UPDATE parley_outbox SET node = ? WHERE node = ? AND refused IS NULL AND",
+        ids,
+        after,
+        before);
+  }
+
+  void removeTogether(List<String> ids) throws SQLException {
+    changeTogether("DELETE FROM parley_outbox WHERE", ids);
+  }
+
+  private int changeTogether(String start, List<String> ids, String... values) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement change =
+            connection.prepareStatement(start + " id IN (?" + ",?".repeat(ids.size() - 1) + ")")) {
+      for (int i = 0; i < values.length + ids.size(); i++) {
+        change.setString(i + 1, i < values.length ? values[i] : ids.get(i - values.length));
+      }
+      int changed = change.executeUpdate();
+      if (!connection.getAutoCommit()) {
+        connection.commit();
+      }
+      return changed;
+    }
+  }
+
   /** Marks a row as refused. */
   void refuse(String id, String reason) throws SQLException {
+    change("UPDATE parley_outbox SET refused = ? WHERE id = ?", List.of(id), storable(reason));
+  }
+
+  /** Marks the rows of a claim as refused, and gives them the claim for a later attempt. */
+  void refuseAll(String before, String after, String reason) throws SQLException {
+    change(
+        "UPDATE parley_outbox SET refused = ?, node = ? WHERE node = ?",
+        List.of(before),
+        storable(reason),
+        after);
+  }
+
+  private static String storable(String reason) {
     // Some databases reject some characters, and the reason may quote the payload.
     String plain = reason.replaceAll("[^ -~]", "?");
-    String kept = plain.substring(0, Math.min(plain.length(), MAX_REASON));
-    change("UPDATE parley_outbox SET refused = ? WHERE id = ?", List.of(id), kept);
+    return plain.substring(0, Math.min(plain.length(), MAX_REASON));
   }
 
   void remove(Collection<String> ids) throws SQLException {

@@ -3,6 +3,8 @@ package io.parley.client;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import javax.sql.DataSource;
 
 /**
  * A client for a group of Parley nodes. It uses the first node listed, and the next while that one
@@ -55,6 +57,16 @@ public final class Parley implements AutoCloseable {
   /** One stream of the log, such as {@code orders.berlin}. Its first append creates it. */
   public EventLog stream(String name) {
     return new EventLog(nodes, name);
+  }
+
+  /** A stream whose entries all hold one type. */
+  public <T> TypedStream<T> stream(String name, Codec<T> codec) {
+    return new TypedStream<>(stream(name), codec);
+  }
+
+  /** A stream of objects that are stored as JSON; see {@link Codec#json(Class)}. */
+  public <T> TypedStream<T> stream(String name, Class<T> type) {
+    return stream(name, Codec.json(type));
   }
 
   /**
@@ -212,6 +224,38 @@ public final class Parley implements AutoCloseable {
   /** Starts a batch of writes that take effect together or not at all. */
   public AtomicBatch batch() {
     return new AtomicBatch(nodes);
+  }
+
+  /**
+   * A {@linkplain Outbox#strict strict} outbox for writes within the application's transactions.
+   * Run it in its own thread.
+   */
+  public Outbox outbox(DataSource database) {
+    return new Outbox(database, nodes, Append.DEFAULT_STREAM, true).strict();
+  }
+
+  /**
+   * Asks the nodes in turn whether they are ready, and returns whether one is.
+   *
+   * @throws RefusedException if none is, and one has refused the credentials
+   */
+  public boolean isReady() {
+    RefusedException refusal = null;
+    for (Lane lane : nodes.lanes()) {
+      try {
+        if (lane.route().probe().join()) {
+          return true;
+        }
+      } catch (CompletionException e) {
+        if (e.getCause() instanceof RefusedException refused && !Calls.isPassing(refused)) {
+          refusal = refused;
+        }
+      }
+    }
+    if (refusal != null) {
+      throw refusal.copy();
+    }
+    return false;
   }
 
   /** Checkpoints of the application's own state. */

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
@@ -41,6 +42,13 @@ final class PartitionUnit {
   private final Queue<Item> replays = new ArrayDeque<>();
   private final Queue<Item> page = new ArrayDeque<>();
   private final List<Parked> parkedInPage = new ArrayList<>();
+
+  /**
+   * The parked events that this page has corrected. Their values were never taken, and no longer
+   * count.
+   */
+  private final Set<String> correctedInPage = new HashSet<>();
+
   private String pageEnd;
   private int pageSize;
   private int tries;
@@ -183,8 +191,7 @@ final class PartitionUnit {
     if (item.replay() && !toReplay(lease).contains(item.ref())) {
       return;
     }
-    Throwable failure =
-        events.skips(item.entry()) ? null : states.handle(options.handler(), item.entry());
+    Throwable failure = handle(item);
     if (failure != null) {
       rethrowUnlessOfEntry(failure);
       if (stopping.getAsBoolean()) {
@@ -202,6 +209,39 @@ final class PartitionUnit {
     } else {
       park(item, failure);
     }
+  }
+
+  /** Returns the handler's failure. All changes of one entry succeed or fail together. */
+  private @Nullable Throwable handle(Item item) {
+    if (events.skips(item.entry()) && !item.json().has("changes")) {
+      return null;
+    }
+    Processor.ChangeHandler handler = options.changeHandler();
+    if (handler == null) {
+      return states.handle(Objects.requireNonNull(options.handler()), item.entry());
+    }
+    Set<String> corrected = new HashSet<>();
+    List<EventChange> changes =
+        EventChange.in(
+            item.json(),
+            ref -> isParked(ref) && corrected.add(ref),
+            warning -> events.warn(warning, null));
+    Throwable failure =
+        states.handle(
+            (entry, partition) -> {
+              for (EventChange change : changes) {
+                handler.handle(change, partition);
+              }
+            },
+            item.entry());
+    if (failure == null) {
+      corrected.forEach(item.replay() ? this::unpark : correctedInPage::add);
+    }
+    return failure;
+  }
+
+  private boolean isParked(String ref) {
+    return parked.containsKey(ref) || parkedInPage.stream().anyMatch(one -> one.ref().equals(ref));
   }
 
   private static void rethrowUnlessOfEntry(Throwable failure) throws InterruptedException {
@@ -264,6 +304,8 @@ final class PartitionUnit {
         parkedChanged();
       }
       parkedInPage.clear();
+      correctedInPage.forEach(this::unpark);
+      correctedInPage.clear();
     }
   }
 
@@ -273,6 +315,7 @@ final class PartitionUnit {
     replays.clear();
     page.clear();
     parkedInPage.clear();
+    correctedInPage.clear();
     tries = 0;
     retryAt = System.nanoTime();
     drainedAt = OptionalLong.empty();

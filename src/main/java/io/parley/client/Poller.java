@@ -114,6 +114,9 @@ final class Poller {
       MemberCalls.Page page = MemberCalls.await(poll.response());
       retries.reset();
       archiveFailures = 0;
+      if (page.skippedCorrections()) {
+        context.events().skippedCorrections();
+      }
       if (page.overrun()) {
         context.events().warn("continues at the cut; retention dropped unhandled entries", null);
       }

@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,16 @@ public final class Processor implements AutoCloseable {
      * If it throws, its changes to the states are undone, and the entry is retried, then parked.
      */
     void handle(Entry entry, Partition partition) throws Exception;
+  }
+
+  /**
+   * As {@link Handler}, for a processor that follows corrections. A change goes to the partition of
+   * its key.
+   */
+  @FunctionalInterface
+  public interface ChangeHandler {
+    /** It may throw as {@link Handler#handle} may. */
+    void handle(EventChange change, Partition partition) throws Exception;
   }
 
   /** Learns what happens to a processor. Problems are also logged. */
@@ -79,6 +90,29 @@ public final class Processor implements AutoCloseable {
   /** The partitions that it has restored and is working on, ascending. */
   public Set<Integer> partitions() {
     return Collections.unmodifiableSet(new TreeSet<>(loop.running()));
+  }
+
+  /**
+   * Says why it has ended or has no lease, or which of its partitions have stopped. Empty if it is
+   * working.
+   */
+  public List<String> problems() {
+    if (loop.ended().isDone()) {
+      return List.of(
+          loop.ended()
+              .handle(
+                  (closed, failure) ->
+                      failure == null
+                          ? "It was closed or interrupted"
+                          : String.valueOf(failure.getMessage()))
+              .join());
+    }
+    Lease lease = context.membership().lease();
+    if (lease == null || !lease.isRunning()) {
+      Throwable last = context.events().lastRetried();
+      return List.of("It has no lease" + (last == null ? "" : ": " + last.getMessage()));
+    }
+    return loop.stopped();
   }
 
   /**

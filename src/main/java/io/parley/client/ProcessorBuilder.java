@@ -170,7 +170,10 @@ public final class ProcessorBuilder {
    * @throws IllegalStateException if the node is too old for groups
    */
   public Processor start(Processor.Handler handler) {
-    ProcessorContext context = context(handler);
+    return join(context(Objects.requireNonNull(handler, "handler"), null));
+  }
+
+  private Processor join(ProcessorContext context) {
     try {
       context.membership().join();
     } catch (InterruptedException e) {
@@ -185,10 +188,34 @@ public final class ProcessorBuilder {
    * to the listener and to {@link Processor#await}.
    */
   public Processor startInBackground(Processor.Handler handler) {
-    return Processor.start(context(handler), executor);
+    return Processor.start(context(Objects.requireNonNull(handler, "handler"), null), executor);
   }
 
-  private ProcessorContext context(Processor.Handler handler) {
+  /**
+   * Makes the processor follow corrections, which needs nodes of version 1.1.0. All members of the
+   * group must do so. Rewind a group that has already skipped some.
+   */
+  public WithCorrections withCorrections() {
+    return new WithCorrections();
+  }
+
+  /** Starts a processor whose handler gets each {@link EventChange}. */
+  public final class WithCorrections {
+    private WithCorrections() {}
+
+    /** As {@link ProcessorBuilder#start}. */
+    public Processor start(Processor.ChangeHandler handler) {
+      return join(context(null, Objects.requireNonNull(handler, "handler")));
+    }
+
+    /** As {@link ProcessorBuilder#startInBackground}. */
+    public Processor startInBackground(Processor.ChangeHandler handler) {
+      return Processor.start(context(null, Objects.requireNonNull(handler, "handler")), executor);
+    }
+  }
+
+  private ProcessorContext context(
+      Processor.@Nullable Handler handler, Processor.@Nullable ChangeHandler changeHandler) {
     if (!dropped.isEmpty()
         && (states.isEmpty() || !Collections.disjoint(dropped, states.keySet()))) {
       throw new IllegalArgumentException(
@@ -211,7 +238,8 @@ public final class ProcessorBuilder {
             backoff,
             rebuild,
             includesAbsent,
-            Objects.requireNonNull(handler, "handler"),
+            handler,
+            changeHandler,
             listener));
   }
 }

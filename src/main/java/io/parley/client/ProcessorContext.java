@@ -30,7 +30,10 @@ record ProcessorContext(
 
   /** Schedules another attempt of a failed request; false if none can succeed. */
   boolean retries(RuntimeException failure, Retries retries) {
-    if (MemberCalls.needsRenewal(failure)) {
+    // If the credentials are still refused, the renewal ends the whole processor, which can then be
+    // started again.
+    if (MemberCalls.needsRenewal(failure)
+        || (failure instanceof RefusedException refusal && refusal.status() == 401)) {
       membership.renewNow();
     } else if (MemberCalls.isTemporary(failure)) {
       events.retrying(failure);

@@ -36,6 +36,10 @@ final class ProcessorEvents {
     return !options.includesAbsent() && absent.skips(entry);
   }
 
+  void skippedCorrections() {
+    absent.skippedCorrections();
+  }
+
   void released(int partition) {
     tell(listener -> listener.released(partition));
   }

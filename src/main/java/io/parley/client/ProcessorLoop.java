@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The thread that follows the lease, calls the handler and takes checkpoints. */
@@ -33,6 +34,7 @@ final class ProcessorLoop implements Runnable {
   private String checkpointRequested = "";
   private volatile Set<Integer> running = Set.of();
   private volatile OptionalLong closingSince = OptionalLong.empty();
+  private volatile List<String> stopped = List.of();
   private volatile boolean aborted;
   private @Nullable Thread thread;
 
@@ -48,6 +50,10 @@ final class ProcessorLoop implements Runnable {
 
   Set<Integer> running() {
     return running;
+  }
+
+  List<String> stopped() {
+    return stopped;
   }
 
   void submit(CheckpointRequest request) {
@@ -267,6 +273,11 @@ final class ProcessorLoop implements Runnable {
   }
 
   private void publishRunning() {
+    stopped =
+        owned.values().stream()
+            .flatMap(one -> Stream.ofNullable(one.failure()))
+            .map(failure -> String.valueOf(failure.getMessage()))
+            .toList();
     running =
         owned.values().stream()
             .filter(one -> one.unit() != null && one.failure() == null)

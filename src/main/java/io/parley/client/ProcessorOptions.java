@@ -3,11 +3,13 @@ package io.parley.client;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link ProcessorBuilder} has collected.
  *
  * @param definition the JSON that creates the group
+ * @param changeHandler takes the place of {@code handler}
  */
 record ProcessorOptions(
     String group,
@@ -19,5 +21,6 @@ record ProcessorOptions(
     Duration backoff,
     boolean rebuild,
     boolean includesAbsent,
-    Processor.Handler handler,
+    Processor.@Nullable Handler handler,
+    Processor.@Nullable ChangeHandler changeHandler,
     Processor.Listener listener) {}

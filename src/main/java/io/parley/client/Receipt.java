@@ -108,4 +108,9 @@ public final class Receipt {
   public String toString() {
     return proof.toString();
   }
+
+  /** As {@link #toString}, for JSON-B. */
+  public String getText() {
+    return toString();
+  }
 }

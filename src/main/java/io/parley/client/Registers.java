@@ -39,14 +39,33 @@ public final class Registers<T> {
         .thenApply(stamps -> List.copyOf(stamps.keySet()));
   }
 
-  /** Their values, ordered by name. Each takes a request, so this is no snapshot. */
+  /**
+   * Their values, ordered by name. One request brings up to 1,000 of them, or 1 MiB. This is no
+   * snapshot.
+   */
   public Map<String, Stored<T>> list() {
     return Outcome.of(listAsync());
   }
 
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, Stored<T>>> listAsync() {
-    return namesAsync().thenCompose(this::values);
+    return new Listing(nodes, "registers?values=true", prefix)
+        .read(item -> register("").shown(Json.members(item)))
+        .exceptionallyCompose(
+            // A node of version 1.0.0 lists only names.
+            failure ->
+                Calls.cause(failure) instanceof RefusedException refusal
+                        && Feature.isMissing(refusal)
+                    ? namesAsync().thenCompose(this::values)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  /**
+   * Their values in memory, which follow the cluster. It returns at once, so the map is empty and
+   * stale at first.
+   */
+  public RegisterMap<T> map() {
+    return new RegisterMap<>(nodes, prefix, codec);
   }
 
   private CompletableFuture<Map<String, Stored<T>>> values(List<String> names) {

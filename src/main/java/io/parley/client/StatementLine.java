@@ -117,4 +117,39 @@ public final class StatementLine {
         .add("values=" + values())
         .toString();
   }
+
+  /** For JSON-B. */
+  public Optional<String> getKey() {
+    return key();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getStream() {
+    return stream();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getSite() {
+    return site();
+  }
+
+  /** For JSON-B. */
+  public Map<String, String> getFields() {
+    return fields();
+  }
+
+  /** For JSON-B. */
+  public long getEntries() {
+    return entries();
+  }
+
+  /** For JSON-B. */
+  public long getCredited() {
+    return credited();
+  }
+
+  /** For JSON-B. */
+  public Map<String, String> getValues() {
+    return values();
+  }
 }

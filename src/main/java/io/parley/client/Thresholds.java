@@ -130,6 +130,31 @@ public final class Thresholds {
     public String toString() {
       return "Threshold[name=%s, value=%s, at=%s]".formatted(name(), value(), at());
     }
+
+    /** For JSON-B. */
+    public String getName() {
+      return name();
+    }
+
+    /** For JSON-B. */
+    public String getValue() {
+      return value();
+    }
+
+    /** For JSON-B. */
+    public BigDecimal getAt() {
+      return at();
+    }
+
+    /** For JSON-B. */
+    public Optional<String> getKey() {
+      return key();
+    }
+
+    /** For JSON-B. */
+    public Optional<String> getProblem() {
+      return problem();
+    }
   }
 
   /** A key's total beside a threshold. Immutable. */
@@ -163,6 +188,26 @@ public final class Thresholds {
     @Override
     public String toString() {
       return "Usage[%s, total=%s]".formatted(threshold(), total());
+    }
+
+    /** For JSON-B. */
+    public Threshold getThreshold() {
+      return threshold();
+    }
+
+    /** For JSON-B. */
+    public BigDecimal getTotal() {
+      return total();
+    }
+
+    /** For JSON-B. */
+    public boolean isCrossed() {
+      return crossed();
+    }
+
+    /** For JSON-B. */
+    public boolean isPartial() {
+      return partial();
     }
   }
 }

@@ -47,4 +47,9 @@ public final class TrustPolicy {
   public String toString() {
     return text;
   }
+
+  /** As {@link #toString}, for JSON-B. */
+  public String getText() {
+    return toString();
+  }
 }

@@ -105,4 +105,59 @@ public final class ViewAccount {
             Collectors.joining(
                 ", ", "ViewAccount[" + site().map(site -> "site=" + site + ", ").orElse(""), "]"));
   }
+
+  /** For JSON-B. */
+  public OptionalLong getReceived() {
+    return received();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getBilled() {
+    return billed();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getUnbilled() {
+    return unbilled();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getRepeated() {
+    return repeated();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getRejected() {
+    return rejected();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getConflicts() {
+    return conflicts();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getVoided() {
+    return voided();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getErased() {
+    return erased();
+  }
+
+  /** For JSON-B. */
+  public OptionalLong getLost() {
+    return lost();
+  }
+
+  /** For JSON-B. */
+  public List<ViewAccount> getSites() {
+    return sites();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getSite() {
+    return site();
+  }
 }

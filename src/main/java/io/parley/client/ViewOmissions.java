@@ -43,4 +43,24 @@ public final class ViewOmissions {
     return "ViewOmissions[rejected=%s, conflicts=%s, expired=%s, includesErased=%s]"
         .formatted(rejected, conflicts, expired, includesErased);
   }
+
+  /** For JSON-B. */
+  public long getRejected() {
+    return rejected();
+  }
+
+  /** For JSON-B. */
+  public long getConflicts() {
+    return conflicts();
+  }
+
+  /** For JSON-B. */
+  public boolean isExpired() {
+    return expired();
+  }
+
+  /** For JSON-B. */
+  public boolean isIncludesErased() {
+    return includesErased();
+  }
 }

@@ -116,4 +116,84 @@ public final class ViewPeriod {
     return "ViewPeriod[name=%s, state=%s, billed=%s, unbilled=%s]"
         .formatted(name(), state(), billed(), unbilled());
   }
+
+  /** For JSON-B. */
+  public String getName() {
+    return name();
+  }
+
+  /** For JSON-B. */
+  public OffsetDateTime getStart() {
+    return start();
+  }
+
+  /** For JSON-B. */
+  public OffsetDateTime getEnd() {
+    return end();
+  }
+
+  /** For JSON-B. */
+  public String getState() {
+    return state();
+  }
+
+  /** For JSON-B. */
+  public long getBilled() {
+    return billed();
+  }
+
+  /** For JSON-B. */
+  public long getUnbilled() {
+    return unbilled();
+  }
+
+  /** For JSON-B. */
+  public long getCredits() {
+    return credits();
+  }
+
+  /** For JSON-B. */
+  public long getRejected() {
+    return rejected();
+  }
+
+  /** For JSON-B. */
+  public Map<String, String> getUnbilledValues() {
+    return unbilledValues();
+  }
+
+  /** For JSON-B. */
+  public List<String> getWarnings() {
+    return warnings();
+  }
+
+  /** For JSON-B. */
+  public ViewAccount getAccount() {
+    return account();
+  }
+
+  /** For JSON-B. */
+  public boolean isPartial() {
+    return partial();
+  }
+
+  /** For JSON-B. */
+  public Optional<OffsetDateTime> getDue() {
+    return due();
+  }
+
+  /** For JSON-B. */
+  public boolean isOverdue() {
+    return overdue();
+  }
+
+  /** For JSON-B. */
+  public List<String> getMissing() {
+    return missing();
+  }
+
+  /** For JSON-B. */
+  public List<ViewStatement> getStatements() {
+    return statements();
+  }
 }

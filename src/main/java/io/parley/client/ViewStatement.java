@@ -222,4 +222,84 @@ public final class ViewStatement {
     return "ViewStatement[period=%s, number=%s, status=%s, entries=%s, partial=%s]"
         .formatted(period(), number(), statement.text("status"), entries(), partial());
   }
+
+  /** For JSON-B. */
+  public String getId() {
+    return id();
+  }
+
+  /** For JSON-B. */
+  public String getPeriod() {
+    return period();
+  }
+
+  /** For JSON-B. */
+  public int getNumber() {
+    return number();
+  }
+
+  /** For JSON-B. */
+  public OffsetDateTime getClosed() {
+    return closed();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getClosedBy() {
+    return closedBy();
+  }
+
+  /** For JSON-B. */
+  public boolean isForced() {
+    return forced();
+  }
+
+  /** For JSON-B. */
+  public List<String> getMissing() {
+    return missing();
+  }
+
+  /** For JSON-B. */
+  public boolean isPartial() {
+    return partial();
+  }
+
+  /** For JSON-B. */
+  public List<String> getWarnings() {
+    return warnings();
+  }
+
+  /** For JSON-B. */
+  public List<ViewStatement> getSupplements() {
+    return supplements();
+  }
+
+  /** For JSON-B. */
+  public long getEntries() {
+    return entries();
+  }
+
+  /** For JSON-B. */
+  public long getCredited() {
+    return credited();
+  }
+
+  /** For JSON-B. */
+  public long getKeys() {
+    return keys();
+  }
+
+  /** For JSON-B. */
+  public long getRejected() {
+    return rejected();
+  }
+
+  /** For JSON-B. */
+  public ViewAccount getAccount() {
+    return account();
+  }
+
+  /** For JSON-B. */
+  public Map<String, String> getValues() {
+    return values();
+  }
 }

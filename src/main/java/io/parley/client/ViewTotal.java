@@ -123,4 +123,44 @@ public final class ViewTotal {
     }
     return text.add("fields=" + fields()).add("values=" + values()).toString();
   }
+
+  /** For JSON-B. */
+  public Optional<OffsetDateTime> getStart() {
+    return start();
+  }
+
+  /** For JSON-B. */
+  public Optional<OffsetDateTime> getEnd() {
+    return end();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getKey() {
+    return key();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getStream() {
+    return stream();
+  }
+
+  /** For JSON-B. */
+  public Optional<String> getSite() {
+    return site();
+  }
+
+  /** For JSON-B. */
+  public Map<String, String> getFields() {
+    return fields();
+  }
+
+  /** For JSON-B. */
+  public Map<String, String> getValues() {
+    return values();
+  }
+
+  /** For JSON-B. */
+  public ViewOmissions getOmissions() {
+    return omissions();
+  }
 }

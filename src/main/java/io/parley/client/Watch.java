@@ -25,6 +25,10 @@ public final class Watch implements AutoCloseable {
   private final Set<String> unconfirmed = new HashSet<>();
 
   private long stream;
+
+  /** The number of the stream that has shown all values; 0 if there is none. */
+  private volatile long synced;
+
   private volatile boolean closed;
 
   /**
@@ -47,6 +51,11 @@ public final class Watch implements AutoCloseable {
     }
   }
 
+  /** Whether the listener has had all values, from a stream that is still open. */
+  boolean isSynced() {
+    return !closed && all.isOpen(synced);
+  }
+
   Selector selector() {
     return selector;
   }
@@ -62,6 +71,7 @@ public final class Watch implements AutoCloseable {
     }
     if (number > stream || type.equals("reset")) {
       stream = number;
+      synced = 0;
       unconfirmed.addAll(held.keySet());
     }
     if (event.has(selector.kind().member)) {
@@ -76,6 +86,7 @@ public final class Watch implements AutoCloseable {
       // All current values have come, so the node has none of these.
       unconfirmed.forEach(this::unset);
       unconfirmed.clear();
+      synced = number;
     }
   }
 

@@ -99,6 +99,10 @@ final class Watches {
     return watch;
   }
 
+  synchronized boolean isOpen(long number) {
+    return stream != null && number == streams;
+  }
+
   boolean isClosed() {
     return closed;
   }

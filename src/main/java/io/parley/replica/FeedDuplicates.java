@@ -81,6 +81,7 @@ final class FeedDuplicates {
       return Verdict.NEW;
     }
     Verdict verdict = Verdict.NEW;
+    boolean repeated = false;
     for (Entry copy : others(entry, identity)) {
       if (!isSelected(copy)
           || !rule.areCopies(entry, copy)
@@ -90,10 +91,13 @@ final class FeedDuplicates {
       if (!sameContent(entry, copy) || isStoredDespite(entry, copy)) {
         verdict = Verdict.CONFLICT;
       } else if (precedes(copy, entry, after, passed)) {
-        return Verdict.DUPLICATE;
+        repeated = true;
       }
     }
-    return verdict;
+    // A repeat can come first in the log's order, and so decide a conflict.
+    boolean decides =
+        verdict == Verdict.CONFLICT && lost instanceof FeedOptions options && options.changes();
+    return repeated && !decides ? Verdict.DUPLICATE : verdict;
   }
 
   /** The entries that repeat this one or that it repeats, whatever their content and stream. */

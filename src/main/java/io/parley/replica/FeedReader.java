@@ -42,7 +42,7 @@ final class FeedReader {
   private VersionVector after;
   private EntryFilter filter = EntryFilter.ALL;
   private boolean filtered;
-  private boolean corrections = true;
+  private @Nullable FeedOptions options;
   private int skipped;
   private int ignored;
 
@@ -72,7 +72,7 @@ final class FeedReader {
   Feed read(LogIndex index, EntryFilter filter, LostWrites lost) {
     this.filter = filter;
     this.filtered = true;
-    this.corrections = !(lost instanceof FeedOptions options) || options.corrections();
+    this.options = lost instanceof FeedOptions given ? given : null;
     after = after.merge(index.cuts(state, filter));
     return read(
         (origin, from, upTo, count, weight) ->
@@ -153,9 +153,13 @@ final class FeedReader {
 
   /** A consumer that has not asked for corrections would take one for a new event. */
   private boolean isUnwanted(Entry entry) {
-    return isForged(entry)
-        || (!corrections
-            && Corrections.isCorrection(entry.mediaType(), entry.attributes().writer()));
+    if (options != null
+        && !options.corrections()
+        && Corrections.isCorrection(entry.mediaType(), entry.attributes().writer())) {
+      options.skippedCorrection();
+      return true;
+    }
+    return isForged(entry);
   }
 
   /** The cursor that has yet to pass an entry; null if the consumer has none. */

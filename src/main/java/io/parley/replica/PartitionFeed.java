@@ -1,6 +1,8 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.internal.Corrections;
+import io.parley.replica.internal.FeedOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +51,18 @@ public record PartitionFeed(
     cursors.keySet().forEach(partition -> Partitions.require(partition, partitions));
     VersionVector least =
         cursors.values().stream().reduce(VersionVector::minimum).orElseGet(state::version);
+    boolean changes = lost instanceof FeedOptions options && options.changes();
     Feed page =
         new FeedReader(
                 store,
                 state,
                 least,
-                entry -> cursors.get(Partitions.of(entry, partitions)),
+                entry ->
+                    changes
+                            && Corrections.isCorrection(
+                                entry.mediaType(), entry.attributes().writer())
+                        ? least
+                        : cursors.get(Partitions.of(entry, partitions)),
                 max,
                 bytes)
             .read(index, filter, lost);

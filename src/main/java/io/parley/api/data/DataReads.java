@@ -65,6 +65,22 @@ public class DataReads {
         });
   }
 
+  Response listRegistersWithValues(NamedList list, HttpServletRequest request) {
+    Rights rights = RequestContext.of(request).caller().rights();
+    return budget.page(
+        request,
+        () ->
+            DataTypes.REGISTER.listWithValues(
+                data.get(),
+                list,
+                NameRights.page(
+                    rights,
+                    list,
+                    (readable, from, max) ->
+                        page(DataTypes.REGISTER, readable, from, max).map(DataType.Item::name),
+                    name -> name)));
+  }
+
   public List<WatchFilter> watch(WatchQuery query) {
     return query.filters(
         data.get(),

@@ -4,6 +4,7 @@ import io.parley.access.Rights;
 import io.parley.api.http.EntityTags;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrites;
@@ -54,15 +55,19 @@ public class RegisterResource {
 
   @Inject private DataWrites writes;
 
-  /** Names, stamps, sizes. */
+  /** Names, stamps and sizes, and on request the values. */
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public Response list(
       @QueryParam("prefix") String prefix,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after,
+      @QueryParam("values") String values,
       @Context HttpServletRequest request) {
-    return reads.list(DataTypes.REGISTER, prefix, limit, after, request);
+    return QueryFlag.of("values", values)
+        ? reads.listRegistersWithValues(
+            NamedList.of(DataTypes.REGISTER, prefix, limit, after), request)
+        : reads.list(DataTypes.REGISTER, prefix, limit, after, request);
   }
 
   /** The value. */

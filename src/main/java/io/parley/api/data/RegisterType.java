@@ -1,7 +1,10 @@
 package io.parley.api.data;
 
+import io.parley.api.http.Cursor;
 import io.parley.api.http.JsonFields;
+import io.parley.api.log.EntryJson;
 import io.parley.api.response.DataWrite;
+import io.parley.api.response.PageBudget;
 import io.parley.api.stream.Payloads;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
@@ -19,6 +22,7 @@ import io.parley.replica.Stamp;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -96,7 +100,8 @@ public final class RegisterType implements DataType<RegisterCell> {
 
   @Override
   public Optional<byte[]> event(DataServices data, String name) {
-    return read(data, name).map(this::withValue);
+    return read(data, name)
+        .map(cell -> withValue(stamped(singular(), name, cell.stamp(), cell.expires()), cell));
   }
 
   /** Older clients need a stamp, and report an empty one only if they have shown another. */
@@ -105,8 +110,29 @@ public final class RegisterType implements DataType<RegisterCell> {
     return DataType.super.deletedEvent(name).add("stamp", "");
   }
 
-  private byte[] withValue(RegisterCell cell) {
-    JsonObjectBuilder head = stamped(singular(), cell.name(), cell.stamp(), cell.expires());
+  /** A page of a list with the values, which may end it before its last name. */
+  public byte[] listWithValues(DataServices data, NamedList list, NamedPage<String> names) {
+    List<byte[]> items = new ArrayList<>();
+    Optional<String> next = names.next();
+    long bytes = 0;
+    for (String name : names.items()) {
+      RegisterCell cell = read(data, name).filter(one -> !one.deleted()).orElse(null);
+      if (cell != null) {
+        items.add(withValue(json(name, cell), cell));
+        bytes += Objects.requireNonNull(cell.value()).length;
+      }
+      if (bytes >= PageBudget.PAGE_BYTES) {
+        next = Optional.of(name);
+        break;
+      }
+    }
+    JsonObjectBuilder rest = Json.object();
+    next.ifPresent(name -> rest.add("next", Cursor.encode(list.letter(), name)));
+    return EntryJson.page(items, item -> item, rest);
+  }
+
+  private static byte[] withValue(JsonObjectBuilder head, RegisterCell cell) {
+
     byte[] value = cell.value();
     String mediaType = cell.mediaType();
     if (cell.isExpiry()) {

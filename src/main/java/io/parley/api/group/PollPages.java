@@ -4,6 +4,7 @@ import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Queries;
+import io.parley.api.log.ChangeJson;
 import io.parley.api.log.EntryJson;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
@@ -13,6 +14,7 @@ import io.parley.api.text.Json;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.DataServices;
+import io.parley.node.group.EventChanges;
 import io.parley.node.group.Poll;
 import io.parley.node.group.PollService;
 import io.parley.replica.EntryRef;
@@ -33,6 +35,7 @@ public final class PollPages {
   /** Checks the rights, and then the request. */
   public static Poll open(
       DataServices data,
+      EventChanges changes,
       LongSupplier time,
       Rights rights,
       String name,
@@ -41,9 +44,16 @@ public final class PollPages {
       GroupFields.Body body) {
     Supplier<Group> group = () -> GroupRights.writable(data.groups(), rights, name);
     var unused = group.get();
-    return data.polls()
-        .withCorrections(FilterQuery.wantsCorrections(query.corrections()))
-        .open(group, request(member, query, body), time);
+    PollService.Request request = request(member, query, body);
+    if (!FilterQuery.wantsChanges(query.corrections())) {
+      return data.polls()
+          .withCorrections(FilterQuery.wantsCorrections(query.corrections()))
+          .open(group, request, time);
+    }
+    if (request.cursors() == null) {
+      throw GroupFields.missing("cursors", "them together with corrections=changes");
+    }
+    return data.polls().withChanges(changes).open(group, request, time);
   }
 
   /** The parameters {@code limit}, {@code wait} and {@code corrections}. */
@@ -90,14 +100,16 @@ public final class PollPages {
             .add("cursors", cursors)
             .add("replayed", Json.strings(replayed))
             .add("more", page.more());
+    if (poll.hasSkippedCorrections()) {
+      fields.add("skippedCorrections", true);
+    }
     return EntryJson.page(
         page.items(), PollPages::item, poll.isOverrun() ? fields.add("overrun", true) : fields);
   }
 
   private static byte[] item(PollService.Item item) {
     JsonObjectBuilder json = Json.object().add("partition", item.partition()).add("ref", ref(item));
-    return EntryJson.of(
-        item.entry(), item.conflict(), item.replay() ? json.add("replay", true) : json);
+    return ChangeJson.of(item, item.replay() ? json.add("replay", true) : json);
   }
 
   private static String ref(PollService.Item item) {

@@ -10,6 +10,7 @@ import io.parley.api.session.Sessions;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.group.EventChanges;
 import io.parley.node.group.Poll;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public class PollResource {
   @Inject private NodeStatus node;
   @Inject private Service<DataServices> data;
+  @Inject private Service<EventChanges> changes;
   @Inject private PageBudget budget;
   @Inject private Sessions sessions;
   @Inject private WaitingPolls waiting;
@@ -54,6 +56,7 @@ public class PollResource {
     Poll poll =
         PollPages.open(
             data.get(),
+            changes.get(),
             node::time,
             caller.rights(),
             group,

@@ -166,13 +166,11 @@ public final class EntryJson {
 
   /** The same, with further fields. */
   static byte[] feed(Feed feed, JsonObjectBuilder fields) {
-    return page(
-        feed.entries(),
-        entry -> of(entry, feed),
-        Json.object()
-            .add("next", FeedCursor.encode(feed.next()))
-            .add("more", feed.more())
-            .addAll(fields));
+    return page(feed.entries(), entry -> of(entry, feed), continuation(feed).addAll(fields));
+  }
+
+  static JsonObjectBuilder continuation(Feed feed) {
+    return Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more());
   }
 
   /**

@@ -6,6 +6,8 @@ import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
+import io.parley.node.group.EventChanges;
+import io.parley.node.group.PollService;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
@@ -15,6 +17,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -31,18 +34,49 @@ public final class FeedPages {
       throw expired(e);
     }
     if (page.behind() && page.entries().isEmpty()) {
-      throw new RequestException(
-          ProblemKind.BEHIND,
-          feed.awaitsResolution(after)
-              ? "after: a fork is reported, and the cursor may be of its other side; retry once an administrator has resolved the fork"
-              : "after: this node has not received all writes that the cursor covers, so it cannot tell whether the next entry is a duplicate, or it still lacks that entry's body; retry, or ask another node");
+      throw behind(feed, after);
     }
     return page;
   }
 
+  private static RequestException behind(FeedService feed, VersionVector after) {
+    return new RequestException(
+        ProblemKind.BEHIND,
+        feed.awaitsResolution(after)
+            ? "after: a fork is reported, and the cursor may be of its other side; retry once an administrator has resolved the fork"
+            : "after: this node has not received all writes that the cursor covers, so it cannot tell whether the next entry is a duplicate, or it still lacks that entry's body; retry, or ask another node");
+  }
+
+  /** A page as JSON, with the effects of corrections. */
+  public static byte[] changes(
+      FeedService feed, EventChanges changes, VersionVector after, EntryFilter filter, int max) {
+    // A correction can move an event away from the key.
+    Feed page = read(feed.forChanges(), after, filter.withKey(null), max);
+    EventChanges.Page changed =
+        changes.of(
+            page.entries().stream()
+                .map(entry -> new PollService.Item(entry, 0, page.isConflict(entry), false))
+                .toList(),
+            Map.of(0, feed.corrected(after)),
+            1,
+            filter);
+    if (changed.taken() < page.entries().size()) {
+      if (changed.taken() == 0) {
+        throw behind(feed, after);
+      }
+      return changes(feed, changes, after, filter, changed.taken());
+    }
+    return EntryJson.page(
+        changed.items(),
+        item -> ChangeJson.of(item, Json.object()),
+        addLoss(EntryJson.continuation(page), feed, page.next()));
+  }
+
   /** A page as JSON. */
   public static byte[] json(FeedService feed, Feed page) {
-    return EntryJson.feed(page, addLoss(Json.object(), feed, page.next()));
+    JsonObjectBuilder fields = addLoss(Json.object(), feed, page.next());
+    return EntryJson.feed(
+        page, feed.hasSkippedCorrections() ? fields.add("skippedCorrections", true) : fields);
   }
 
   private static JsonObjectBuilder addLoss(

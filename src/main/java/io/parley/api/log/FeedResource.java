@@ -22,6 +22,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.group.EventChanges;
 import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.EntryFilter;
@@ -57,6 +58,7 @@ public class FeedResource {
   @Inject private Service<Settings> settings;
   @Inject private Service<DataServices> data;
   @Inject private Service<LogReader> logReader;
+  @Inject private Service<EventChanges> changes;
   @Inject private EventStreams streams;
   @Inject private PageBudget budget;
   @Inject private Sessions sessions;
@@ -86,8 +88,26 @@ public class FeedResource {
     int max = Paging.limit(limit);
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
-    FeedService feed = feedService(corrections);
     Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator, raw);
+    if (FilterQuery.wantsChanges(corrections)
+        && csv.isEmpty()
+        && !call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)) {
+      return whenCaughtUp(
+          request,
+          after,
+          () ->
+              page(
+                  call,
+                  after,
+                  () ->
+                      FeedPages.changes(
+                          data.get().feed(),
+                          changes.get(),
+                          FeedCursor.decode(after),
+                          filter,
+                          max)));
+    }
+    FeedService feed = feedService(corrections);
     if (csv.isPresent()
         && call.accept().prefers(CsvRequest.MEDIA_TYPE, CloudEventFeed.MEDIA_TYPE)) {
       FeedCsv table =
@@ -100,8 +120,14 @@ public class FeedResource {
       downloads.respond(request, csv.get().download("feed", table));
       return null;
     }
+    return whenCaughtUp(request, after, () -> feedPage(feed, call, after, filter, max));
+  }
+
+  private @Nullable Response whenCaughtUp(
+      HttpServletRequest request, @Nullable String after, Supplier<Response> page) {
+    RequestContext call = RequestContext.of(request);
     try {
-      return feedPage(feed, call, after, filter, max);
+      return page.get();
     } catch (RequestException e) {
       if (e.kind() != ProblemKind.BEHIND) {
         throw e;
@@ -112,7 +138,7 @@ public class FeedResource {
         request,
         waited -> {
           try {
-            return feedPage(feed, call, after, filter, max);
+            return page.get();
           } finally {
             // This method has returned long ago, so nothing else would release the page's budget.
             call.onEnd(call::returned);

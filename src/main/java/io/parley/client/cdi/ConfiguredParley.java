@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.Optional;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -21,6 +24,10 @@ final class ConfiguredParley {
   private static final String USER = "parley.client.user";
   private static final String PASSWORD = "parley.client.password";
   private static final String FILE = "parley.client.password-file";
+  private static final String TOKEN = "parley.client.token";
+  private static final String TOKEN_FILE = "parley.client.token-file";
+  private static final String DATA_SOURCE = "parley.client.data-source";
+  private static final String HEALTH = "parley.client.health";
   private static final String LEVEL = "parley.client.level";
   private static final String TIMEOUT = "parley.client.timeout";
 
@@ -42,11 +49,55 @@ final class ConfiguredParley {
             .map(URI::create)
             .toArray(URI[]::new);
     Connection connection =
-        Parley.at(nodes[0], Arrays.copyOfRange(nodes, 1, nodes.length))
-            .login(required(config, USER, "the name of a user").strip(), password(config))
-            .level(level(config));
+        Parley.at(nodes[0], Arrays.copyOfRange(nodes, 1, nodes.length)).level(level(config));
+    logIn(connection, config);
     config.getOptionalValue(TIMEOUT, String.class).ifPresent(text -> timeout(connection, text));
     return connection.connect();
+  }
+
+  private static void logIn(Connection connection, Config config) {
+    Optional<String> file = config.getOptionalValue(TOKEN_FILE, String.class);
+    Optional<String> token = config.getOptionalValue(TOKEN, String.class).map(String::strip);
+    if (file.isPresent()) {
+      // Each request reads the file, so a new token needs no redeployment. A wrong path fails at
+      // once.
+      var unused = read(TOKEN_FILE, file.get());
+      connection.token(() -> read(TOKEN_FILE, file.get()).strip());
+    } else if (token.isPresent()) {
+      connection.token(token::get);
+    } else {
+      connection.login(
+          required(config, USER, "the name of a user, or " + TOKEN_FILE).strip(), password(config));
+    }
+  }
+
+  /** The database of the injected outbox. */
+  @SuppressWarnings("BanJNDI") // The name is the application's own.
+  static DataSource dataSource() {
+    String name = optional(DATA_SOURCE).orElse("java:comp/DefaultDataSource");
+    try {
+      return InitialContext.doLookup(name);
+    } catch (NamingException e) {
+      throw new IllegalArgumentException(
+          DATA_SOURCE + ": the server has no data source " + name, e);
+    }
+  }
+
+  static boolean wantsHealthCheck() {
+    String text = optional(HEALTH).orElse("false");
+    if (!text.matches("(?i)true|false")) {
+      throw new IllegalArgumentException(HEALTH + ": got \"" + text + "\", want true or false");
+    }
+    return Boolean.parseBoolean(text);
+  }
+
+  private static Optional<String> optional(String name) {
+    try {
+      return ConfigProvider.getConfig().getOptionalValue(name, String.class).map(String::strip);
+    } catch (NoClassDefFoundError | IllegalStateException e) {
+      // An application that produces its own client needs no MicroProfile Config.
+      return Optional.empty();
+    }
   }
 
   private static void timeout(Connection connection, String text) {
@@ -75,10 +126,14 @@ final class ConfiguredParley {
     if (file.isEmpty()) {
       return required(config, PASSWORD, "the user's password, or " + FILE);
     }
+    return read(FILE, file.get());
+  }
+
+  private static String read(String setting, String file) {
     try {
-      return String.join("\n", TextFile.credentials(Path.of(file.get().strip())));
+      return String.join("\n", TextFile.credentials(Path.of(file.strip())));
     } catch (IOException e) {
-      throw new UncheckedIOException(FILE + ": cannot read " + file.get() + ": " + e, e);
+      throw new UncheckedIOException(setting + ": cannot read " + file + ": " + e, e);
     }
   }
 

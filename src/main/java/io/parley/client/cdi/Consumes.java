@@ -7,17 +7,18 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a bean method that gets the entries of the log, or of some streams. Each entry comes after
- * all entries that its writer had seen. The method takes a {@code List<Entry>} and runs in a server
- * transaction.
+ * all entries that its writer had seen. The method takes a {@code List<Entry>}, or a list of {@link
+ * io.parley.client.EventChange} to follow corrections, and runs in a server transaction.
  *
  * <p>The same transaction stores its position in the table {@code parley_cursor} (see {@link
- * io.parley.client.DatabaseCursors}). So each entry takes effect once, however many servers run the
- * application. When the method throws, the same entries come again after a while.
+ * io.parley.client.DatabaseCursors}). So each entry takes effect once <b>in that database</b>.
+ * Servers that have a database each all handle every entry; to share the work among them, use
+ * {@link Processes}. When the method throws, the same entries come again after a while.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Consumes {
-  /** The consumer group. A group handles each entry once. */
+  /** The name of its cursor in the database. The nodes do not know it. */
   String group();
 
   /**
@@ -26,6 +27,9 @@ public @interface Consumes {
    */
   String[] streams() default {};
 
-  /** The JNDI name of the database that the method writes to. */
+  /**
+   * The JNDI name of the database that the method writes to. WildFly's default one is in memory, so
+   * with it each restart handles the whole log again.
+   */
   String dataSource() default "java:comp/DefaultDataSource";
 }

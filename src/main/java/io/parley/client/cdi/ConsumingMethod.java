@@ -3,29 +3,25 @@ package io.parley.client.cdi;
 import io.parley.client.CursorExpiredException;
 import io.parley.client.CursorStore;
 import io.parley.client.DatabaseCursors;
-import io.parley.client.Entry;
+import io.parley.client.EventChange;
 import io.parley.client.LogConsumer;
+import io.parley.client.LogView;
 import io.parley.client.Parley;
 import io.parley.client.ParleyException;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 
 /** A bean's method that consumes the log, in a thread of its own until it is closed. */
-final class ConsumingMethod implements Runnable, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
-  private static final long LONGEST_PAUSE_SECONDS = 60;
+final class ConsumingMethod extends BackgroundTask {
 
   private final BeanCalls bean;
   private final Method method;
   private final LogConsumer consumer;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private boolean needsEnd;
+  private volatile boolean needsEnd;
 
   /**
    * @throws NamingException if the server offers no transactions
@@ -39,10 +35,13 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     this.method = method;
     method.setAccessible(true); // Its class may be the application's own.
     needsEnd = method.isAnnotationPresent(FromNow.class);
+    LogView log = parley.streams(method.getAnnotation(Consumes.class).streams());
+    boolean takesChanges =
+        method.getGenericParameterTypes()[0].getTypeName().contains(EventChange.class.getName());
     consumer =
-        parley
-            .streams(method.getAnnotation(Consumes.class).streams())
-            .consumer(cursors, this::handle);
+        takesChanges
+            ? log.changeConsumer(cursors, this::handle)
+            : log.consumer(cursors, this::handle);
     if (method.isAnnotationPresent(IncludeAbsent.class)) {
       consumer.includeAbsent();
     }
@@ -67,7 +66,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     return new DatabaseCursors(how.group(), database, transaction);
   }
 
-  private void handle(List<Entry> entries) {
+  private void handle(List<?> entries) {
     try {
       bean.call(method, entries);
     } catch (Exception | Error e) {
@@ -77,28 +76,19 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     }
   }
 
-  /**
-   * Runs the consumer and restarts it from its cursor after a failure. The consumer logs the cause.
-   */
   @Override
-  public void run() {
-    try {
-      long pause = 1;
-      for (long begin = System.nanoTime(); !isDone(); begin = System.nanoTime()) {
-        if (System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(LONGEST_PAUSE_SECONDS)) {
-          pause = 1;
-        }
-        if (closed.await(pause, TimeUnit.SECONDS)) {
-          return;
-        }
-        pause = Math.min(2 * pause, LONGEST_PAUSE_SECONDS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  String name() {
+    return "consumer " + method.getAnnotation(Consumes.class).group();
   }
 
-  private boolean isDone() {
+  @Override
+  List<String> problems() {
+    return needsEnd ? List.of("No node has reported the end of the log yet") : consumer.problems();
+  }
+
+  /** Runs the consumer from its cursor. The consumer logs the cause of a failure. */
+  @Override
+  boolean attempt() {
     if (needsEnd) {
       // Not at deployment, which must succeed while the nodes are down.
       try {
@@ -125,7 +115,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    super.close();
     consumer.close();
   }
 }

@@ -1,17 +1,20 @@
 package io.parley.client.cdi;
 
-import io.parley.client.Codec;
 import io.parley.client.Counter;
 import io.parley.client.EventLog;
 import io.parley.client.Maximum;
+import io.parley.client.Outbox;
 import io.parley.client.Parley;
 import io.parley.client.Processor;
 import io.parley.client.Register;
+import io.parley.client.TypedStream;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.NotificationOptions;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.literal.NamedLiteral;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -21,6 +24,7 @@ import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
@@ -39,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -47,72 +52,68 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
- * Gives beans what they ask for: a {@link Parley}, an {@link EventLog}, and by {@link Named} each
- * {@link Counter}, {@link Maximum} and {@link Register}. Notifies observers of {@link Changed}
- * values and runs {@link Consumes} and {@link Processes} methods. Containers find this extension
+ * Gives beans what they ask for: a {@link Parley}, an {@link EventLog}, a running {@link Outbox},
+ * and by {@link Named} each {@link Counter}, {@link Maximum}, {@link Register}, {@link EventLog}
+ * and {@link TypedStream}. Notifies observers of {@link ParleyReady} and of {@link Changed} values,
+ * and runs {@link Consumes} and {@link Processes} methods. Containers find this extension
  * automatically.
  *
- * <p>The application has one {@link Parley}. Either one of its producer methods makes it, or it is
- * built from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
- * separated by commas), {@code parley.client.user}, and {@code parley.client.password} or {@code
- * parley.client.password-file}.
+ * <p>The application has one {@link Parley}. Either one of its producers makes it, or it is built
+ * from the settings {@code parley.client.*} of MicroProfile Config, which the manual lists.
  */
 public class ParleyExtension implements Extension {
   private static final System.Logger LOG = System.getLogger(ParleyExtension.class.getName());
 
-  /** A counter, maximum or register that some bean asks for. */
-  private record Wanted(Type type, String name) {
-    Object of(Parley parley) {
-      if (type == Maximum.class) {
-        return parley.maximum(name);
-      }
-      return type == Counter.class ? parley.counter(name) : parley.register(name, codec());
-    }
-
-    private Codec<?> codec() {
-      return ObservedValue.codec((Class<?>) ((ParameterizedType) type).getActualTypeArguments()[0]);
-    }
-
-    /** Whether there is a codec for the values. Generic value types have none. */
-    boolean isReadable() {
-      return type == Counter.class
-          || type == Maximum.class
-          || (type instanceof ParameterizedType register
-              && register.getActualTypeArguments()[0] instanceof Class<?>);
-    }
-  }
-
   private record Consuming(Bean<?> bean, Method method) {}
 
-  private final Set<Wanted> all = new LinkedHashSet<>();
+  private final Set<NamedBean> all = new LinkedHashSet<>();
   private final Set<ObservedValue> observed = new LinkedHashSet<>();
   private final List<Consuming> consuming = new ArrayList<>();
   private final Map<ProcessingMethod, Bean<?>> processing = new LinkedHashMap<>();
-  private final List<AutoCloseable> begun = new ArrayList<>();
+  private final Background background = new Background();
   private final CompletableFuture<Boolean> startedInTime = new CompletableFuture<>();
   private boolean made;
+  private boolean wantsOutbox;
+  private boolean observesReady;
 
   void isMade(@Observes ProcessProducerMethod<Parley, ?> producer) {
     made = true;
   }
 
-  void isWanted(@Observes ProcessInjectionPoint<?, ?> injection) {
+  /** The client's classes cannot be proxied, and a singleton needs no proxy. */
+  void avoidProxy(@Observes ProcessBeanAttributes<?> bean) {
+    if (bean.getBeanAttributes().getScope().equals(ApplicationScoped.class)
+        && bean.getBeanAttributes().getTypes().stream()
+            .map(type -> type instanceof ParameterizedType generic ? generic.getRawType() : type)
+            .anyMatch(
+                type ->
+                    type instanceof Class<?> raw
+                        && Modifier.isFinal(raw.getModifiers())
+                        && raw.getPackageName().equals(Parley.class.getPackageName()))) {
+      bean.configureBeanAttributes().scope(Singleton.class);
+    }
+  }
+
+  synchronized void isWanted(@Observes ProcessInjectionPoint<?, ?> injection) {
     InjectionPoint point = injection.getInjectionPoint();
     Type type = point.getType();
-    if (type != Counter.class
-        && type != Maximum.class
-        && !(type instanceof ParameterizedType generic && generic.getRawType() == Register.class)) {
+    wantsOutbox |=
+        type.equals(Outbox.class)
+            || (type instanceof ParameterizedType lazy
+                && List.of(lazy.getActualTypeArguments()).contains(Outbox.class));
+    if (!NamedBean.isOffered(type)) {
       return;
     }
     point.getQualifiers().stream()
         .filter(Named.class::isInstance)
         .map(named -> ((Named) named).value())
         .map(name -> name.isEmpty() ? point.getMember().getName() : name)
-        .forEach(name -> all.add(new Wanted(type, name)));
+        .forEach(name -> all.add(new NamedBean(type, name)));
   }
 
-  void isObserved(@Observes ProcessObserverMethod<?, ?> observer) {
+  synchronized void isObserved(@Observes ProcessObserverMethod<?, ?> observer) {
     ObserverMethod<?> method = observer.getObserverMethod();
+    observesReady |= method.getObservedType().equals(ParleyReady.class);
     Optional<Key> key =
         method.getObservedQualifiers().stream()
             .filter(Key.class::isInstance)
@@ -140,7 +141,8 @@ public class ParleyExtension implements Extension {
             || !Modifier.isPublic(method.getJavaMember().getModifiers())) {
           processed.addDefinitionError(
               new IllegalArgumentException(
-                  method + ": want a public method that takes a List<Entry>"));
+                  method
+                      + ": want a public method that takes a List<Entry> or a List<EventChange>"));
         }
       }
     }
@@ -165,7 +167,11 @@ public class ParleyExtension implements Extension {
   }
 
   private boolean hasNothingToRun() {
-    return observed.isEmpty() && consuming.isEmpty() && processing.isEmpty();
+    return observed.isEmpty()
+        && consuming.isEmpty()
+        && processing.isEmpty()
+        && !wantsOutbox
+        && !observesReady;
   }
 
   /** An application without a web module never calls {@link #begin}, and no event tells. */
@@ -181,7 +187,7 @@ public class ParleyExtension implements Extension {
                   if (!started) {
                     LOG.log(
                         System.Logger.Level.WARNING,
-                        "@Consumes and @Processes methods and observers of Changed have not started."
+                        "@Consumes and @Processes methods, the Outbox and observers of Parley's events have not started."
                             + " They start with a web module: add a WAR if the application has none");
                   }
                 });
@@ -195,58 +201,75 @@ public class ParleyExtension implements Extension {
    * Starts delivering changes and entries to beans, in application threads. Of an EAR's web
    * modules, the first does.
    */
-  @SuppressWarnings("BanJNDI") // The name is the server's.
   synchronized void begin(BeanManager beans) throws NamingException {
     startedInTime.complete(true);
-    if (!begun.isEmpty() || hasNothingToRun()) {
-      return;
+    if (!background.isRunning() && !hasNothingToRun()) {
+      try {
+        start(beans);
+      } catch (NamingException | RuntimeException e) {
+        // A failed deployment may never call end().
+        background.stop();
+        throw e;
+      }
     }
+    background.started();
+  }
+
+  @SuppressWarnings("BanJNDI") // The name is the server's.
+  private void start(BeanManager beans) throws NamingException {
     Parley parley = beans.createInstance().select(Parley.class).get();
     List<ConsumingMethod> consumers = new ArrayList<>();
     for (Consuming one : consuming) {
       consumers.add(new ConsumingMethod(BeanCalls.of(beans, one.bean()), one.method(), parley));
     }
-    startProcessors(beans, parley);
+    Map<String, Supplier<Processor>> processors = new LinkedHashMap<>();
+    processing.forEach(
+        (one, bean) ->
+            processors.put(
+                one.options().group(),
+                one.prepare(parley, one.executor(), BeanCalls.of(beans, bean))));
     ManagedThreadFactory threads = InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
+    if (wantsOutbox) {
+      background.start(beans.createInstance().select(Outbox.class).get(), threads);
+    }
+    processors.forEach(
+        (group, start) -> background.start(new ProcessorTask(group, start), threads));
     // A single thread keeps the changes in order.
     ThreadPoolExecutor teller =
         new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     teller.prestartCoreThread();
-    begun.add(teller::shutdown);
+    background.add(teller::shutdown);
     for (ObservedValue one : observed) {
-      begun.add(one.watch(parley, beans, NotificationOptions.ofExecutor(teller)));
+      background.add(one.watch(parley, beans, NotificationOptions.ofExecutor(teller)));
     }
-    for (ConsumingMethod one : consumers) {
-      begun.add(one);
-      threads.newThread(one).start();
+    consumers.forEach(one -> background.start(one, threads));
+    if (observesReady) {
+      background.start(new ReadyTask(parley, event -> fire(beans, event, teller)), threads);
     }
   }
 
-  /** Starts all or none, because a failed deployment may never call {@link #end}. */
-  private void startProcessors(BeanManager beans, Parley parley) {
-    List<Supplier<Processor>> prepared = new ArrayList<>();
-    processing.forEach(
-        (one, bean) ->
-            prepared.add(one.prepare(parley, one.executor(), BeanCalls.of(beans, bean))));
-    List<Processor> started = new ArrayList<>();
+  private static void fire(BeanManager beans, ParleyReady ready, Executor executor) {
+    RequestContextController request =
+        beans.createInstance().select(RequestContextController.class).get();
+    request.activate();
     try {
-      prepared.forEach(one -> started.add(one.get()));
-    } catch (RuntimeException e) {
-      started.forEach(Processor::close);
-      throw e;
+      beans.getEvent().fire(ready);
+    } finally {
+      request.deactivate();
     }
-    begun.addAll(started);
+    beans
+        .getEvent()
+        .fireAsync(ready, NotificationOptions.ofExecutor(executor))
+        .toCompletableFuture()
+        .join();
   }
 
   /** Ends what {@link #begin} has begun. */
-  synchronized void end() throws Exception {
-    for (AutoCloseable one : begun) {
-      one.close();
-    }
-    begun.clear();
+  synchronized void end() {
+    background.stop();
   }
 
-  void add(@Observes AfterBeanDiscovery discovery) {
+  void add(@Observes AfterBeanDiscovery discovery, BeanManager beans) {
     if (!made) {
       discovery
           .<Parley>addBean()
@@ -260,19 +283,25 @@ public class ParleyExtension implements Extension {
         .addType(EventLog.class)
         .scope(Dependent.class)
         .produceWith(others -> others.select(Parley.class).get().log());
-    for (Wanted one : all) {
-      if (one.isReadable()) {
-        discovery
-            .addBean()
-            .addType(one.type())
-            .addQualifier(NamedLiteral.of(one.name()))
-            .scope(Dependent.class)
-            .produceWith(others -> one.of(others.select(Parley.class).get()));
-      } else {
-        discovery.addDefinitionError(
-            new IllegalArgumentException(
-                one.name() + ": got " + one.type() + ", want a Register of a class"));
+    all.forEach(one -> one.addTo(discovery, beans));
+    // An application that makes its own outbox also runs it.
+    wantsOutbox &= beans.getBeans(Outbox.class, Any.Literal.INSTANCE).isEmpty();
+    if (wantsOutbox) {
+      discovery
+          .<Outbox>addBean()
+          .addType(Outbox.class)
+          .scope(Singleton.class)
+          .produceWith(
+              others -> others.select(Parley.class).get().outbox(ConfiguredParley.dataSource()));
+    }
+    try {
+      if (ConfiguredParley.wantsHealthCheck()) {
+        ClientHealth.add(discovery, background);
       }
+    } catch (NoClassDefFoundError e) {
+      discovery.addDefinitionError(
+          new IllegalStateException(
+              "parley.client.health: this server lacks MicroProfile Health", e));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.client.cdi;
 
 import io.parley.client.Entry;
+import io.parley.client.EventChange;
 import io.parley.client.Parley;
 import io.parley.client.Partition;
 import io.parley.client.Processor;
@@ -41,10 +42,12 @@ record ProcessingMethod(Class<?> beanClass, Method method, Processes options) {
 
   /** Checks the declaration without running the application's code. */
   void check(Set<Type> beanTypes, Set<ProcessingMethod> others) {
-    if (!List.of(method.getParameterTypes()).equals(List.of(Entry.class, Partition.class))
+    if (!(takes(Entry.class) || takes(EventChange.class))
         || !Modifier.isPublic(method.getModifiers())
         || method.getReturnType() != void.class) {
-      throw error("want a public void method that takes an Entry and a Partition", null);
+      throw error(
+          "want a public void method that takes an Entry and a Partition, or an EventChange and a Partition",
+          null);
     }
     if (!beanTypes.contains(beanClass)) {
       throw error("the class must be one of the bean's types; an EJB needs @LocalBean", null);
@@ -109,6 +112,12 @@ record ProcessingMethod(Class<?> beanClass, Method method, Processes options) {
         bean.call(
             Processes.Configurer.class.getMethod("configure", ProcessorBuilder.class), builder);
       }
+      if (takes(EventChange.class)) {
+        return () ->
+            builder
+                .withCorrections()
+                .startInBackground((change, partition) -> bean.call(method, change, partition));
+      }
       return () ->
           builder.startInBackground((entry, partition) -> bean.call(method, entry, partition));
     } catch (ExceptionInInitializerError e) {
@@ -116,6 +125,10 @@ record ProcessingMethod(Class<?> beanClass, Method method, Processes options) {
     } catch (Exception e) {
       throw error(Objects.requireNonNullElse(e.getMessage(), e.toString()), e);
     }
+  }
+
+  private boolean takes(Class<?> first) {
+    return List.of(method.getParameterTypes()).equals(List.of(first, Partition.class));
   }
 
   private List<Field> stateFields() {

@@ -32,6 +32,11 @@ final class LogRoutes {
 
   static Reply feed(MemoryNode node, Call call) {
     int max = Paging.limit(call.parameter("limit"));
+    if (FilterQuery.wantsChanges(call.parameter("corrections"))) {
+      return Reply.json(
+          FeedPages.changes(
+              node.data().feed(), node.corrections(), cursor(call), filter(call), max));
+    }
     FeedService feed = feedService(node, call);
     return Reply.json(FeedPages.json(feed, FeedPages.read(feed, cursor(call), filter(call), max)));
   }

@@ -225,5 +225,7 @@ final class MemoryNodes {
   /** Ends the background work. */
   synchronized void close() {
     closed = true;
+    streams.forEach(stream -> stream.body().close());
+    streams.clear();
   }
 }

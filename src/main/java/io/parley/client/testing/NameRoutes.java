@@ -4,6 +4,7 @@ import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
 import io.parley.api.data.NamedList;
 import io.parley.api.data.WatchQuery;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.stream.CellEvents;
 import io.parley.api.stream.WatchFilter;
 import io.parley.api.text.Times;
@@ -39,6 +40,9 @@ final class NameRoutes {
         NamedList.of(
             type, call.parameter("prefix"), call.parameter("limit"), call.parameter("after"));
     NamedPage<String> page = names(node, type, list.prefix(), list.after(), list.limit());
+    if (QueryFlag.of("values", call.parameter("values"))) {
+      return Reply.json(DataTypes.REGISTER.listWithValues(node.data(), list, page));
+    }
     return Reply.json(list.json(page, name -> type.show(node.data(), name)));
   }
 

@@ -13,6 +13,7 @@ final class PollRoutes {
     Poll poll =
         PollPages.open(
             node.data(),
+            node.corrections(),
             node::time,
             Rights.ALL,
             call.segment(1),

@@ -76,6 +76,10 @@ public final class Poll {
     return service.isOverrun(opened, start);
   }
 
+  public boolean hasSkippedCorrections() {
+    return service.hasSkippedCorrections();
+  }
+
   private Result scan(int max) {
     Result page = service.read(start, reached, max);
     if (page.items().isEmpty()) {

@@ -59,8 +59,20 @@ public final class PollService {
       int max,
       Duration maxWait) {}
 
-  /** An entry for the member. */
-  public record Item(Entry entry, int partition, boolean conflict, boolean replay) {}
+  /**
+   * An entry for the member. It has an effect if the member wants changes, and the entry is more
+   * than a new event.
+   */
+  public record Item(
+      Entry entry,
+      int partition,
+      boolean conflict,
+      boolean replay,
+      EventChanges.@Nullable Effect effect) {
+    public Item(Entry entry, int partition, boolean conflict, boolean replay) {
+      this(entry, partition, conflict, replay, null);
+    }
+  }
 
   /**
    * A page; see {@link PartitionFeed}.
@@ -105,13 +117,21 @@ public final class PollService {
   private final LogIndex index;
   private final boolean everyCopy;
   private final boolean corrections;
+  private final @Nullable EventChanges changes;
+  private volatile boolean skippedCorrections;
 
   public PollService(Writes writer, Store store, LogIndex index) {
-    this(writer, store, index, false, false);
+    this(writer, store, index, false, false, null);
   }
 
   private PollService(
-      Writes writer, Store store, LogIndex index, boolean everyCopy, boolean corrections) {
+      Writes writer,
+      Store store,
+      LogIndex index,
+      boolean everyCopy,
+      boolean corrections,
+      @Nullable EventChanges changes) {
+    this.changes = changes;
     this.corrections = corrections;
     this.everyCopy = everyCopy;
     this.writer = writer;
@@ -121,12 +141,22 @@ public final class PollService {
 
   /** A service whose polls skip no duplicates and mark no conflicts. */
   public PollService withEveryCopy() {
-    return new PollService(writer, store, index, true, corrections);
+    return new PollService(writer, store, index, true, corrections, changes);
   }
 
   /** The same polls with or without corrections. By default, they leave them out. */
   public PollService withCorrections(boolean wanted) {
-    return new PollService(writer, store, index, everyCopy, wanted);
+    return new PollService(writer, store, index, everyCopy, wanted, null);
+  }
+
+  /** The same polls with the effects of corrections. They need the member's own cursors. */
+  public PollService withChanges(EventChanges source) {
+    return new PollService(writer, store, index, everyCopy, true, source);
+  }
+
+  /** Whether any poll of this instance has left out a correction. */
+  boolean hasSkippedCorrections() {
+    return skippedCorrections;
   }
 
   /**
@@ -215,6 +245,28 @@ public final class PollService {
    * @param given the cursors of {@code start}, or later ones with nothing to deliver in between
    */
   Result read(Start start, SortedMap<Integer, VersionVector> given, int max) {
+    Result page = readEntries(start, given, max);
+    if (changes == null) {
+      return page;
+    }
+    EventChanges.Page changed =
+        changes.of(
+            page.items(), given, start.definition().partitions(), start.definition().filter());
+    if (changed.taken() == page.items().size()) {
+      return new Result(
+          page.epoch(),
+          changed.items(),
+          page.replayed(),
+          page.cursors(),
+          page.more(),
+          page.behind());
+    }
+    return changed.taken() > 0
+        ? read(start, given, changed.taken())
+        : new Result(page.epoch(), List.of(), List.of(), given, true, true);
+  }
+
+  private Result readEntries(Start start, SortedMap<Integer, VersionVector> given, int max) {
     ForkedEnds ends = ForkedEnds.of(writer, given.values());
     ReplicaState state = writer.state();
     MovedRanges moved = Feed.moved(store, state, least(given, state));
@@ -257,7 +309,12 @@ public final class PollService {
             cursors,
             partitions,
             filter,
-            new FeedRules(writer.lostWrites(), everyCopy, corrections),
+            new FeedRules(
+                writer.lostWrites(),
+                everyCopy,
+                corrections,
+                changes != null,
+                () -> skippedCorrections = true),
             max - items.size(),
             bytes);
     if (ends.stopBefore(state.version())) {
@@ -324,7 +381,7 @@ public final class PollService {
                         true))
             .findFirst();
     if (found.isPresent()
-        ? !start.cursors().containsKey(found.get().partition())
+        ? changes == null && !start.cursors().containsKey(found.get().partition())
         : !ref.isCoveredBy(writer.state().cuts())
             && index
                 .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)

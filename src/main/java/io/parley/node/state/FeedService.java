@@ -28,6 +28,8 @@ public final class FeedService {
   private final Store store;
   private final WholeLog log;
   private final boolean corrections;
+  private final boolean changes;
+  private volatile boolean skippedCorrections;
 
   /** Reads what the writer has committed to {@code store}. */
   public FeedService(Writes writer, Store store, LogIndex index) {
@@ -36,10 +38,12 @@ public final class FeedService {
 
   /** The same, through to the log's archive. */
   public FeedService(Writes writer, Store store, WholeLog log) {
-    this(writer, store, log, false);
+    this(writer, store, log, false, false);
   }
 
-  private FeedService(Writes writer, Store store, WholeLog log, boolean corrections) {
+  private FeedService(
+      Writes writer, Store store, WholeLog log, boolean corrections, boolean changes) {
+    this.changes = changes;
     this.corrections = corrections;
     this.writer = writer;
     this.store = store;
@@ -48,7 +52,17 @@ public final class FeedService {
 
   /** The same feed with or without corrections. By default, it leaves them out. */
   public FeedService withCorrections(boolean wanted) {
-    return new FeedService(writer, store, log, wanted);
+    return new FeedService(writer, store, log, wanted, false);
+  }
+
+  /** The same feed with every entry that can change an event's value. */
+  public FeedService forChanges() {
+    return new FeedService(writer, store, log, true, true);
+  }
+
+  /** Whether any read of this instance has left out a correction. */
+  public boolean hasSkippedCorrections() {
+    return skippedCorrections;
   }
 
   /**
@@ -73,7 +87,12 @@ public final class FeedService {
               state,
               from,
               filter,
-              new FeedRules(writer.lostWrites(), false, corrections),
+              new FeedRules(
+                  writer.lostWrites(),
+                  false,
+                  corrections,
+                  changes,
+                  () -> skippedCorrections = true),
               max,
               EventLog.PAGE_BYTES);
       Feed page = ends.limit(from, whole);
@@ -168,7 +187,8 @@ public final class FeedService {
   public Optional<Entry> oldest(VersionVector after, EntryFilter filter) {
     ReplicaState state = writer.state();
     LogIndex index = log.local();
-    LostWrites noWait = new FeedRules((origin, from, upTo) -> true, false, corrections);
+    LostWrites noWait =
+        new FeedRules((origin, from, upTo) -> true, false, corrections, false, () -> {});
     Feed page = Feed.read(store, index, state, after, filter, noWait, 1, EventLog.PAGE_BYTES);
     if (!page.entries().isEmpty() || !page.more()) {
       return page.entries().stream().findFirst();

@@ -7,10 +7,20 @@ import org.jspecify.annotations.NullMarked;
 
 /** What a feed or a poll waits for, and what it delivers. */
 @NullMarked
-public record FeedRules(LostWrites lost, boolean everyCopy, boolean corrections)
+public record FeedRules(
+    LostWrites lost,
+    boolean everyCopy,
+    boolean corrections,
+    boolean changes,
+    Runnable onSkippedCorrection)
     implements LostWrites, FeedOptions {
   @Override
   public boolean isLost(Origin origin, long after, long upTo) {
     return lost.isLost(origin, after, upTo);
+  }
+
+  @Override
+  public void skippedCorrection() {
+    onSkippedCorrection.run();
   }
 }

@@ -9,4 +9,15 @@ public interface FeedOptions {
   boolean everyCopy();
 
   boolean corrections();
+
+  /**
+   * Whether the consumer gets what each entry changes. Every partition then needs all corrections,
+   * and all copies in a conflict.
+   */
+  default boolean changes() {
+    return false;
+  }
+
+  /** Called for each correction that the consumer does not want. */
+  default void skippedCorrection() {}
 }

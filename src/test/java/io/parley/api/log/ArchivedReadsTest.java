@@ -106,6 +106,7 @@ class ArchivedReadsTest {
             PollPages.read(
                 PollPages.open(
                     node.data,
+                    null,
                     node::time,
                     Rights.ALL,
                     "g",

@@ -194,6 +194,7 @@ class PrunedReadsTest {
     Poll poll =
         PollPages.open(
             node.data,
+            null,
             node.network::time,
             Rights.ALL,
             "g",

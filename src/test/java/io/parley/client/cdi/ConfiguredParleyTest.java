@@ -31,6 +31,10 @@ class ConfiguredParleyTest {
     values.put("parley.client.nodes", node.uri().toString());
     values.put("parley.client.user", "test");
     values.put("parley.client.password", "test");
+    return connect(values);
+  }
+
+  static Parley connect(Map<String, String> values) {
     return ConfiguredParley.connect(
         (Config)
             Proxy.newProxyInstance(

@@ -29,6 +29,7 @@ public final class LoopbackCluster implements AutoCloseable {
   private final MemoryNodes nodes = new MemoryNodes(List.of("n1", "n2"));
   private final Map<String, Queue<HttpHandler>> scripted = new ConcurrentHashMap<>();
   private final HttpServer server;
+  private volatile HttpHandler unscripted = this::serve;
 
   public LoopbackCluster() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -60,9 +61,19 @@ public final class LoopbackCluster implements AutoCloseable {
     scripted.put(path, new ConcurrentLinkedQueue<>(List.of(handlers)));
   }
 
+  /** Replaces all other responses. */
+  public void otherwise(HttpHandler handler) {
+    unscripted = handler;
+  }
+
   /** Responds with JSON, which is given with single quotes. */
   public static HttpHandler json(int status, String body) {
-    return exchange -> send(exchange, status, body.replace('\'', '"').getBytes(UTF_8));
+    return exchange -> {
+      if (body.contains("urn:parley:problem:")) {
+        exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
+      }
+      send(exchange, status, body.replace('\'', '"').getBytes(UTF_8));
+    };
   }
 
   public static HttpHandler problem(int status, String type, String detail) {
@@ -92,7 +103,7 @@ public final class LoopbackCluster implements AutoCloseable {
   /** Serves a request as usual. */
   public void serve(HttpExchange exchange) throws IOException {
     Reply reply = call(exchange);
-    for (String name : List.of("Content-Type", "Parley-Key")) {
+    for (String name : List.of("Content-Type", "Parley-Key", "ETag", "Parley-Timestamp")) {
       reply
           .headers()
           .firstValue(name)
@@ -111,7 +122,7 @@ public final class LoopbackCluster implements AutoCloseable {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(MemoryNodes.address(parts[1]) + "/" + parts[2]))
             .method(exchange.getRequestMethod(), BodyPublishers.noBody());
-    for (String name : List.of("Content-Type", "Parley-Nodes")) {
+    for (String name : List.of("Content-Type", "Parley-Nodes", "Idempotency-Key")) {
       Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
           .ifPresent(value -> request.header(name, value));
     }
@@ -123,7 +134,7 @@ public final class LoopbackCluster implements AutoCloseable {
       String path = exchange.getRequestURI().getPath().replaceFirst(".*/api/v1", "");
       HttpHandler script = scripted.getOrDefault(path, new ArrayDeque<>()).poll();
       if (script == null) {
-        serve(exchange);
+        unscripted.handle(exchange);
       } else {
         script.handle(exchange);
       }

@@ -5,7 +5,10 @@ import io.parley.app.view.Correction;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveException;
+import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.node.group.EventChanges;
+import io.parley.node.group.PollService;
 import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.retention.EventVersions;
 import io.parley.node.state.EventLog;
@@ -14,7 +17,9 @@ import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.NamedCell;
+import io.parley.replica.Page;
 import io.parley.replica.Store;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.StatementStreams;
@@ -27,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
-public final class CorrectionService implements EventVersions.Finder {
+public final class CorrectionService implements EventVersions.Finder, EventChanges {
   private static final int LINE_BYTES = 2000;
 
   private final Writes writer;
@@ -116,6 +121,15 @@ public final class CorrectionService implements EventVersions.Finder {
       }
       throw e;
     }
+  }
+
+  @Override
+  public Page of(
+      List<PollService.Item> read,
+      Map<Integer, VersionVector> cursors,
+      int partitions,
+      EntryFilter filter) {
+    return new ChangeReader(writer, store, whole, partitions, filter).convert(read, cursors);
   }
 
   private Plan plan(String stream, List<Change> changes, String by, boolean thorough) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the events of one request, with their corrections. It may read the archive. */
@@ -184,6 +185,14 @@ final class EventFinder {
         headers.stream().map(header -> Objects.requireNonNull(known.read(header))).toList();
     readRelated(named, thorough);
     return named.stream().map(one -> Event.versionsOf(one, related(List.of(one)))).toList();
+  }
+
+  /** The event of each entry, for a consumer. */
+  Map<Version, Event> eventsOf(List<Entry> entries) {
+    List<Version> named =
+        entries.stream().map(entry -> Objects.requireNonNull(known.add(entry))).distinct().toList();
+    readRelated(named, true);
+    return named.stream().collect(Collectors.toMap(one -> one, one -> events(List.of(one)).get(0)));
   }
 
   private List<Event> events(List<Version> named) {

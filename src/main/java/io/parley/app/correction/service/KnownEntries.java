@@ -176,7 +176,7 @@ final class KnownEntries {
     return add(log.index().find(at).orElse(header));
   }
 
-  private @Nullable Version add(Entry entry) {
+  @Nullable Version add(Entry entry) {
     // A source's number has the same hash in every stream.
     if (!entry.stream().equals(stream)) {
       return null;

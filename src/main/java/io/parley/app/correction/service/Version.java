@@ -97,7 +97,7 @@ record Version(
   }
 
   /** Each cluster that an entry has passed may correct it, and a link gives that a new identity. */
-  private static List<Hash> correctionsOf(Entry entry) {
+  static List<Hash> correctionsOf(Entry entry) {
     List<Hash> all = new ArrayList<>();
     all.add(correctionsOf(Originals.subject(entry), entry.stream()));
     Provenance from = entry.attributes().from();

@@ -1,0 +1,117 @@
+package io.parley.client;
+
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A batch or a correction in the outbox. Its row has one line with the header, and then the body of
+ * its request.
+ *
+ * @param path of the request
+ * @param event the same for all corrections that name an event alike; empty for a batch
+ */
+record OrderedWrite(String path, ReplicationLevel level, String event, String body) {
+  static final String MEDIA_TYPE = "application/vnd.parley.outbox-request";
+
+  private static final Set<String> REPEATABLE = Set.of("append", "raise", "put", "delete");
+  private static final Set<String> COMMUTATIVE =
+      Set.of("append", "raise", "increment", "decrement");
+  private static final AtomicLong LAST_WRITTEN = new AtomicLong();
+
+  /** Each append must have an identity. */
+  static OrderedWrite batch(ReplicationLevel level, Stream<String> lines) {
+    return new OrderedWrite(
+        "batch?atomic=true", level, "", lines.collect(Collectors.joining("\n")));
+  }
+
+  static OrderedWrite of(OutboxRow row) {
+    String[] parts = new String(row.payload(), StandardCharsets.UTF_8).split("\n", 2);
+    JsonObject header = Json.members(parts[0]);
+    return new OrderedWrite(
+        header.text("path"),
+        new ReplicationLevel(header.text("nodes"), Duration.ofSeconds(header.number("wait"))),
+        header.text("event"),
+        parts[1]);
+  }
+
+  /** A new row. Its time is in microseconds, and rises even if the clock does not. */
+  OutboxRow toRow() {
+    String header =
+        Json.object(
+            Map.of(
+                "path",
+                Json.quoted(path),
+                "nodes",
+                Json.quoted(level.nodes()),
+                "wait",
+                level.timeout().toSeconds(),
+                "event",
+                Json.quoted(event)));
+    long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    return new OutboxRow(
+        Append.newId(),
+        LAST_WRITTEN.updateAndGet(last -> Math.max(last + 1, now)),
+        MEDIA_TYPE,
+        (header + "\n" + body).getBytes(StandardCharsets.UTF_8));
+  }
+
+  boolean isCorrection() {
+    return !event.isEmpty();
+  }
+
+  boolean canShareRequestWith(OrderedWrite other) {
+    return !isCorrection() && !other.isCorrection() && level.equals(other.level);
+  }
+
+  /** The one request for rows that can share it. */
+  static OrderedWrite join(List<OutboxRow> rows) {
+    OrderedWrite first = of(rows.get(0));
+    return rows.size() == 1 ? first : batch(first.level, rows.stream().map(row -> of(row).body));
+  }
+
+  SingleCall.Request request() {
+    return new SingleCall.Request(
+        "POST",
+        path,
+        isCorrection() ? "application/json" : "application/x-ndjson",
+        BodyPublishers.ofString(body));
+  }
+
+  /** Whether a second node may get it, although the first may have taken it. */
+  boolean isRepeatable() {
+    return operations().allMatch(REPEATABLE::contains);
+  }
+
+  /**
+   * Whether its counters and maxima end up the same if later writes, except resets, overtake it.
+   */
+  boolean isCommutative() {
+    return operations().allMatch(COMMUTATIVE::contains);
+  }
+
+  boolean hasReset() {
+    return operations().anyMatch(operation -> operation.startsWith("reset"));
+  }
+
+  OrderedWrite onlyAppends() {
+    return batch(level, body.lines().filter(line -> operation(line).equals("append")));
+  }
+
+  private Stream<String> operations() {
+    return isCorrection() ? Stream.empty() : body.lines().map(OrderedWrite::operation);
+  }
+
+  private static String operation(String line) {
+    JsonObject write = Json.members(line);
+    return write.has("ifMatch") || write.has("ifNoneMatch") ? "conditional" : write.text("op");
+  }
+}

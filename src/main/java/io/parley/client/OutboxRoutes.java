@@ -1,0 +1,110 @@
+package io.parley.client;
+
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Finds ready nodes for an {@link OrderedSender}, and makes single attempts at them. For one
+ * thread.
+ */
+final class OutboxRoutes {
+  private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+
+  /**
+   * A probe of a dead host takes seconds, which may use up only a small share of the sender's time.
+   */
+  private static final int BACKOFF_FACTOR = 10;
+
+  private final Nodes nodes;
+  private final Map<String, Route> byNode = new HashMap<>();
+  private final Map<Route, Long> skippedUntil = new HashMap<>();
+  private String lastFailure = "";
+  private int behind;
+
+  OutboxRoutes(Nodes nodes) {
+    this.nodes = nodes;
+  }
+
+  String lastFailure() {
+    return lastFailure;
+  }
+
+  /** The nearest node that is ready. */
+  Optional<Route> any() {
+    return nodes.lanes().stream().map(Lane::route).filter(this::isReady).findFirst();
+  }
+
+  /** The node of this origin, if it is ready. It may have begun a new incarnation. */
+  Optional<Route> to(String origin) {
+    List<URI> addresses = nodes.lanes().stream().map(Lane::node).toList();
+    return Optional.of(
+            byNode.computeIfAbsent(
+                Route.nodeOf(origin), node -> new Route(nodes.calls(), node, addresses, () -> {})))
+        .filter(this::isReady);
+  }
+
+  private boolean isReady(Route route) {
+    long start = System.nanoTime();
+    if (start - skippedUntil.getOrDefault(route, start) < 0) {
+      return false;
+    }
+    try {
+      if (route.probe().join() && !route.refusesStreams()) {
+        return true;
+      }
+      lastFailure =
+          route.description()
+              + (route.refusesStreams()
+                  ? " or one of its peers must be upgraded"
+                  : " is not ready");
+    } catch (CompletionException e) {
+      lastFailure = route.description() + ": " + Calls.cause(e);
+    }
+    skip(route, (System.nanoTime() - start) * BACKOFF_FACTOR);
+    return false;
+  }
+
+  private void skip(Route route, long nanos) {
+    skippedUntil.put(route, System.nanoTime() + Math.max(MIN_BACKOFF.toNanos(), nanos));
+  }
+
+  static String origin(Route ready) {
+    return Objects.requireNonNull(ready.target()).name();
+  }
+
+  /** Sends a request that only this origin may take. */
+  Read send(Route route, String origin, OrderedWrite write, String key)
+      throws InterruptedException {
+    Route.Target target = new Route.Target(route.address(), origin, true);
+    Read read =
+        MemberCalls.await(
+            nodes
+                .calls()
+                .call(target, write.request(), key, write.level(), nodes.timeout())
+                .handle(Read::new));
+    HttpResponse<byte[]> response = read.answer();
+    if (response != null) {
+      nodes.calls().shown(response);
+      if (Calls.isWrongNode(response)
+          && route.missed(Objects.requireNonNull(route.target()), response)) {
+        // A load balancer may choose the right node next time.
+        return send(route, origin, write, key);
+      }
+    }
+    behind = read.isBehind() ? behind + 1 : 0;
+    if (behind >= nodes.choice().size()) {
+      nodes.calls().forget();
+    }
+    if (!read.isOver()) {
+      skip(route, 0);
+    }
+    return read;
+  }
+}

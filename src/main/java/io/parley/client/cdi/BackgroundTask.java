@@ -1,0 +1,49 @@
+package io.parley.client.cdi;
+
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Work that has a thread of its own, and starts again after a failure, with a growing pause. */
+abstract class BackgroundTask implements Runnable, AutoCloseable {
+  static final System.Logger LOG = System.getLogger(ParleyExtension.class.getName());
+  private static final long LONGEST_PAUSE_SECONDS = 30;
+
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** Does the work, and returns whether it has ended for good. */
+  abstract boolean attempt() throws InterruptedException;
+
+  /** Names it in the health check. */
+  abstract String name();
+
+  /** Empty if it is working, or has finished. */
+  abstract List<String> problems();
+
+  @Override
+  public final void run() {
+    try {
+      long pause = 1;
+      for (long begin = System.nanoTime(); !attempt(); begin = System.nanoTime()) {
+        if (System.nanoTime() - begin > TimeUnit.MINUTES.toNanos(1)) {
+          pause = 1;
+        }
+        if (isClosedWithin(pause)) {
+          return;
+        }
+        pause = Math.min(2 * pause, LONGEST_PAUSE_SECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  final boolean isClosedWithin(long seconds) throws InterruptedException {
+    return closed.await(seconds, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}
