@@ -1,12 +1,20 @@
 package io.parley.client.cdi;
 
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Singleton;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Set;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The readiness check of an application's background work. It is the one class that needs
@@ -20,12 +28,7 @@ final class ClientHealth implements HealthCheck {
   }
 
   static void add(AfterBeanDiscovery discovery, Background background) {
-    discovery
-        .<HealthCheck>addBean()
-        .addType(HealthCheck.class)
-        .addQualifier(Readiness.Literal.INSTANCE)
-        .scope(Singleton.class)
-        .createWith(context -> new ClientHealth(background));
+    discovery.addBean(new Definition(new ClientHealth(background)));
   }
 
   @Override
@@ -46,5 +49,59 @@ final class ClientHealth implements HealthCheck {
 
   private static String text(List<String> problems) {
     return problems.isEmpty() ? "ok" : String.join("; ", problems);
+  }
+
+  /**
+   * Weld would put a configured bean into this jar's archive, where WildFly seeks no checks. It
+   * puts this one into the archive of its bean class.
+   */
+  private record Definition(HealthCheck check) implements Bean<HealthCheck> {
+    @Override
+    public Class<?> getBeanClass() {
+      return HealthCheck.class;
+    }
+
+    @Override
+    public Set<Type> getTypes() {
+      return Set.of(HealthCheck.class, Object.class);
+    }
+
+    @Override
+    public Set<Annotation> getQualifiers() {
+      return Set.of(Readiness.Literal.INSTANCE, Any.Literal.INSTANCE);
+    }
+
+    @Override
+    public Class<? extends Annotation> getScope() {
+      return Singleton.class;
+    }
+
+    @Override
+    public @Nullable String getName() {
+      return null;
+    }
+
+    @Override
+    public Set<Class<? extends Annotation>> getStereotypes() {
+      return Set.of();
+    }
+
+    @Override
+    public Set<InjectionPoint> getInjectionPoints() {
+      return Set.of();
+    }
+
+    @Override
+    public boolean isAlternative() {
+      return false;
+    }
+
+    @Override
+    public HealthCheck create(CreationalContext<HealthCheck> context) {
+      return check;
+    }
+
+    @Override
+    public void destroy(HealthCheck instance, CreationalContext<HealthCheck> context) {}
   }
 }
