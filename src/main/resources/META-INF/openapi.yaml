@@ -8550,6 +8550,10 @@ components:
       additionalProperties: false
       required: [reason]
       properties:
+        op:
+          type: string
+          enum: [replace, void]
+          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A node of 1.0.0 refuses this field
         id: {$ref: '#/components/schemas/EntryText'}
         source: {$ref: '#/components/schemas/EntryText'}
         sourceSequence: {type: integer, format: int64, minimum: 1}

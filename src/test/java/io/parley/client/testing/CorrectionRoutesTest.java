@@ -99,6 +99,15 @@ class CorrectionRoutesTest {
   }
 
   @Test
+  void anOpThatContradictsThePayloadChangesNothing() {
+    for (String op : List.of("'replace'", "'void','json':null", "'void','text':''", "'erase'")) {
+      correct(400, "'id':'1','op':" + op);
+    }
+    assertEquals("replaced original", outcome(correct(201, "'id':'1','op':'replace','json':{}")));
+    assertEquals("voided replaced", outcome(correct(201, "'id':'1','op':'void'")));
+  }
+
+  @Test
   void anEventIsReplacedVoidedAndBroughtBack() {
     JsonObject replaced = correct(201, "'id':'1','json':{'n':19.00}");
     assertEquals("replaced original", outcome(replaced));

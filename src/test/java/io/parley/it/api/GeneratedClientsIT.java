@@ -94,6 +94,7 @@ class GeneratedClientsIT extends ApiTest {
             .replace("http://127.0.0.1:8080", server.url())
             .replace("visits", name)
             .replace("motd", name)
+            .replace("payments", name)
             .replace("majority", "2")
             .replace("PASSWORD", Admin.password()));
   }
@@ -101,9 +102,9 @@ class GeneratedClientsIT extends ApiTest {
   private void assertExampleWorks(String... command) throws Exception {
     long before = entries();
     assertLinesMatch(
-        List.of("\\{\"order\": ?7}", "201 200", "202 12", "good morning"),
+        List.of("\\{\"order\": ?7}", "201 200", "202 12", "good morning", "Müller"),
         Program.output(folder, command).lines().toList());
-    assertEquals(before + 2, entries());
+    assertEquals(before + 4, entries());
     assertEquals("2", api.get("/counters/" + name).is(200).json().getString("value"));
     assertEquals("good morning", api.get("/registers/" + name).is(200).text());
   }

@@ -3,6 +3,7 @@ package io.parley.app.correction.http;
 import io.parley.api.data.ValueFields;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
 import io.parley.app.correction.service.Change;
 import io.parley.app.correction.service.EventName;
 import io.parley.crdt.Origin;
@@ -21,7 +22,7 @@ final class ChangeFields {
   private static final List<String> BY_PLACE = List.of("origin", "sequence");
   private static final List<String> PAYLOADS = List.of("json", "text", "base64");
   private static final List<String> ALL =
-      Stream.of(BY_IDENTITY, BY_PLACE, List.of("reason", "key", "mediaType"), PAYLOADS)
+      Stream.of(BY_IDENTITY, BY_PLACE, List.of("op", "reason", "key", "mediaType"), PAYLOADS)
           .flatMap(List::stream)
           .toList();
 
@@ -35,7 +36,7 @@ final class ChangeFields {
     if (reason == null || reason.isBlank()) {
       throw RequestException.invalid("A correction needs a reason.");
     }
-    if (PAYLOADS.stream().noneMatch(fields::has)) {
+    if (voids(fields)) {
       // The caller may want to change only the key, and must not void the event by mistake.
       if (fields.has("key") || fields.has("mediaType")) {
         throw RequestException.invalid(
@@ -50,6 +51,19 @@ final class ChangeFields {
         !fields.has("key"),
         fields.isNull("key") ? null : text(fields, "key"),
         eventType -> ValueFields.read(fields, settings, eventType));
+  }
+
+  /** With {@code op}, a payload that a serializer has left out cannot void the event. */
+  private static boolean voids(JsonFields fields) {
+    boolean voids = PAYLOADS.stream().noneMatch(fields::has);
+    String implied = voids ? "void" : "replace";
+    String op = fields.text("op", "void or replace").orElse(implied);
+    if (!op.equals(implied)) {
+      throw RequestException.invalid(
+          "op: got %s %s a payload, want replace with json, text or base64, or void without"
+              .formatted(Quoted.of(op), voids ? "without" : "with"));
+    }
+    return voids;
   }
 
   private static EventName event(JsonFields fields) {
