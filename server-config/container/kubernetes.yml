@@ -207,6 +207,7 @@ spec:
             # The names by which clients call any node, and the address of this one.
             - {name: PARLEY_HTTP_HOSTS, value: "hq.example.org,parley,parley.$(NAMESPACE).svc"} # CHANGE
             - {name: PARLEY_HTTP_ADVERTISED, value: "https://$(POD).parley-nodes.$(NAMESPACE).svc:8443"}
+            - {name: PARLEY_HTTP_PUBLIC_URL, value: "https://hq.example.org/parley"} # CHANGE
             # Any pod in this range that the network policy admits can claim another caller's address, so keep it small.
             - {name: PARLEY_HTTP_PROXIES, value: 10.244.0.0/16} # CHANGE: the range of the controller's pods
             # Customers must not get old totals from a node that has just returned.

@@ -8212,7 +8212,7 @@ components:
       properties:
         id: {type: string, description: Names the token in a revocation. It is no secret}
         token: {type: string, description: The bearer token}
-        url: {type: string, description: The customer's page. Only a link has it}
+        url: {type: string, description: The customer's page. It is under `parley.http.public-url` if that is set. Only a link has it}
         expires: {$ref: '#/components/schemas/Time'}
     TokenList:
       type: object
@@ -10679,6 +10679,7 @@ components:
         rules: {$ref: '#/components/schemas/SiteRules'}
         state: {type: string, enum: [invited, connected, failing, forked, paused, offline, revoked], description: '`invited`: its token has not been used. `forked`: its log contradicts what it has sent'}
         token: {type: string, description: 'Only in the first response to the request that issued it. It is never stored, so a repeat with the same Idempotency-Key has none; issue a new one'}
+        url: {type: string, description: 'The setting `parley.http.public-url`, for the site''s `parley.link.url`. Only in the responses that can have a token'}
         enrolled: {$ref: '#/components/schemas/Time'}
         lastContact: {$ref: '#/components/schemas/Time'}
         node: {type: string, description: The node that heard it last}

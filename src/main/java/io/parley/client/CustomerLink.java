@@ -32,7 +32,10 @@ public final class CustomerLink {
     return json.text("id");
   }
 
-  /** The customer's page, at the address under which this client has reached the node. */
+  /**
+   * The customer's page, at the node's {@code parley.http.public-url}, or else at the address under
+   * which this client has reached the node.
+   */
   public URI url() {
     return URI.create(json.text("url"));
   }

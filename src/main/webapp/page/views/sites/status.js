@@ -35,6 +35,7 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
  * @property {Gap} [gap]
  * @property {Gap} [downGap]
  * @property {string} [token] only in the response that issues it
+ * @property {string} [url] the public URL of headquarters, beside a token
  */
 
 /** @type {Record<string, Tone>} */

@@ -10,11 +10,11 @@ const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
  * Shows a token that was just issued, and how a shop uses it.
  * @type {(view: View, site: Site) => void}
  */
-export function showToken(view, {name, token}) {
+export function showToken(view, {name, token, url: publicUrl}) {
   if (!token) {
     throw new Error(`The site ${name} exists, but someone else has just created it or replaced its token. Open it to check its rules.`);
   }
-  const url = new URL('.', document.baseURI);
+  const url = new URL(publicUrl ?? '.', document.baseURI);
   if (!LOOPBACK.test(url.hostname)) {
     // A site refuses plain HTTP to another machine.
     url.protocol = 'https:';

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * Decides whether to admit a call. The host must be this server, and the connection must be
@@ -63,11 +64,9 @@ public class AccessControl {
   Optional<Problem> host(HttpServletRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
     return Hosts.serves(host, settings.get().get(AccessSettings.HOSTS))
-            || settings
-                .get()
-                .get(AccessSettings.ADVERTISED)
-                .filter(own -> Hosts.serves(host, Set.of(own.getHost())))
-                .isPresent()
+            || Stream.of(AccessSettings.ADVERTISED, AccessSettings.PUBLIC_URL)
+                .flatMap(setting -> settings.get().get(setting).stream())
+                .anyMatch(own -> Hosts.serves(host, Set.of(own.getHost())))
         ? Optional.empty()
         : Optional.of(
             Problem.of(

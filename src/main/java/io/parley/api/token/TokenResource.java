@@ -35,6 +35,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
+import java.net.URI;
+import java.util.Optional;
 
 /** API tokens and customers' links. */
 @Path("tokens")
@@ -70,6 +72,7 @@ public class TokenResource {
       // A trusted proxy has terminated TLS.
       application.scheme("https");
     }
+    Optional<URI> publicUrl = settings.get().get(AccessSettings.PUBLIC_URL);
     JsonObject issued;
     try {
       issued =
@@ -77,7 +80,7 @@ public class TokenResource {
               .issue(
                   fields,
                   view -> plugin.requireLinkable(view, caller.rights()),
-                  application.build());
+                  publicUrl.map(url -> URI.create(url + "/")).orElseGet(application::build));
     } catch (ForbiddenException e) {
       // The guard audits only the refusals of restricted callers.
       if (!caller.rights().isRestricted()) {

@@ -27,7 +27,7 @@ abstract class TokenCommand extends OneSite {
     Optional<OutputFile> file = output.file();
     if (file.isEmpty()) {
       Fields site = requireToken(request.get());
-      print(site, () -> showToken(outcome, site.text("token")));
+      print(site, () -> showToken(outcome, site));
       if (terminal().out().checkError()) {
         throw lost(Exit.USAGE, "the output is closed or full");
       }
@@ -37,7 +37,7 @@ abstract class TokenCommand extends OneSite {
     Path path = Objects.requireNonNull(output.path).toAbsolutePath();
     site.json().remove("token");
     site.json().addProperty("tokenFile", path.toString());
-    print(site, () -> showFile(outcome, path));
+    print(site, () -> showFile(outcome, site, path));
   }
 
   private Fields save(OutputFile file, Supplier<Fields> request) {
@@ -76,27 +76,28 @@ abstract class TokenCommand extends OneSite {
         "%s. The site exists; for a new token, run: parley sites token %s".formatted(cause, name));
   }
 
-  private void showToken(String outcome, String token) {
+  private void showToken(String outcome, Fields site) {
     terminal().print(outcome + ". Its token is shown only now:");
     terminal().print("");
-    terminal().print("  " + token);
+    terminal().print("  " + site.text("token"));
     terminal().print("");
-    showSettings("Save it in a file of mode 0600 on each node of the site, and set there:");
+    showSettings(site, "Save it in a file of mode 0600 on each node of the site, and set there:");
   }
 
-  private void showFile(String outcome, Path file) {
+  private void showFile(String outcome, Fields site, Path file) {
     terminal().print(outcome + ". Its token is in " + file);
-    showSettings("Copy that file with mode 0600 to each node of the site, and set there:");
+    showSettings(site, "Copy that file with mode 0600 to each node of the site, and set there:");
   }
 
-  private void showSettings(String instruction) {
-    String url = api().applicationUrl();
+  private void showSettings(Fields site, String instruction) {
+    String url = site.has("url") ? site.text("url") : api().applicationUrl();
     terminal().print(instruction);
     terminal().print("");
     terminal().print("  parley.link.url=" + url);
     terminal().print("  parley.link.token-file=/path/to/that/file");
     if (!url.startsWith("https:")) {
-      terminal().error("note: a site on another machine needs an https URL of this cluster");
+      terminal()
+          .error("note: a site on another machine needs an https URL; see parley.http.public-url");
     }
   }
 }

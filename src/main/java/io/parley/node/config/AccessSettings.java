@@ -93,6 +93,17 @@ public final class AccessSettings {
           // Somebody may write a password into the URL, which is refused.
           true);
 
+  /** The application's URL for those who are not the caller, without a final slash. */
+  public static final Setting<Optional<URI>> PUBLIC_URL =
+      new Setting<>(
+          "parley.http.public-url",
+          "",
+          "an http or https URL without login or query; its path is /parley by default",
+          "The URL in customers' links and in a new site's settings. Its host counts as a name of this server. Left out: the URL that the caller used.",
+          value -> value.isEmpty() ? Optional.empty() : Optional.of(publicUrl(value)),
+          // Somebody may write a password into the URL, which is refused.
+          true);
+
   /** The proxies in front of this server. */
   public static final Setting<Set<AddressRange>> PROXIES =
       new Setting<>(
@@ -191,6 +202,7 @@ public final class AccessSettings {
           ISSUER_NAME,
           HOSTS,
           ADVERTISED,
+          PUBLIC_URL,
           PROXIES,
           PLAYGROUND,
           EMBED,
@@ -215,6 +227,12 @@ public final class AccessSettings {
         uri.getHost() != null && uri.getPort() != 0 && uri.getPort() <= 65_535,
         "a host and a port");
     return uri;
+  }
+
+  private static URI publicUrl(String text) {
+    URI url = Setting.httpUrl(text.replaceFirst("(/api/v1)?/*$", ""));
+    String origin = (url.getScheme() + "://" + url.getRawAuthority()).toLowerCase(Locale.ROOT);
+    return URI.create(origin + (url.getRawPath().isEmpty() ? "/parley" : url.getRawPath()));
   }
 
   private static Setting<String> text(String name, String purpose) {

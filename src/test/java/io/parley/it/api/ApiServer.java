@@ -63,6 +63,8 @@ public final class ApiServer {
         "parley.example.org",
         "parley.http.advertised",
         "http://n1.localhost:" + Ports.of("n1", "http").number(),
+        "parley.http.public-url",
+        "http://127.0.0.1:" + Ports.of("n1", "http").number(),
         "parley.http.proxies",
         PROXY,
         "parley.http.embed",

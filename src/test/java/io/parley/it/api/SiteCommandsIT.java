@@ -52,6 +52,8 @@ class SiteCommandsIT extends ApiTest {
         .expect(0, "Created");
     try {
       sites("define", "--template", name, "-o", file).expect(0, "Created", "parley.link.url=");
+      sites("token", "--url", server.url().replace("127.0.0.1", "localhost"))
+          .expect(0, "link.url=" + server.url() + "/parley");
       String first = Files.readString(file);
       assertTrue(first.startsWith(name + "."));
       sites("define", "--template", name).expect(0, "unchanged");

@@ -182,4 +182,11 @@ class SettingsTest {
             IllegalArgumentException.class, () -> SettingNames.refuseUnknown(names, variables));
     assertTrue(e.getMessage().contains("got [" + name + "], want only ["), e.getMessage());
   }
+
+  @ParameterizedTest
+  @CsvSource({"HTTPS://A.example/, https://a.example/parley", "http://a:81/B/, http://a:81/B"})
+  void thePublicUrlIsThatOfTheApplication(String given, String url) {
+    Settings settings = read(Map.of("parley.http.public-url", given));
+    assertEquals(url, settings.get(AccessSettings.PUBLIC_URL).orElseThrow().toString());
+  }
 }

@@ -17,6 +17,8 @@ import io.parley.app.site.proto.EntryName;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.config.AccessSettings;
+import io.parley.node.config.Settings;
 import io.parley.node.writer.Write;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 public class SiteResource {
   @Inject private NodeStatus node;
   @Inject private Service<Sites> sites;
+  @Inject private Service<Settings> settings;
   @Inject private DataWrites writes;
   @Inject private HttpServletRequest current;
 
@@ -173,6 +176,7 @@ public class SiteResource {
    */
   private JsonObjectBuilder withToken(Secret token) {
     JsonObjectBuilder json = json(token.site());
+    settings.get().get(AccessSettings.PUBLIC_URL).ifPresent(url -> json.add("url", url.toString()));
     return sites.get().isCurrent(token) ? json.add("token", token.text()) : json;
   }
 
