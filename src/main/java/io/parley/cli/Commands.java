@@ -6,7 +6,11 @@ import io.parley.cli.admin.EraseCommand;
 import io.parley.cli.admin.StatusCommand;
 import io.parley.cli.admin.StreamsCommand;
 import io.parley.cli.admin.UsersCommand;
+import io.parley.cli.checkpoint.CheckpointsCommand;
 import io.parley.cli.correct.CorrectCommand;
+import io.parley.cli.counter.CountersCommand;
+import io.parley.cli.gossip.GossipCommand;
+import io.parley.cli.gossip.PeersCommand;
 import io.parley.cli.group.GroupsCommand;
 import io.parley.cli.log.AppendCommand;
 import io.parley.cli.log.TailCommand;
@@ -43,7 +47,11 @@ final class Commands {
           AppendCommand.class,
           TailCommand.class,
           CorrectCommand.class,
+          CountersCommand.class,
           RegistersCommand.class,
+          CheckpointsCommand.class,
+          PeersCommand.class,
+          GossipCommand.class,
           ViewsCommand.class,
           TotalsCommand.class,
           SearchCommand.class,

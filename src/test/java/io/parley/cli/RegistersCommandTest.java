@@ -47,6 +47,12 @@ class RegistersCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void anUnconfirmedDeletionHasNoBody() {
+    cluster.next("/registers/a", json(202, ""));
+    parley("registers delete a --nodes all").expect(7, "not confirmed");
+  }
+
+  @Test
   void aValueIsPrintedAsTextOrJson() throws IOException {
     put("price/tea", "2.50 €");
     assertEquals("2.50 €\n", parley("registers get price/tea").expect(0).out());

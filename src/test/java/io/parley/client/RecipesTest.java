@@ -37,4 +37,14 @@ class RecipesTest {
       }
     }
   }
+
+  @Test
+  void theTutorialOnReplicationWorksInJava(@TempDir Path folder) throws Exception {
+    Path classes = Manual.compile(Manual.sources("src/docs/tutorials/replication.md"), folder);
+    URL[] path = {classes.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(path, getClass().getClassLoader())) {
+      Object test = ReflectionSupport.newInstance(loader.loadClass("CafeTest"));
+      ReflectionSupport.invokeMethod(test.getClass().getDeclaredMethod("converges"), test);
+    }
+  }
 }

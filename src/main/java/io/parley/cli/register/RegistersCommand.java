@@ -2,13 +2,11 @@ package io.parley.cli.register;
 
 import io.parley.cli.remote.Api;
 import io.parley.cli.remote.NodeCommand;
-import io.parley.cli.support.CommandException;
+import io.parley.cli.remote.ReplicationOptions;
 import io.parley.cli.support.Exit;
 import java.net.http.HttpRequest;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Lists registers, and reads, writes or deletes one. */
@@ -64,24 +62,11 @@ public final class RegistersCommand extends RegisterList {
   }
 
   abstract static class Change extends OneRegister {
-    @Option(
-        names = "--nodes",
-        paramLabel = "N",
-        description = "Wait until a number of nodes, a majority or all have the change.")
-    @Nullable String nodes;
+    @Mixin ReplicationOptions replication = new ReplicationOptions();
 
     final Exit send(HttpRequest.Builder request, String done) {
-      // Without the key, a retry could undo what someone else has written in between.
-      request.header("Idempotency-Key", UUID.randomUUID().toString());
-      if (nodes != null) {
-        request.header("Parley-Nodes", Api.encode(nodes));
-      }
-      Api.Reply reply = api().retrying(() -> api().send(request));
-      if (reply.status() == 202) {
-        throw new CommandException(
-            Exit.NOT_READY,
-            "the node has stored the change, but --nodes " + nodes + " is not confirmed");
-      }
+      Api.Reply reply = replication.send(api(), request);
+      replication.requireConfirmed(reply);
       print(reply.body(), done + " the register " + name);
       return Exit.OK;
     }
@@ -94,11 +79,7 @@ public final class RegistersCommand extends RegisterList {
 
     @Override
     protected Exit run() {
-      // Java puts this character where it cannot decode an argument.
-      if ((name + value).indexOf(0xfffd) >= 0) {
-        throw CommandException.usage(
-            "the name or the value has characters that this locale cannot read; set LC_ALL=C.UTF-8");
-      }
+      requireDecoded("the name or the value", name + value);
       return send(api().request("PUT", RegisterValue.path(name), "text/plain", value), "Set");
     }
   }

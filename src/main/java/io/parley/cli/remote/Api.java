@@ -48,8 +48,8 @@ public final class Api {
   private volatile long lastActive;
   private volatile boolean reached;
 
-  /** A successful response. The body is empty for 204. */
-  public record Reply(int status, Fields body) {}
+  /** A successful response. The body is empty for 204, and for a 202 in its place. */
+  public record Reply(int status, HttpHeaders headers, Fields body) {}
 
   Api(String url, ConnectionOptions options, Terminal terminal) {
     // People give the URL of the server, of the page or of the API.
@@ -196,9 +196,12 @@ public final class Api {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     HttpResponse<Void> response =
         stream(request, work, headers -> {}, bytes -> collect(body, bytes));
-    String text = response.statusCode() == 204 ? "{}" : body.toString(UTF_8);
+    boolean none =
+        response.statusCode() == 204 || (response.statusCode() == 202 && body.size() == 0);
+    String text = none ? "{}" : body.toString(UTF_8);
     return new Reply(
         response.statusCode(),
+        response.headers(),
         Fields.parse(text)
             .orElseThrow(
                 () ->

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON object of the API. An absent field reads as empty, zero or false, since older nodes lack
@@ -34,6 +35,14 @@ public record Fields(JsonObject json) {
           pairs[i + 1] instanceof Fields nested ? nested.json : gson.toJsonTree(pairs[i + 1]));
     }
     return new Fields(json);
+  }
+
+  /** Adds a field to this object, unless the value is null, as for an option that is not given. */
+  public Fields with(String name, @Nullable Object value) {
+    if (value != null) {
+      json.add(name, new Gson().toJsonTree(value));
+    }
+    return this;
   }
 
   /** Empty unless the text is one JSON object. */

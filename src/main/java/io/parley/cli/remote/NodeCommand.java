@@ -60,6 +60,13 @@ public abstract class NodeCommand implements Callable<Integer> {
     return run().code;
   }
 
+  /** Runs the default subcommand with the common options of this command. */
+  protected final Exit runAs(NodeCommand subcommand) {
+    subcommand.spec = spec;
+    subcommand.common = common;
+    return subcommand.run();
+  }
+
   protected final Terminal terminal() {
     return ((Terminal.Owner) Objects.requireNonNull(spec).root().userObject()).terminal();
   }
@@ -71,6 +78,14 @@ public abstract class NodeCommand implements Callable<Integer> {
       api = new Api(url, common.connection, terminal());
     }
     return api;
+  }
+
+  /** Java puts U+FFFD where it cannot decode an argument, and that must not be stored. */
+  protected static void requireDecoded(String what, String argument) {
+    if (argument.indexOf(0xfffd) >= 0) {
+      throw CommandException.usage(
+          what + " has characters that this locale cannot read; set LC_ALL=C.UTF-8");
+    }
   }
 
   protected final boolean wantsJson() {

@@ -32,14 +32,17 @@ public enum Exit {
       case UNLINKED -> command.equals("audit");
       case BEHIND -> Set.of("audit", "recompute").contains(command);
       case FAILED ->
-          Set.of("verify", "audit", "recompute", "export", "import", "sinks").contains(command);
+          Set.of("verify", "audit", "recompute", "export", "import", "sinks", "checkpoints")
+              .contains(command);
       case REFUSED -> !Set.of("verify", "audit").contains(command);
       case NOT_READY ->
           Set.of(
                   "status",
                   "drain",
                   "append",
+                  "counters",
                   "registers",
+                  "checkpoints",
                   "audit",
                   "erase",
                   "views",

@@ -2,11 +2,13 @@ package io.parley.it.api;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.cli.Run;
 import io.parley.cli.remote.Fields;
 import io.parley.it.Tier;
 import io.parley.it.support.Admin;
+import io.parley.it.support.Tokens;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,57 @@ class CommandLineIT extends ApiTest {
 
   private static Fields json(Run run) {
     return Fields.parse(run.expect(0).out()).orElseThrow();
+  }
+
+  /** The line is split at spaces, and @ stands for this test's name. */
+  private Run line(String line, Object... more) {
+    return parley(line.replace("@", name).split(" ", -1), more);
+  }
+
+  @Test
+  void countersAreExactAndHiddenFromAUserWhoOnlyWrites() throws IOException {
+    line("counters add @/ü 9007199254740995").expect(0, "now 9007199254740995");
+    line("counters add @/ü -3").expect(0, "now 9007199254740992");
+    Path token = Files.writeString(folder.resolve("t"), Tokens.restricted("writeNames=" + name));
+    assertFalse(line("counters add @/ü --token-file", token).expect(0).out().contains("now"));
+    line("counters get @/ü --token-file", token).expect(3, name);
+    line("counters --json --token-file", token).expect(0, "[]");
+    line("counters list @").expect(0, "/ü  9007199254740993");
+    line("counters reset @/ü").expect(0, "was 9007199254740993");
+    line("counters get @/ü").expect(6, name);
+  }
+
+  @Test
+  void aCheckpointIsTakenProvedAndRemoved() throws IOException {
+    String root = json(line("checkpoints open @ --expect n1 --wait --json")).text("combinedRoot");
+    line("checkpoints show latest").expect(0, name + ", complete", root);
+    line("checkpoints verify @").expect(0, name + " match");
+    Path state = folder.resolve("state");
+    line("checkpoints state latest n1 -o", state).expect(0);
+    Path proof = Files.writeString(folder.resolve("proof"), line("checkpoints proof @ n1").out());
+    line("verify --id @", proof, "--root", root, "--state", state).expect(0, "proved");
+    line("checkpoints delete @").expect(0, "removed");
+    line("checkpoints open @2 --expect n9 --within 100ms --wait").expect(6, "lacks n9");
+    line("checkpoints").expect(0, name + "2", "expired");
+  }
+
+  @Test
+  void aLinkHasThePublicUrlAndNotTheCallers() {
+    api.call("PUT", "/views/" + name, bytes("{\"streams\":[\"none\"]}"), "Content-Type", JSON);
+    String other = server.url().replace("127.0.0.1", "localhost");
+    line("tokens link --view @ --key k --url", other).expect(0, server.url() + "/parley/page/");
+    api.call("DELETE", "/views/" + name, null).is(204);
+  }
+
+  @Test
+  void peersAndGossipAreChanged() {
+    line("peers add @").expect(0, "Registered");
+    line("peers remove @ --json").expect(0, "removed");
+    line("peers").expect(0, name);
+    line("gossip split @").expect(0, "Split from " + name);
+    line("gossip heal --json").expect(0, "\"splitFrom\":[]");
+    line("gossip set --fanout 65").expect(2, "fanout");
+    line("gossip set --no-paused").expect(0, "running");
   }
 
   @Test

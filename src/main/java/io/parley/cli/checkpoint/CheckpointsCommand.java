@@ -1,0 +1,116 @@
+package io.parley.cli.checkpoint;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.remote.ReplicationOptions;
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists and opens checkpoints, and sets their policy. */
+@Command(
+    name = "checkpoints",
+    description = "Lists, takes and verifies checkpoints: the nodes' states under one Merkle root.",
+    subcommands = {
+      CheckpointsCommand.CheckpointList.class,
+      OneCheckpoint.Show.class,
+      CheckpointsCommand.Open.class,
+      OneState.Save.class,
+      OneState.Proof.class,
+      OneCheckpoint.Verify.class,
+      OneCheckpoint.Delete.class,
+      CheckpointsCommand.Policy.class
+    })
+public final class CheckpointsCommand extends NodeCommand {
+  @Override
+  protected Exit run() {
+    return runAs(new CheckpointList());
+  }
+
+  @Command(name = "list", description = "Lists checkpoints, the newest first (the default).")
+  static final class CheckpointList extends NodeCommand {
+    @Override
+    protected Exit run() {
+      Fields checkpoints = api().list("/checkpoints", "");
+      Table table = new Table("ID", "STATUS", "OPENED", "MISSING");
+      for (Fields one : checkpoints.objects("items")) {
+        String missing = String.join(",", one.texts("missingNodes"));
+        table.row(one.text("id"), one.text("status"), Units.time(one.text("opened")), missing);
+      }
+      print(checkpoints, () -> table.print(terminal()));
+      return Exit.OK;
+    }
+  }
+
+  @Command(name = "open", description = "Opens a checkpoint of snapshots of the nodes' replicas.")
+  static final class Open extends NodeCommand {
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Its id (default: a new one).")
+    @Nullable String id;
+
+    @Option(names = "--expect", split = ",", paramLabel = "NODE", description = "Only these nodes.")
+    @Nullable List<String> expected;
+
+    @Option(names = "--within", paramLabel = "TIME", description = "How long it accepts states.")
+    @Nullable String within;
+
+    @Option(names = "--wait", description = "Wait until it is complete, and fail if it cannot be.")
+    boolean waits;
+
+    @Mixin ReplicationOptions replication = new ReplicationOptions();
+
+    @Override
+    protected Exit run() {
+      Fields opening =
+          Fields.of().with("id", id).with("expectedNodes", expected).with("timeout", within);
+      Api.Reply reply = replication.send(api(), "POST", "/checkpoints", opening);
+      Fields now = reply.body();
+      Backoff backoff = new Backoff(Backoff.forever());
+      while (waits && now.text("status").equals("collecting") && backoff.pause(Duration.ZERO)) {
+        now = api().get("/checkpoints/" + Api.encode(now.text("id")));
+      }
+      String missing = String.join(", ", now.texts("missingNodes"));
+      String status = now.text("status") + (missing.isEmpty() ? "" : ", and lacks " + missing);
+      print(now, "The checkpoint " + now.text("id") + " is " + status);
+      boolean usable = List.of("collecting", "complete").contains(now.text("status"));
+      return usable ? replication.requireConfirmed(reply) : Exit.REFUSED;
+    }
+  }
+
+  @Command(name = "policy", description = "Shows or changes the cluster's policy for checkpoints.")
+  static final class Policy extends NodeCommand {
+    @Option(
+        names = "--interval",
+        paramLabel = "TIME",
+        description = "Open one so often (0s: never).")
+    @Nullable String interval;
+
+    @Option(names = "--within", paramLabel = "TIME", description = "How long each accepts states.")
+    @Nullable String within;
+
+    @Option(names = "--retain", paramLabel = "N", description = "Keep this many complete ones.")
+    @Nullable Integer retain;
+
+    @Override
+    protected Exit run() {
+      String path = "/checkpoints/policy";
+      Fields set =
+          Fields.of().with("interval", interval).with("timeout", within).with("retain", retain);
+      Fields policy = set.json().isEmpty() ? api().get(path) : api().change("PATCH", path, set);
+      Table facts = new Table();
+      facts.row("interval", policy.has("interval") ? Units.duration(policy.text("interval")) : "");
+      facts.row("within", Units.duration(policy.text("timeout")));
+      facts.row("retain", policy.text("retain"));
+      print(policy, () -> facts.print(terminal()));
+      return Exit.OK;
+    }
+  }
+}

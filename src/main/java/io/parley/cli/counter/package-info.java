@@ -1,0 +1,5 @@
+/** The commands for counters. */
+@NullMarked
+package io.parley.cli.counter;
+
+import org.jspecify.annotations.NullMarked;
