@@ -419,6 +419,7 @@ paths:
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
       - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
       responses:
@@ -475,6 +476,7 @@ paths:
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
       - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
       requestBody:
@@ -2166,6 +2168,7 @@ paths:
       - $ref: '#/components/parameters/limit'
       - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`. Cut to 25 s, and to a third of the lease', schema: {type: string}}
       - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       requestBody:
@@ -3342,6 +3345,10 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - name: values
+        in: query
+        description: Whether to include the values. A page then ends at 1 MiB
+        schema: {type: boolean, default: false}
       responses:
         '200':
           description: A page, in the order of this node's database
@@ -8735,6 +8742,15 @@ components:
         conflict:
           type: boolean
           description: In the feed, if another entry has this identity and other content
+        changes:
+          type: array
+          description: With `changes=true`, what this entry changes for each key. An entry without this field is a new event
+          items:
+            type: object
+            properties:
+              before: {type: object, additionalProperties: true, description: 'The value that this consumer has had last, in the form of an entry. It has a `ref` if it came as a new event'}
+              after: {type: object, additionalProperties: true, description: 'The value that counts now, in the form of an entry'}
+        incomplete: {type: boolean, description: 'True if `changes` lacks a value before, because that is gone'}
         erased: {$ref: '#/components/schemas/Absence'}
         expired: {$ref: '#/components/schemas/Absence'}
         lost: {$ref: '#/components/schemas/Absence'}
@@ -9076,6 +9092,7 @@ components:
           type: boolean
           description: Whether this node has more entries after `next` now
         lost: {$ref: '#/components/schemas/LostWrites'}
+        skippedCorrections: {type: boolean, description: True if it has left out a correction}
       required:
       - items
       - next
@@ -9276,6 +9293,9 @@ components:
           type: integer
           format: int64
           description: Bytes; absent for a deletion
+        json: {description: 'With `values=true`, the value if it is JSON'}
+        text: {type: string, description: Else the value if it is text}
+        base64: {type: string, format: byte, description: Else the value}
         expires:
           $ref: '#/components/schemas/Time'
       required:
@@ -10966,6 +10986,7 @@ components:
         replayed: {type: array, items: {type: string}, description: Acknowledge these refs with the cursors}
         more: {type: boolean}
         overrun: {type: boolean, description: True if the poll skipped entries that were cut}
+        skippedCorrections: {type: boolean, description: True if it has left out a correction}
     PolledEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -11557,6 +11578,11 @@ components:
       name: corrections
       in: query
       description: Whether to include the entries that void or replace events
+      schema: {type: boolean, default: false}
+    changes:
+      name: changes
+      in: query
+      description: Whether corrections and conflicts come with their `changes`, so that a consumer's sums can follow a view's. Only for JSON. A poll needs `cursors` with it, and gets an item for each partition that an entry affects
       schema: {type: boolean, default: false}
     limit:
       name: limit

@@ -98,10 +98,11 @@ public class LogView {
   }
 
   CompletableFuture<JsonObject> feed(String cursor, int max, boolean changes) {
-    return nodes
-        .readAfter(
-            filter.addTo("log/feed?limit=" + limit(max) + (changes ? "&corrections=changes" : "")),
-            cursor)
+    var page =
+        nodes.readAfter(
+            filter.addTo("log/feed?limit=" + limit(max) + (changes ? "&changes=true" : "")),
+            cursor);
+    return (changes ? Feature.CORRECTIONS.explained(page) : page)
         .thenApply(Calls::object)
         .thenApply(nodes.losses::check);
   }

@@ -176,8 +176,9 @@ final class MemberCalls {
             + "/poll?limit="
             + limit
             + (wait ? "&wait=" + POLL_WAIT : "")
-            + (options.changeHandler() == null ? "" : "&corrections=changes");
-    return node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT))
+            + (options.changeHandler() == null ? "" : "&changes=true");
+    var page = node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT));
+    return (options.changeHandler() == null ? page : Feature.CORRECTIONS.explained(page))
         .thenApply(Calls::object)
         .thenApply(Page::of);
   }

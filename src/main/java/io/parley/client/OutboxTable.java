@@ -49,7 +49,8 @@ record OutboxTable(DataSource database) {
   List<String> ids(String node, long before, int max) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
-            connection.prepareStatement(
+            uncached(
+                connection,
                 "SELECT id FROM parley_outbox WHERE node = ? AND written < ? AND refused IS NULL ORDER BY node, written")) {
       select.setString(1, node);
       select.setLong(2, before);
@@ -71,7 +72,8 @@ record OutboxTable(DataSource database) {
   Map<String, Long> oldestByClaim() throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
-            connection.prepareStatement(
+            uncached(
+                connection,
                 "SELECT node, min(written) FROM parley_outbox WHERE refused IS NULL GROUP BY node");
         ResultSet rows = select.executeQuery()) {
       Map<String, Long> oldest = new HashMap<>();
@@ -88,7 +90,8 @@ record OutboxTable(DataSource database) {
   List<OutboxRow> oldest(String node, int max, int maxBytes) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
-            connection.prepareStatement(
+            uncached(
+                connection,
                 "SELECT id, written, media_type, payload FROM parley_outbox WHERE node = ? AND refused IS NULL ORDER BY node, written")) {
       select.setString(1, node);
       select.setMaxRows(max);
@@ -115,7 +118,8 @@ record OutboxTable(DataSource database) {
   long claimed(String node) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
-            connection.prepareStatement(
+            uncached(
+                connection,
                 "SELECT count(*) FROM parley_outbox WHERE node = ? AND refused IS NULL")) {
       select.setString(1, node);
       return Long.parseLong(texts(select).get(0));
@@ -247,7 +251,7 @@ record OutboxTable(DataSource database) {
 
   private List<String> texts(String select, int max) throws SQLException {
     try (Connection connection = database.getConnection();
-        PreparedStatement statement = connection.prepareStatement(select)) {
+        PreparedStatement statement = uncached(connection, select)) {
       statement.setMaxRows(max);
       return texts(statement);
     }
@@ -261,5 +265,18 @@ record OutboxTable(DataSource database) {
       }
     }
     return texts;
+  }
+
+  /**
+   * H2 2.2 repeats a query's last result even after a commit, unless a parameter differs. This one
+   * excludes no row.
+   */
+  private static PreparedStatement uncached(Connection connection, String select)
+      throws SQLException {
+    String sql = select.replaceFirst(" (ORDER|GROUP) BY|$", " AND written <> ?$0");
+    PreparedStatement statement = connection.prepareStatement(sql);
+    statement.setLong(
+        (int) sql.chars().filter(c -> c == '?').count(), System.nanoTime() | Long.MIN_VALUE);
+    return statement;
   }
 }

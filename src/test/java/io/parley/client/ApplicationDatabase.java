@@ -26,7 +26,7 @@ final class ApplicationDatabase implements AutoCloseable {
   private final Map<Thread, Connection> current = new ConcurrentHashMap<>();
 
   ApplicationDatabase(String name, String... tables) throws SQLException {
-    pool = JdbcConnectionPool.create("jdbc:h2:mem:" + name + ";OPTIMIZE_REUSE_RESULTS=0", "sa", "");
+    pool = JdbcConnectionPool.create("jdbc:h2:mem:" + name, "sa", "");
     try (Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
       for (String table : tables) {

@@ -23,6 +23,7 @@ import javax.tools.ToolProvider;
 public final class Manual {
   public static final String CLIENT = "src/docs/guides/client.md";
 
+  public static final String APPLICATIONS = "src/docs/guides/applications.md";
   private static final String MARK = "// Paste further examples here.";
   private static final Pattern BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
   private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");

@@ -25,7 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualTest {
   @ParameterizedTest
   @ValueSource(
-      strings = {Manual.CLIENT, "src/docs/guides/testing.md", "src/docs/guides/processors.md"})
+      strings = {
+        Manual.CLIENT,
+        Manual.APPLICATIONS,
+        "src/docs/guides/testing.md",
+        "src/docs/guides/processors.md"
+      })
   void theExamplesCompile(String page, @TempDir Path folder) throws IOException {
     Map<String, String> sources = Manual.sources(page);
     assertFalse(sources.isEmpty());

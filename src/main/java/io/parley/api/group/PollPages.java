@@ -32,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 public final class PollPages {
   private PollPages() {}
 
-  /** Checks the rights, and then the request. */
+  /**
+   * Checks the rights, and then the request. {@code changes} is null unless the member wants them.
+   */
   public static Poll open(
       DataServices data,
-      EventChanges changes,
+      @Nullable EventChanges changes,
       LongSupplier time,
       Rights rights,
       String name,
@@ -45,13 +47,13 @@ public final class PollPages {
     Supplier<Group> group = () -> GroupRights.writable(data.groups(), rights, name);
     var unused = group.get();
     PollService.Request request = request(member, query, body);
-    if (!FilterQuery.wantsChanges(query.corrections())) {
+    if (changes == null) {
       return data.polls()
           .withCorrections(FilterQuery.wantsCorrections(query.corrections()))
           .open(group, request, time);
     }
     if (request.cursors() == null) {
-      throw GroupFields.missing("cursors", "them together with corrections=changes");
+      throw GroupFields.missing("cursors", "them together with changes=true");
     }
     return data.polls().withChanges(changes).open(group, request, time);
   }

@@ -1,6 +1,7 @@
 package io.parley.api.group;
 
 import io.parley.access.Caller;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public class PollResource {
   @Inject private NodeStatus node;
   @Inject private Service<DataServices> data;
-  @Inject private Service<EventChanges> changes;
+  @Inject private Service<EventChanges> eventChanges;
   @Inject private PageBudget budget;
   @Inject private Sessions sessions;
   @Inject private WaitingPolls waiting;
@@ -48,6 +49,7 @@ public class PollResource {
       @QueryParam("limit") @Nullable String limit,
       @QueryParam("wait") @Nullable String wait,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("changes") @Nullable String changes,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
@@ -56,7 +58,7 @@ public class PollResource {
     Poll poll =
         PollPages.open(
             data.get(),
-            changes.get(),
+            QueryFlag.of("changes", changes) ? eventChanges.get() : null,
             node::time,
             caller.rights(),
             group,

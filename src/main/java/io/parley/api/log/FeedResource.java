@@ -3,6 +3,7 @@ package io.parley.api.log;
 import io.parley.api.cloudevents.CloudEventFeed;
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
 import io.parley.api.problem.ProblemKind;
@@ -58,7 +59,7 @@ public class FeedResource {
   @Inject private Service<Settings> settings;
   @Inject private Service<DataServices> data;
   @Inject private Service<LogReader> logReader;
-  @Inject private Service<EventChanges> changes;
+  @Inject private Service<EventChanges> eventChanges;
   @Inject private EventStreams streams;
   @Inject private PageBudget budget;
   @Inject private Sessions sessions;
@@ -82,6 +83,7 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("changes") @Nullable String changes,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       @Context HttpServletRequest request) {
@@ -89,9 +91,11 @@ public class FeedResource {
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
     Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator, raw);
-    if (FilterQuery.wantsChanges(corrections)
-        && csv.isEmpty()
-        && !call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)) {
+    if (QueryFlag.of("changes", changes)) {
+      if (csv.isPresent()
+          || call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)) {
+        throw RequestException.invalid("changes: only application/json can show them");
+      }
       return whenCaughtUp(
           request,
           after,
@@ -102,7 +106,7 @@ public class FeedResource {
                   () ->
                       FeedPages.changes(
                           data.get().feed(),
-                          changes.get(),
+                          eventChanges.get(),
                           FeedCursor.decode(after),
                           filter,
                           max)));
@@ -219,13 +223,24 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("changes") @Nullable String changes,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
     return feed(
-        limit, cursor(body, headers), stream, key, from, to, corrections, separator, raw, request);
+        limit,
+        cursor(body, headers),
+        stream,
+        key,
+        from,
+        to,
+        corrections,
+        changes,
+        separator,
+        raw,
+        request);
   }
 
   /** As {@link #lag}, for a cursor that is too long for a URL. */

@@ -62,14 +62,6 @@ public record FilterQuery(
         all || !Corrections.isCorrection(entry.mediaType(), entry.attributes().writer());
   }
 
-  /**
-   * Whether {@code ?corrections=} asks for their effects, which only pages of the feed and polls
-   * offer.
-   */
-  public static boolean wantsChanges(@Nullable String corrections) {
-    return "changes".equals(corrections);
-  }
-
   /** Parses the value of {@code ?corrections=}. */
   public static boolean wantsCorrections(@Nullable String corrections) {
     return QueryFlag.of("corrections", corrections);

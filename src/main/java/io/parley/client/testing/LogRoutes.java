@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.access.Rights;
 import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.log.EntryAccess;
 import io.parley.api.log.EntryJson;
 import io.parley.api.log.FeedPages;
@@ -32,7 +33,7 @@ final class LogRoutes {
 
   static Reply feed(MemoryNode node, Call call) {
     int max = Paging.limit(call.parameter("limit"));
-    if (FilterQuery.wantsChanges(call.parameter("corrections"))) {
+    if (QueryFlag.of("changes", call.parameter("changes"))) {
       return Reply.json(
           FeedPages.changes(
               node.data().feed(), node.corrections(), cursor(call), filter(call), max));

@@ -3,6 +3,7 @@ package io.parley.client.testing;
 import io.parley.access.Rights;
 import io.parley.api.group.GroupFields;
 import io.parley.api.group.PollPages;
+import io.parley.api.http.QueryFlag;
 import io.parley.node.group.Poll;
 
 /** A member's poll. {@link MemoryNodes} does the waiting, because it must release its lock. */
@@ -13,7 +14,7 @@ final class PollRoutes {
     Poll poll =
         PollPages.open(
             node.data(),
-            node.corrections(),
+            QueryFlag.of("changes", call.parameter("changes")) ? node.corrections() : null,
             node::time,
             Rights.ALL,
             call.segment(1),

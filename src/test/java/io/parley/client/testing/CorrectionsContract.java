@@ -10,7 +10,11 @@ import io.parley.client.Appended;
 import io.parley.client.Codec;
 import io.parley.client.Corrected;
 import io.parley.client.Correction;
+import io.parley.client.CursorStore;
+import io.parley.client.EventChange;
 import io.parley.client.EventLog;
+import io.parley.client.LogConsumer;
+import io.parley.client.Processor;
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.StatementLine;
@@ -18,6 +22,7 @@ import io.parley.client.View;
 import io.parley.client.ViewEntry;
 import io.parley.client.ViewPeriod;
 import io.parley.client.ViewStatement;
+import io.parley.it.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -147,5 +154,40 @@ public interface CorrectionsContract extends ClientContract {
     client("n1").erasures().erase(first, "wrong");
     Appended repeat = sell("91.00", options);
     assertTrue(repeat.duplicate() && repeat.erased());
+  }
+
+  @Test
+  default void aConsumerAndAProcessorFollowAReplacement() throws Exception {
+    sales()
+        .eventAt(sales().append("91", Codec.json(), AppendOptions.DEFAULT.withKey("acme")))
+        .withNewKey("birch")
+        .replace("19", Codec.json(), "typo");
+    Map<String, Long> consumed = new ConcurrentHashMap<>();
+    Map<String, Long> processed = new ConcurrentHashMap<>();
+    BiConsumer<Map<String, Long>, EventChange> add =
+        (sums, change) ->
+            sums.merge(
+                change.key().orElseThrow(),
+                change.difference(Codec.json(), Long::parseLong),
+                Long::sum);
+    try (LogConsumer consumer =
+            sales()
+                .changeConsumer(
+                    CursorStore.inMemory(),
+                    changes -> changes.forEach(change -> add.accept(consumed, change)));
+        Processor processor =
+            client("n1")
+                .processor(name("changes"))
+                .streams(name("sales"))
+                .partitions(2)
+                .withCorrections()
+                .start((change, partition) -> add.accept(processed, change))) {
+      new Thread(consumer).start();
+      processor.awaitCaughtUp(Eventually.DEADLINE);
+      assertEquals(Map.of("acme", 0L, "birch", 19L), processed);
+      Eventually.eventually("consumed", () -> assertEquals(processed, consumed));
+    } finally {
+      client("n1").group(name("changes")).delete();
+    }
   }
 }

@@ -42,6 +42,8 @@ class ClientRightsIT extends ApiTest {
               .getMessage()
               .contains("took effect"));
       assertEquals(2, server.client().counter(name));
+      parley.register(name, Codec.text()).put("hidden");
+      assertEquals(Map.of(), parley.registers("", Codec.text()).list());
       assertEquals(
           403,
           assertThrows(RefusedException.class, () -> parley.log().append("b", Codec.text()))

@@ -61,6 +61,17 @@ class ManualIT {
       @jakarta.enterprise.context.ApplicationScoped
       public class Latecomer {
         @jakarta.inject.Inject @jakarta.inject.Named("shop.page") io.parley.client.Maximum page;
+        @jakarta.inject.Inject @jakarta.inject.Named("late") io.parley.client.EventLog stream;
+        @jakarta.inject.Inject io.parley.client.EventLog whole;
+
+        @jakarta.enterprise.inject.Produces @jakarta.enterprise.context.ApplicationScoped
+        static io.parley.client.View unproxyable(io.parley.client.Parley parley) { return parley.view("sales"); }
+        @jakarta.inject.Inject io.parley.client.View view;
+
+        void ready(@jakarta.enterprise.event.ObservesAsync io.parley.client.cdi.ParleyReady event) {
+          var id = stream.append("x", io.parley.client.Codec.text());
+          System.out.println("Injected " + whole.entry(id).orElseThrow().stream());
+        }
         @io.parley.client.cdi.Consumes(group = "late") @io.parley.client.cdi.FromNow
         public void take(java.util.List<io.parley.client.Entry> entries) {
           page.raise(entries.size());
@@ -88,18 +99,20 @@ class ManualIT {
               source
                   .replace("http://127.0.0.1:8080", wildfly.url())
                   .replace("http://127.0.0.1:8180", payara.url()));
-      sources.put("Latecomer", LATECOMER);
-      Path classes = Manual.compile(sources, folder);
-      runProgram(sources.get("Hello"), classes);
+      runProgram(sources.get("Hello"), Manual.compile(sources, folder));
       cluster.awaitEqual();
       for (Server server : cluster.servers()) {
         logStart.put(server, server.log().length());
         server
             .deployments()
             .deploy(
-                shop(classes).addAsResource(settings(server), SETTINGS).addAsLibraries(artifact()));
+                shop(server).addAsResource(settings(server), SETTINGS).addAsLibraries(artifact()));
         eventually(
             "the offer is not set", () -> log(server), log -> log.contains("On offer: nothing"));
+        eventually(
+            "ready",
+            () -> log(server),
+            log -> log.contains("Orders so far: ") && log.contains("Injected late"));
         useShop(server, "war");
       }
       for (Server server : cluster.servers()) {
@@ -107,7 +120,7 @@ class ManualIT {
             .deployments()
             .deploy(
                 ShrinkWrap.create(EnterpriseArchive.class, "shop.ear")
-                    .addAsModule(shop(classes))
+                    .addAsModule(shop(server))
                     .addAsLibrary(
                         ShrinkWrap.create(JavaArchive.class, "settings.jar")
                             .addAsResource(settings(server), SETTINGS))
@@ -117,10 +130,11 @@ class ManualIT {
             1,
             log(server)
                 .lines()
-                .filter(line -> line.contains("Billing {\"count\":1,\"item\":\"milk\""))
+                .filter(line -> line.contains("Billing Order[item=tea, count=2]"))
                 .count(),
             "the cursor outlives a deployment");
-        assertFalse(log(server).contains("Billing news"), "it consumes only its streams");
+        assertFalse(
+            log(server).contains("Billing Order[item=milk"), "it consumes only its streams");
         assertFalse(log(server).contains("Late news"));
       }
     } finally {
@@ -133,13 +147,14 @@ class ManualIT {
     return server.log().substring(logStart.get(server));
   }
 
-  /** The client, and what Maven resolves for its dependency. */
+  /** The client, and what Maven resolves for its dependency and the shop's. */
   private static File[] artifact() {
     Stream<File> yasson =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(File::new)
             .filter(
-                jar -> jar.getName().matches("(yasson|parsson|jakarta\\.json(\\.bind)?-api)-.*"));
+                jar ->
+                    jar.getName().matches("(h2|yasson|parsson|jakarta\\.json(\\.bind)?-api)-.*"));
     return Stream.concat(
             Stream.of(Deployments.WAR.resolveSibling("parley-client.jar").toFile()), yasson)
         .toArray(File[]::new);
@@ -185,43 +200,52 @@ class ManualIT {
 
   private static StringAsset settings(Server server) {
     return new StringAsset(
-        "parley.client.nodes=%s\nparley.client.user=admin\nparley.client.password-file=%s\n"
+        "parley.client.nodes=%s\nparley.client.user=admin\nparley.client.password-file=%s\nparley.client.data-source=java:app/jdbc/shop\n"
             .formatted(server.url(), Admin.file().toAbsolutePath()));
   }
 
-  private static WebArchive shop(Path classes) {
+  private WebArchive shop(Server server) throws Exception {
+    Path own = folder.resolve(server.name());
+    Map<String, String> sources = Manual.sources(Manual.APPLICATIONS);
+    sources.replaceAll((name, source) -> source.replace("~/shop", own + "/shop"));
+    sources.put("Latecomer", LATECOMER);
+    Path classes = Manual.compile(sources, own);
     return ShrinkWrap.create(WebArchive.class, "shop.war")
         .addAsResource(classes.resolve("shop").toFile(), "shop");
   }
 
   private void useShop(Server server, String packaging) throws Exception {
     String item = server.name() + "-" + packaging;
-    String order = "{\"" + item + "\":1}";
-    post(server, "orders", order);
-    post(server, "refunds/" + item, "");
+    String order = "{\"count\":19,\"item\":\"" + item + "\"}";
+    send(server, "POST", item, order.replace("19", "91"));
+    send(server, "PUT", item, order);
     server.client().put("shop.offer", item);
     for (String line :
-        List.of("Billing " + order, "Billing {\"item\":\"" + item + "\"}", "On offer: " + item)) {
+        List.of(
+            "Billing Order[item=" + item + ", count=91]",
+            "Crediting Order[item=" + item + ", count=91]",
+            "Billing Order[item=" + item + ", count=19]",
+            "On offer: " + item)) {
       eventually(line, () -> log(server), log -> log.contains(line));
     }
     eventually(
         "the late group gets new entries",
         () -> {
-          post(server, "orders", order);
+          send(server, "POST", "late-" + System.nanoTime(), order);
           assertTrue(log(server).contains("Late " + order));
         });
     server.deployments().undeploy("shop." + packaging);
     server.client().call("DELETE", "/registers/shop.offer", null, null).expect(200);
   }
 
-  private void post(Server server, String path, String body) throws Exception {
+  private void send(Server server, String method, String id, String body) throws Exception {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(server.url() + "/shop/" + path))
+        HttpRequest.newBuilder(URI.create(server.url() + "/shop/orders/" + id))
             .timeout(Eventually.DEADLINE)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
     HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-    assertEquals(2, response.statusCode() / 100, server + " " + path + ": " + response.body());
+    assertEquals(2, response.statusCode() / 100, server + " " + id + ": " + response.body());
   }
 }
