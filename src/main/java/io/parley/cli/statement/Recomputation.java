@@ -186,6 +186,14 @@ public final class Recomputation {
     Billing next =
         Recount.billing(
             statements, statements.chain(), definition(heading), VersionVector.of(ends));
+    // The statement of another period may have billed the copy that is gone.
+    Billing nextForRepeats =
+        new Billing(
+            definition(heading),
+            statements.chain(),
+            VersionVector.of(ends),
+            statements.chain().all(),
+            statements::identities);
     rows.forEach(
         (entry, row) ->
             row.correction() != null || heading.period().has(row.reading().time())
@@ -197,7 +205,7 @@ public final class Recomputation {
             verdict = recount.add(row, copies, rows, verdict);
           }
           if (heading.period().has(row.reading().time())) {
-            countPending(row, copies, next);
+            countPending(row, copies, copies.lacksOriginal() ? nextForRepeats : next);
           }
         },
         (row, copies, gap) -> recounts.forEach(one -> one.addGone(row, copies, gap, rows)));

@@ -80,20 +80,21 @@ record AccountCheck(
     require(period, "received", stored(certain), atMost(copies) + voids, copies);
     require(period, "billed", inStatements, inStatements, copies);
     require(period, "unbilled", 0, sales(inLog), copies);
-    require(
-        period,
-        "rejected",
-        sales(
-            select(
-                unreadable,
-                one ->
-                    live.contains(one)
-                        && certain.contains(one)
-                        && one.stored > 0
-                        && !model.isVoided(one)
-                        && !hasTwinBeyond(one, copies))),
-        stored(unreadable),
-        copies);
+    List<Copy> rejected =
+        select(
+            unreadable,
+            one ->
+                live.contains(one)
+                    && certain.contains(one)
+                    && one.stored > 0
+                    && !model.isVoided(one)
+                    && !hasTwinBeyond(one, copies));
+    // An entry has one fate, and a correction that has lost its credit is a conflict even if it is
+    // unreadable.
+    long asConflicts =
+        Math.min(
+            account.getInt("conflicts", 0), sales(select(rejected, corrections::mayLackCredit)));
+    require(period, "rejected", sales(rejected) - asConflicts, stored(unreadable), copies);
     require(period, "erased", 0, atMost(select(copies, one -> !live.contains(one))), copies);
     require(
         period, "lost", 0, atMost(select(gone, one -> losses.causeOf(one).isPresent())), copies);
