@@ -41,7 +41,7 @@ public record Sighting(long event, int content, int writer, long appended) {
         FirstWrite.time(entry));
   }
 
-  static long contentOf(Entry entry) {
+  public static long contentOf(Entry entry) {
     CanonicalWriter content = new CanonicalWriter(1).text(entry.attributes().key());
     Hash fingerprint = entry.attributes().fingerprint();
     return fingerprint == null

@@ -86,10 +86,11 @@ record RetainedRow(Rows rows, Stored row) {
             .anyMatch(reading -> reading.rejection() == null && rows.isSameEvent(row, reading));
   }
 
-  /** As {@link Correction#covers}, without the content. */
+  /** As {@link Correction#covers}. */
   private boolean isCopyOf(Correction event) {
     long written = row.number(row.number(Rows.WRITTEN) > 0 ? Rows.WRITTEN : Rows.APPENDED);
     if (written == event.appended()
+        || (event.content() != 0 && event.content() == row.number(Rows.CHECKSUM))
         || row.ref().filter(ref -> ref.equals(event.original())).isPresent()) {
       return true;
     }

@@ -55,6 +55,13 @@ final class Rows {
   static final String CONTENT = "_content";
   static final String ORIGINAL = "_original";
   static final String WRITTEN = "_written";
+
+  /**
+   * The {@link Sighting#content} by which a correction names its event. A table of version 1.0.0
+   * lacks it.
+   */
+  static final String CHECKSUM = "_checksum";
+
   static final String ORIGIN = "origin";
   static final String STREAM = "stream";
   static final String TIME = "time";
@@ -139,6 +146,9 @@ final class Rows {
         Column.Type.NAME,
         row -> Originals.of(row.entry()).map(one -> one.digest().hex()).orElse(null));
     add(WRITTEN, Column.Type.INTEGER, row -> Originals.firstWritten(row.entry()).orElse(null));
+    if (view != null) {
+      add(CHECKSUM, Column.Type.INTEGER, row -> (long) (int) Sighting.contentOf(row.entry()));
+    }
   }
 
   private void add(String name, Column.Type type, Function<Source, @Nullable Object> value) {

@@ -140,7 +140,7 @@ final class TableAccess {
     Map<String, Schema.Found> found = Schema.read(session, sql.table());
     lacking =
         rows.columns.stream()
-            .filter(one -> Rows.OPTIONAL.contains(one.name()))
+            .filter(one -> Rows.OPTIONAL.contains(one.name()) || one.name().equals(Rows.CHECKSUM))
             .filter(one -> !found.isEmpty() && !found.containsKey(one.name()))
             .toList();
     return found;
@@ -154,6 +154,7 @@ final class TableAccess {
   Optional<String> blindSpot() {
     String wanted =
         lacking.stream()
+            .filter(one -> Rows.OPTIONAL.contains(one.name()))
             .map(one -> Session.quoted(one.name()) + " " + one.type().declaration(false))
             .collect(Collectors.joining(", "));
     return wanted.isEmpty()
