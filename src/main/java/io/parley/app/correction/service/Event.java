@@ -5,11 +5,11 @@ import io.parley.merkle.Hash;
 import io.parley.node.retention.EventVersions;
 import io.parley.replica.EntryRef;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,33 +22,48 @@ record Event(List<Version> copies, List<Version> corrections) {
   /** Divides entries into events, in the order in which those begin. */
   static List<Event> among(List<Version> versions) {
     List<Event> events = new ArrayList<>();
-    // Corrections come last, because one may arrive before its event.
-    Stream.concat(
-            versions.stream().filter(one -> !one.isCorrection()),
-            versions.stream().filter(Version::isCorrection))
-        .forEach(
-            version -> {
-              Event event =
-                  events.stream().filter(one -> one.has(version)).findFirst().orElse(null);
-              if (event == null) {
-                event = new Event(new ArrayList<>(), new ArrayList<>());
-                events.add(event);
-              }
-              (version.isCorrection() ? event.corrections : event.copies).add(version);
-            });
+    // Corrections follow the originals, because one may arrive before its event.
+    Comparator<Version> order =
+        Comparator.comparing((Version one) -> !isComparable(one))
+            .thenComparing(Version::isCorrection);
+    for (Version version : versions.stream().sorted(order).toList()) {
+      Event event =
+          Stream.concat(
+                  events.stream().filter(one -> one.names(version)),
+                  events.stream().filter(one -> one.has(version)))
+              .findFirst()
+              .orElse(null);
+      if (event == null) {
+        event = new Event(new ArrayList<>(), new ArrayList<>());
+        events.add(event);
+      }
+      (version.isCorrection() ? event.corrections : event.copies).add(version);
+    }
+    events.forEach(event -> event.copies.sort(Version.LOG_ORDER));
+    events.sort(
+        Comparator.comparing(event -> event.all().findFirst().orElseThrow(), Version.LOG_ORDER));
     return events;
+  }
+
+  /** Originals without bodies look alike, and would join the events that have reused an id. */
+  private static boolean isComparable(Version version) {
+    return version.isCorrection() || version.content() != null;
+  }
+
+  private boolean names(Version original) {
+    EntryRef place = EntryRef.of(original.header());
+    return corrections.stream().anyMatch(one -> place.equals(one.event().original()));
   }
 
   /** The versions of an entry's event, among the entries that share its id. */
   static EventVersions versionsOf(Version named, List<Version> related) {
-    // Originals without bodies look alike, and would join the events that have reused an id.
-    Predicate<Version> comparable = one -> one.isCorrection() || one.content() != null;
+
     boolean idIsShared = related.stream().filter(one -> !one.isCorrection()).count() > 1;
     Event event =
-        among(related.stream().filter(comparable).toList()).stream()
+        among(related.stream().filter(Event::isComparable).toList()).stream()
             .filter(
                 one ->
-                    comparable.test(named)
+                    isComparable(named)
                         ? one.all().anyMatch(named::equals)
                         : one.hasLost(named, idIsShared))
             .findFirst()
@@ -68,8 +83,7 @@ record Event(List<Version> copies, List<Version> corrections) {
    * time of its arrival, which events that have reused an id can share.
    */
   private boolean hasLost(Version original, boolean idIsShared) {
-    EntryRef place = EntryRef.of(original.header());
-    return corrections.stream().anyMatch(one -> place.equals(one.event().original()))
+    return names(original)
         || (copies.isEmpty() && has(original) && (site() == null || !idIsShared));
   }
 
@@ -88,7 +102,8 @@ record Event(List<Version> copies, List<Version> corrections) {
   }
 
   boolean has(Version version) {
-    return all().anyMatch(one -> one.isOfEventOf(version));
+    boolean onlyHeaders = all().noneMatch(Event::isComparable);
+    return all().anyMatch(one -> (onlyHeaders || isComparable(one)) && one.isOfEventOf(version));
   }
 
   Stream<Version> all() {
