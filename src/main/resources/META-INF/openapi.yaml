@@ -419,6 +419,7 @@ paths:
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
       - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
       responses:
@@ -475,6 +476,7 @@ paths:
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
       - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/separator'
       - $ref: '#/components/parameters/raw'
       requestBody:
@@ -2166,6 +2168,7 @@ paths:
       - $ref: '#/components/parameters/limit'
       - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`. Cut to 25 s, and to a third of the lease', schema: {type: string}}
       - $ref: '#/components/parameters/corrections'
+      - $ref: '#/components/parameters/changes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       requestBody:
@@ -3342,6 +3345,10 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - name: values
+        in: query
+        description: Whether to include the values. A page then ends at 1 MiB
+        schema: {type: boolean, default: false}
       responses:
         '200':
           description: A page, in the order of this node's database
@@ -8212,7 +8219,7 @@ components:
       properties:
         id: {type: string, description: Names the token in a revocation. It is no secret}
         token: {type: string, description: The bearer token}
-        url: {type: string, description: The customer's page. Only a link has it}
+        url: {type: string, description: The customer's page. It is under `parley.http.public-url` if that is set. Only a link has it}
         expires: {$ref: '#/components/schemas/Time'}
     TokenList:
       type: object
@@ -8550,6 +8557,10 @@ components:
       additionalProperties: false
       required: [reason]
       properties:
+        op:
+          type: string
+          enum: [replace, void]
+          description: What the request means. It gets 400 if `replace` has no payload, or `void` has one. A node of 1.0.0 refuses this field
         id: {$ref: '#/components/schemas/EntryText'}
         source: {$ref: '#/components/schemas/EntryText'}
         sourceSequence: {type: integer, format: int64, minimum: 1}
@@ -8731,6 +8742,15 @@ components:
         conflict:
           type: boolean
           description: In the feed, if another entry has this identity and other content
+        changes:
+          type: array
+          description: With `changes=true`, what this entry changes for each key. An entry without this field is a new event
+          items:
+            type: object
+            properties:
+              before: {type: object, additionalProperties: true, description: 'The value that this consumer has had last, in the form of an entry. It has a `ref` if it came as a new event'}
+              after: {type: object, additionalProperties: true, description: 'The value that counts now, in the form of an entry'}
+        incomplete: {type: boolean, description: 'True if `changes` lacks a value before, because that is gone'}
         erased: {$ref: '#/components/schemas/Absence'}
         expired: {$ref: '#/components/schemas/Absence'}
         lost: {$ref: '#/components/schemas/Absence'}
@@ -9072,6 +9092,7 @@ components:
           type: boolean
           description: Whether this node has more entries after `next` now
         lost: {$ref: '#/components/schemas/LostWrites'}
+        skippedCorrections: {type: boolean, description: True if it has left out a correction}
       required:
       - items
       - next
@@ -9272,6 +9293,9 @@ components:
           type: integer
           format: int64
           description: Bytes; absent for a deletion
+        json: {description: 'With `values=true`, the value if it is JSON'}
+        text: {type: string, description: Else the value if it is text}
+        base64: {type: string, format: byte, description: Else the value}
         expires:
           $ref: '#/components/schemas/Time'
       required:
@@ -10675,6 +10699,7 @@ components:
         rules: {$ref: '#/components/schemas/SiteRules'}
         state: {type: string, enum: [invited, connected, failing, forked, paused, offline, revoked], description: '`invited`: its token has not been used. `forked`: its log contradicts what it has sent'}
         token: {type: string, description: 'Only in the first response to the request that issued it. It is never stored, so a repeat with the same Idempotency-Key has none; issue a new one'}
+        url: {type: string, description: 'The setting `parley.http.public-url`, for the site''s `parley.link.url`. Only in the responses that can have a token'}
         enrolled: {$ref: '#/components/schemas/Time'}
         lastContact: {$ref: '#/components/schemas/Time'}
         node: {type: string, description: The node that heard it last}
@@ -10961,6 +10986,7 @@ components:
         replayed: {type: array, items: {type: string}, description: Acknowledge these refs with the cursors}
         more: {type: boolean}
         overrun: {type: boolean, description: True if the poll skipped entries that were cut}
+        skippedCorrections: {type: boolean, description: True if it has left out a correction}
     PolledEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -11552,6 +11578,11 @@ components:
       name: corrections
       in: query
       description: Whether to include the entries that void or replace events
+      schema: {type: boolean, default: false}
+    changes:
+      name: changes
+      in: query
+      description: Whether corrections and conflicts come with their `changes`, so that a consumer's sums can follow a view's. Only for JSON. A poll needs `cursors` with it, and gets an item for each partition that an entry affects
       schema: {type: boolean, default: false}
     limit:
       name: limit
