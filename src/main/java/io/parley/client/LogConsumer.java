@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -116,7 +117,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
         page = read(cursor);
       } catch (UnavailableException e) {
         // No node answered within the timeout. Retry without limit.
-        LOG.log(System.Logger.Level.WARNING, "A consumer of the log waits: {0}", e.getMessage());
+        LOG.log(HostServer.retryLevel(e), "A consumer of the log waits: {0}", e.getMessage());
         continue;
       }
       if (!goesOn()) {

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
@@ -68,6 +69,8 @@ public final class Processor implements AutoCloseable {
       processor.loop.abort();
       throw e;
     }
+    Runnable cancel = HostServer.closeBeforeStop(processor);
+    var unused = processor.ended().whenComplete((result, failure) -> cancel.run());
     return processor;
   }
 

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,8 @@ final class ProcessorEvents {
 
   synchronized void retrying(Throwable cause) {
     lastRetried = cause;
-    if (System.nanoTime() - nextWarning >= 0) {
+    if (HostServer.retryLevel(cause) == System.Logger.Level.WARNING
+        && System.nanoTime() - nextWarning >= 0) {
       nextWarning = System.nanoTime() + WARNING_INTERVAL.toNanos();
       warn("retrying after: " + cause.getMessage(), null);
     }

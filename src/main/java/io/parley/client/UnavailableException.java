@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,11 @@ public final class UnavailableException extends ParleyException {
     String nodes =
         tried.stream().map(lane -> lane.route().description()).collect(Collectors.joining(", "));
     return new UnavailableException(
-        what + "; tried " + nodes + (last == null ? "" : "; last error: " + Calls.cause(last)),
+        what
+            + "; tried "
+            + nodes
+            + (last == null ? "" : "; last error: " + Calls.cause(last))
+            + HostServer.bootHint(),
         last);
   }
 }

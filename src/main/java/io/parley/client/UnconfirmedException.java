@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,12 @@ public final class UnconfirmedException extends ParleyException {
 
   /** Takes the address of the node that got the write, and the last failure, if any. */
   public UnconfirmedException(URI node, @Nullable Throwable cause) {
-    super("the write has gone to " + node + ", which did not say whether it took it", cause);
+    super(
+        "the write has gone to "
+            + node
+            + ", which did not say whether it took it"
+            + HostServer.bootHint(),
+        cause);
     this.node = node;
   }
 

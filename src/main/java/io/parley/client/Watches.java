@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -252,7 +253,7 @@ final class Watches {
               && Calls.refusal(answer).isPresent();
       pause = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
     }
-    if (answer != null && answer.statusCode() != 200) {
+    if (answer != null && answer.statusCode() != 200 && !HostServer.isBooting()) {
       LOG.log(
           System.Logger.Level.WARNING,
           "{0} shows no changes, and is asked again: {1}",

@@ -1,5 +1,6 @@
 package io.parley.client.cdi;
 
+import io.parley.client.internal.HostServer;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.servlet.ServletContextEvent;
@@ -9,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and stops with the web application, because the server's JNDI names are available only
- * then. It runs in every application with this jar, even one without beans.
+ * then. It runs in every application with this jar, even one without beans. If the whole server
+ * stops, it stops earlier, while a node on that server still responds.
  */
 public class ApplicationListener implements ServletContextListener {
   private @Nullable AutoCloseable begun;
+  private Runnable cancelEarlyEnd = () -> {};
 
   @Override
   public void contextInitialized(ServletContextEvent event) {
@@ -32,10 +35,12 @@ public class ApplicationListener implements ServletContextListener {
     } catch (NamingException e) {
       throw new IllegalStateException("the consumers of Parley's log cannot start", e);
     }
+    cancelEarlyEnd = HostServer.closeBeforeStop(extension::end);
   }
 
   @Override
   public void contextDestroyed(ServletContextEvent event) {
+    cancelEarlyEnd.run();
     try {
       if (begun != null) {
         begun.close();

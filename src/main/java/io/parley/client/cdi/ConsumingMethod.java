@@ -7,6 +7,7 @@ import io.parley.client.Entry;
 import io.parley.client.LogConsumer;
 import io.parley.client.Parley;
 import io.parley.client.ParleyException;
+import io.parley.client.internal.HostServer;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -105,7 +106,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
         consumer.fromNow();
         needsEnd = false;
       } catch (ParleyException e) {
-        LOG.log(System.Logger.Level.WARNING, "{0} cannot start yet: {1}", method, e.getMessage());
+        LOG.log(HostServer.retryLevel(e), "{0} cannot start yet: {1}", method, e.getMessage());
         return false;
       }
     }
