@@ -87,7 +87,7 @@ final class EmbeddedMember implements AutoCloseable {
     }
     awaitPort();
     try {
-      return newInstance(config());
+      return StartupLog.quietly(() -> newInstance(config()));
     } catch (HazelcastException e) {
       throw new IllegalStateException(
           "parley.hazelcast.port: got "
@@ -129,7 +129,7 @@ final class EmbeddedMember implements AutoCloseable {
   private HazelcastInstance alone() {
     addresses.hide(true);
     try {
-      return newInstance(config());
+      return StartupLog.quietly(() -> newInstance(config()));
     } finally {
       addresses.hide(false);
     }

@@ -135,7 +135,6 @@ final class MemberConfig {
         .setProperty("hazelcast.graceful.shutdown.max.wait", seconds(SHUTDOWN))
         // One thread of each kind: a node exchanges a few thousand messages a second at most.
         .setProperty("hazelcast.io.thread.count", "1")
-        .setProperty("hazelcast.io.balancer.interval.seconds", "0")
         .setProperty("hazelcast.event.thread.count", "1")
         .setProperty("hazelcast.event.queue.capacity", Integer.toString(EVENTS))
         .setProperty("hazelcast.event.sync.timeout.millis", Long.toString(SYNC.toMillis()))

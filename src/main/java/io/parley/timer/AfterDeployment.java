@@ -1,5 +1,6 @@
 package io.parley.timer;
 
+import io.parley.api.http.Payara;
 import jakarta.ejb.EJB;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.ServletRequest;
@@ -12,6 +13,9 @@ import jakarta.servlet.ServletResponse;
  * <p>Payara briefly closes the WAR's JARs at the end of a deployment. A class that another thread
  * is loading just then fails to load. The failure is permanent if a static initialiser needs the
  * class. So background work starts only after that.
+ *
+ * <p>Payara also stops loading classes before it destroys beans. So there the node stops with this
+ * servlet.
  */
 public class AfterDeployment extends GenericServlet {
   private static final long serialVersionUID = 1;
@@ -21,6 +25,13 @@ public class AfterDeployment extends GenericServlet {
   @Override
   public void init() {
     startup.deployed();
+  }
+
+  @Override
+  public void destroy() {
+    if (Payara.IS_SERVER) {
+      startup.undeploying();
+    }
   }
 
   @Override

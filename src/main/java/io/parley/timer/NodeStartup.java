@@ -48,6 +48,9 @@ public class NodeStartup {
    */
   private @Nullable ScheduledThreadPoolExecutor executor;
 
+  /** Payara has an {@link AfterDeployment} for each virtual server. */
+  private int servlets;
+
   @PostConstruct
   void start() {
     node.start();
@@ -58,8 +61,17 @@ public class NodeStartup {
    * time, because a server timer would stall if the wall clock were set back.
    */
   public void deployed() {
-    executor = new ScheduledThreadPoolExecutor(1, this::thread);
-    takePartIn(REST_OF_DEPLOYMENT);
+    if (servlets++ == 0) {
+      executor = new ScheduledThreadPoolExecutor(1, this::thread);
+      takePartIn(REST_OF_DEPLOYMENT);
+    }
+  }
+
+  /** Stops the node once every caller of {@link #deployed} has called this too. */
+  public void undeploying() {
+    if (--servlets == 0) {
+      stop();
+    }
   }
 
   private Thread thread(Runnable work) {
