@@ -32,7 +32,10 @@ public final class CustomerLink {
     return json.text("id");
   }
 
-  /** The customer's page, at the address under which this client has reached the node. */
+  /**
+   * The customer's page, at the node's {@code parley.http.public-url}, or else at the address under
+   * which this client has reached the node.
+   */
   public URI url() {
     return URI.create(json.text("url"));
   }
@@ -51,5 +54,25 @@ public final class CustomerLink {
   @Override
   public String toString() {
     return "link " + id() + " until " + expires();
+  }
+
+  /** For JSON-B. */
+  public String getId() {
+    return id();
+  }
+
+  /** For JSON-B. */
+  public URI getUrl() {
+    return url();
+  }
+
+  /** For JSON-B. */
+  public String getToken() {
+    return token();
+  }
+
+  /** For JSON-B. */
+  public Instant getExpires() {
+    return expires();
   }
 }
