@@ -8,6 +8,7 @@ import io.parley.client.LogConsumer;
 import io.parley.client.LogView;
 import io.parley.client.Parley;
 import io.parley.client.ParleyException;
+import io.parley.client.internal.HostServer;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -95,7 +96,7 @@ final class ConsumingMethod extends BackgroundTask {
         consumer.fromNow();
         needsEnd = false;
       } catch (ParleyException e) {
-        LOG.log(System.Logger.Level.WARNING, "{0} cannot start yet: {1}", method, e.getMessage());
+        LOG.log(HostServer.retryLevel(e), "{0} cannot start yet: {1}", method, e.getMessage());
         return false;
       }
     }
