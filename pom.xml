@@ -1401,6 +1401,7 @@
                   <exclude name="io/parley/cli/**"/>
                   <exclude name="io/parley/client/*.*"/>
                   <exclude name="io/parley/client/cdi/**"/>
+                  <exclude name="io/parley/client/internal/**"/>
                   <exclude name="io/parley/hazelcast/tls/**"/>
                   <exclude name="io/parley/wire/**"/>
                   <exclude name="io/parley/run/**"/>

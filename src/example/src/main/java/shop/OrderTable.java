@@ -22,7 +22,9 @@ import javax.sql.DataSource;
     className = "org.h2.jdbcx.JdbcDataSource",
     url = "jdbc:h2:file:${com.sun.aas.instanceRoot}/data/shop;WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE",
     user = "shop",
-    password = "shop")
+    password = "shop",
+    minPoolSize = 1,
+    maxPoolSize = 20)
 @ApplicationScoped
 public class OrderTable {
   @Resource(lookup = "java:app/jdbc/shop")

@@ -51,7 +51,10 @@ final class ConnectionLog implements Filter {
       minute = now;
       logged = 0;
     }
-    if (logged >= MAX_A_MINUTE) {
+    // The other node's attempts must not crowd out the one line that says why they fail.
+    boolean untrusted =
+        line.getThrown() != null && line.getThrown().getCause() instanceof CertificateException;
+    if (logged >= MAX_A_MINUTE + (untrusted ? 1 : 0)) {
       left++;
       return false;
     }

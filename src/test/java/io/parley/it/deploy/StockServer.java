@@ -4,10 +4,13 @@ import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.server.Deployments;
 import io.parley.it.server.Nodes;
+import io.parley.it.server.PayaraDeployments;
 import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerProcess;
+import io.parley.it.server.WildFlyDeployments;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.NodeWatch;
 import java.io.IOException;
@@ -108,6 +111,12 @@ public final class StockServer implements AutoCloseable {
   /** The folder with the server's configuration and data. */
   public Path base() {
     return home.resolve(payara ? "glassfish/domains/domain1" : "standalone");
+  }
+
+  public Deployments deployments() {
+    return payara
+        ? new PayaraDeployments(management, base(), logFile())
+        : new WildFlyDeployments(management);
   }
 
   private Path logFile() {

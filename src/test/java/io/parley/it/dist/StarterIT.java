@@ -6,15 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.Codec;
+import io.parley.client.Parley;
 import io.parley.it.Tier;
 import io.parley.it.deploy.StockServer;
 import io.parley.it.server.Deployments;
 import io.parley.it.server.Ports;
-import io.parley.it.server.WildFlyDeployments;
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
+import io.parley.tally.EarlyReader;
+import io.parley.tally.Tally;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,6 +29,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,10 +45,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class StarterIT {
   private static final int CENTS = 7;
+  private static final Pattern NOISE =
+      Pattern.compile(
+          "could not leave|continues from its stored checkpoint|NoClassDefFoundError|WFLYSRV0274"
+              + "|shutdown continues|did not stop cleanly|SlowOperationDetector is|I/O Balancer"
+              + "|Java modular environment|Classpath misconfiguration");
 
   @TempDir private Path folder;
   private StockServer payara;
   private StockServer wildfly;
+  private String token;
 
   /** The sum of all orders that a shop has confirmed. */
   private final AtomicLong confirmed = new AtomicLong();
@@ -60,6 +73,7 @@ class StarterIT {
       build(host, readme.get(0));
       String login = joinServers();
       paste(login + readme.get(1));
+      token = Files.readString(folder.resolve("shop.token")).strip();
       assertSums("the deployment");
       paste(readme.get(2));
       confirmed.addAndGet(1900);
@@ -69,9 +83,7 @@ class StarterIT {
         String id = place(server);
         call(server, "PUT", "/shop/orders/" + id + "?cents=-1", null).expect(400);
         assertSums("rollbacks");
-        server.stop();
-        server.start();
-        assertSums("a restart");
+        restart(server);
         killUnderLoad(server, server == payara ? wildfly : payara);
         correct(server, id);
         assertSums("a correction of an old order");
@@ -123,6 +135,32 @@ class StarterIT {
     return recipe.get(1);
   }
 
+  /** A second application knows only this server's node, and checkpoints only when it stops. */
+  private void restart(StockServer server) throws Exception {
+    URI node = URI.create("http://127.0.0.1:" + server.http);
+    String settings = "parley.client.nodes=%s\nparley.client.token=%s".formatted(node, token);
+    WebArchive tally =
+        ShrinkWrap.create(WebArchive.class, "tally.war")
+            .addClasses(Tally.class, EarlyReader.class)
+            .addAsLibrary(folder.resolve("parley/lib/parley-client.jar").toFile())
+            .addAsResource(new StringAsset(settings), "META-INF/microprofile-config.properties");
+    server.deployments().deploy(tally);
+    try (Parley parley = Parley.at(node).token(() -> token).connect()) {
+      String word = "word-" + server.http;
+      parley.stream("words").append(word, Codec.text());
+      awaitLog(server, "Tallied " + word);
+      server.stop();
+      awaitLog(server, "Parley node .* has stopped");
+      assertEquals(List.of(), server.log().lines().filter(NOISE.asPredicate()).toList());
+      server.start();
+      awaitLog(server, "Early read: (Optional.empty|.*still booting.*ParleyReady)");
+      assertSums("a restart");
+      assertEquals(1L, parley.group("tally").read(Tally.WORDS).get(word));
+      assertFalse(server.log().contains("Tallied " + word), "the last checkpoint was lost");
+    }
+    server.deployments().undeploy("tally.war");
+  }
+
   /** Both shops list Payara's node first, so its death is a failover for the other shop. */
   private void killUnderLoad(StockServer victim, StockServer survivor) throws Exception {
     FutureTask<Void> load =
@@ -157,16 +195,14 @@ class StarterIT {
   private void mistakesInJoiningNameTheirRemedy() throws Exception {
     Path secret = folder.resolve("other.secret");
     paste("umask 077; openssl rand -base64 32 > ~/other.secret");
-    Deployments settings = new WildFlyDeployments(wildfly.management);
+    Deployments settings = wildfly.deployments();
     settings.setProperty("parley.cluster.secret-file", secret.toString());
     settings.setProperty("parley.node-id", "n1");
     wildfly.stop();
     wildfly.start();
     awaitLog(wildfly, "Give all nodes the same secret");
     awaitLog(payara, "Give all nodes the same secret");
-    String[] login = {
-      Admin.HEADER, "Bearer " + Files.readString(folder.resolve("shop.token")).strip()
-    };
+    String[] login = {Admin.HEADER, "Bearer " + token};
     String register = "/parley/api/v1/registers/apart";
     eventually("a write of its own", () -> call(wildfly, "PUT", register, "1", login).expect(200));
 
@@ -182,11 +218,7 @@ class StarterIT {
   /** A new order at each shop shows that its outbox has sent all earlier rows. */
   private void assertSums(String after) {
     for (StockServer server : List.of(payara, wildfly)) {
-      eventually(
-          "the shop after " + after,
-          () -> {
-            sums(server);
-          });
+      eventually("the shop after " + after, () -> sums(server));
       place(server);
     }
     long sum = confirmed.get();
@@ -249,8 +281,8 @@ class StarterIT {
         .call(method, "http://127.0.0.1:" + server.http + path, NodeClient.JSON, json, headers);
   }
 
-  private static void awaitLog(StockServer server, String text) {
-    eventually(text, () -> assertTrue(server.log().contains(text)));
+  private static void awaitLog(StockServer server, String pattern) {
+    eventually(pattern, () -> assertTrue(Pattern.compile(pattern).matcher(server.log()).find()));
   }
 
   private List<String> commands(String page) throws IOException {

@@ -21,7 +21,7 @@ import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 
 /** Deploys through Payara's REST administration interface. */
-final class PayaraDeployments implements Deployments {
+public final class PayaraDeployments implements Deployments {
   /**
    * Payara sometimes starts with an administration thread that has no class loader. The first
    * deployment then fails with this exception. The next one works.
@@ -45,7 +45,7 @@ final class PayaraDeployments implements Deployments {
    * @param directory where archives are put for the server to read
    * @param log the server's log, which explains why a deployment failed
    */
-  PayaraDeployments(int adminPort, Path directory, Path log) {
+  public PayaraDeployments(int adminPort, Path directory, Path log) {
     this.base = "http://127.0.0.1:" + adminPort + "/management/domain/";
     this.directory = directory;
     this.log = log;
