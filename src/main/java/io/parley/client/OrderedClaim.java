@@ -31,7 +31,9 @@ record OrderedClaim(Stage stage, long time, String key, String origin) {
     FIRST,
     /** The node may have taken the request. */
     IN_DOUBT,
-    /** The same, but another node has its appends, so later rows need not wait. */
+    /**
+     * The same, but another node has all but its changes of counters, so later rows need not wait.
+     */
     BYPASSED
   }
 

@@ -31,8 +31,10 @@ import java.util.Set;
  *
  * <ul>
  *   <li>A node dies before it responds to a change of a counter. Another node would count that
- *       again, so the claim waits. If the order of its other writes does not matter, its appends go
- *       to another node, and later rows follow them.
+ *       again, so the claim waits. Its other writes go to another node, and later rows follow them.
+ *       When the node returns, it gets only the counters, under the old key: it either takes them,
+ *       or says that the key was used. A reset or a condition cannot be divided so, and holds up
+ *       all later rows.
  *   <li>That node has forgotten the key when it returns. Nobody can tell the outcome, so the rows
  *       are marked as refused.
  *   <li>A correction's event has not reached the node, or does not exist. It is postponed together
@@ -202,16 +204,16 @@ final class OrderedSender {
       problems.report(
           "A batch waits for " + node + ", which alone knows whether it has taken effect");
     }
-    if (claim.holdsUpLaterRows() && write.isCommutative()) {
-      OrderedWrite appends = write.onlyAppends();
+    if (claim.holdsUpLaterRows() && write.isDivisible()) {
+      OrderedWrite part = write.repeatablePart();
       Route other = routes.any().orElse(null);
       if (other == null) {
         return false;
       }
       Read read =
-          appends.body().isEmpty()
+          part.body().isEmpty()
               ? null
-              : routes.send(other, OutboxRoutes.origin(other), appends, Append.newId());
+              : routes.send(other, OutboxRoutes.origin(other), part, Append.newId());
       if (read == null || read.isSuccess()) {
         return move(claim, claim.at(Stage.BYPASSED).text());
       }
@@ -228,14 +230,23 @@ final class OrderedSender {
                     node,
                     claim.holdsUpLaterRows()
                         ? ""
-                        : " Its appends are stored, so check only its counters."));
+                        : " Its other writes are stored, so check only its counters."));
   }
 
   private boolean send(OrderedClaim claim, List<OutboxRow> rows, Route route)
       throws SQLException, InterruptedException {
     OrderedWrite write = OrderedWrite.join(rows);
-    Read read = routes.send(route, claim.origin(), write, claim.key());
-    if (read.isSuccess()) {
+    Read read =
+        routes.send(
+            route,
+            claim.origin(),
+            claim.stage() == Stage.BYPASSED ? write.countingPart() : write,
+            claim.key());
+    RefusedException refusal = read.isOver() ? read.refusal() : null;
+    if (read.isSuccess()
+        || (refusal != null
+            && refusal.status() == Calls.CONFLICT
+            && refusal.detail().contains(claim.key()))) {
       Optional<NotReplicatedException> belowLevel =
           NotReplicatedException.of(Objects.requireNonNull(read.answer()));
       belowLevel.ifPresent(
@@ -247,7 +258,6 @@ final class OrderedSender {
       singles = Math.max(0, singles - 1);
       return true;
     }
-    RefusedException refusal = read.isOver() ? read.refusal() : null;
     boolean isFinal = refusal != null && FINAL.contains(refusal.status());
     // A node that knows the key repeats its first response, but it checks the login and the rights
     // before that.

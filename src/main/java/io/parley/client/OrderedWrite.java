@@ -23,8 +23,7 @@ record OrderedWrite(String path, ReplicationLevel level, String event, String bo
   static final String MEDIA_TYPE = "application/vnd.parley.outbox-request";
 
   private static final Set<String> REPEATABLE = Set.of("append", "raise", "put", "delete");
-  private static final Set<String> COMMUTATIVE =
-      Set.of("append", "raise", "increment", "decrement");
+  private static final Set<String> COUNTING = Set.of("increment", "decrement");
   private static final AtomicLong LAST_WRITTEN = new AtomicLong();
 
   /** Each append must have an identity. */
@@ -92,18 +91,28 @@ record OrderedWrite(String path, ReplicationLevel level, String event, String bo
   }
 
   /**
-   * Whether its counters and maxima end up the same if later writes, except resets, overtake it.
+   * Whether it divides into a repeatable part and changes of counters, which any later write but a
+   * reset may overtake.
    */
-  boolean isCommutative() {
-    return operations().allMatch(COMMUTATIVE::contains);
+  boolean isDivisible() {
+    return operations()
+        .allMatch(operation -> REPEATABLE.contains(operation) || COUNTING.contains(operation));
   }
 
   boolean hasReset() {
     return operations().anyMatch(operation -> operation.startsWith("reset"));
   }
 
-  OrderedWrite onlyAppends() {
-    return batch(level, body.lines().filter(line -> operation(line).equals("append")));
+  OrderedWrite repeatablePart() {
+    return part(REPEATABLE);
+  }
+
+  OrderedWrite countingPart() {
+    return part(COUNTING);
+  }
+
+  private OrderedWrite part(Set<String> operations) {
+    return batch(level, body.lines().filter(line -> operations.contains(operation(line))));
   }
 
   private Stream<String> operations() {

@@ -190,9 +190,9 @@ class OrderedOutboxTest {
                 }
               });
         });
-    outbox.add(order(1));
+    outbox.add(order(1).put(last, "first"));
     replace(1, "a");
-    outbox.add(order(2));
+    outbox.add(order(2).put(last, "second"));
     drain();
     assertEquals(List.of("1", "a", "2"), history());
     assertEquals(2, total.value().intValue());
@@ -203,6 +203,7 @@ class OrderedOutboxTest {
     cluster.heal();
     assertEquals(List.of("1", "a", "2"), history());
     assertEquals(sum, total.value().intValue());
+    assertEquals("second", last.get().orElseThrow().value());
     assertEquals(refused, rows());
     assertEquals(refused, outbox.problems().size());
   }
