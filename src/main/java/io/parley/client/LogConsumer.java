@@ -131,7 +131,9 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       } catch (UnavailableException e) {
         failure = e;
         // No node answered within the timeout. Retry without limit.
-        LOG.log(HostServer.retryLevel(e), "A consumer of the log waits: {0}", e.getMessage());
+        if (goesOn()) {
+          LOG.log(HostServer.retryLevel(), "A consumer of the log waits: {0}", e.getMessage());
+        }
         continue;
       }
       if (!goesOn()) {

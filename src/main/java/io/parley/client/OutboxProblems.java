@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.client.internal.HostServer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ final class OutboxProblems {
     forgetOld(now);
     Times before = recent.get(problem);
     if (before == null || now - before.logged() > INTERVAL.toNanos()) {
-      LOG.log(System.Logger.Level.WARNING, "parley_outbox: " + problem);
+      LOG.log(HostServer.retryLevel(), "parley_outbox: " + problem);
       recent.put(problem, new Times(now, now));
     } else {
       recent.put(problem, new Times(before.logged(), now));

@@ -3,6 +3,7 @@ package io.parley.client;
 import static io.parley.client.OutboxRow.IDENTIFIED;
 import static io.parley.client.OutboxRow.UNCLAIMED;
 
+import io.parley.client.internal.HostServer;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -254,7 +255,7 @@ final class OutboxSender {
     if (awaitsUpgrade) {
       rest(UNCLAIMED, REST);
     }
-    if (!stuck) {
+    if (!stuck && HostServer.expectsNode()) {
       stuck = true;
       LOG.log(
           System.Logger.Level.WARNING,

@@ -52,8 +52,7 @@ final class ProcessorEvents {
 
   synchronized void retrying(Throwable cause) {
     lastRetried = cause;
-    if (HostServer.retryLevel(cause) == System.Logger.Level.WARNING
-        && System.nanoTime() - nextWarning >= 0) {
+    if (HostServer.expectsNode() && System.nanoTime() - nextWarning >= 0) {
       nextWarning = System.nanoTime() + WARNING_INTERVAL.toNanos();
       warn("retrying after: " + cause.getMessage(), null);
     }

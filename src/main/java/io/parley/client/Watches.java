@@ -257,7 +257,7 @@ final class Watches {
               && Calls.refusal(answer).isPresent();
       pause = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
     }
-    if (answer != null && answer.statusCode() != 200 && !HostServer.isBooting()) {
+    if (answer != null && answer.statusCode() != 200 && HostServer.expectsNode()) {
       LOG.log(
           System.Logger.Level.WARNING,
           "{0} shows no changes, and is asked again: {1}",

@@ -115,8 +115,8 @@ public final class Component {
   }
 
   /**
-   * Ends its work, and waits for that no longer than the given time. It must use only classes that
-   * are loaded already, because Payara loads none during undeployment.
+   * Ends its work, and waits for that no longer than the given time. It should use only classes
+   * that are loaded already, because after a failed deployment Payara may load no more.
    */
   public Component stop(Consumer<Duration> step) {
     stop = step;

@@ -1,6 +1,5 @@
 package io.parley.timer;
 
-import io.parley.api.http.Payara;
 import jakarta.ejb.EJB;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.ServletRequest;
@@ -29,7 +28,7 @@ public class AfterDeployment extends GenericServlet {
 
   @Override
   public void destroy() {
-    if (Payara.IS_SERVER) {
+    if (System.getProperty("com.sun.aas.instanceRoot") != null) {
       startup.undeploying();
     }
   }

@@ -16,6 +16,9 @@ import io.parley.node.state.CellService;
 import io.parley.node.writer.Bulkhead;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.sse.Sse;
@@ -260,6 +263,14 @@ public class EventStreams {
       }
     }
     alarms = List.of();
+  }
+
+  /** WildFly can no longer complete a request once it destroys the beans. */
+  void closeOpen(
+      @Observes(notifyObserver = Reception.IF_EXISTS) @BeforeDestroyed(ApplicationScoped.class)
+          Object event) {
+    all().forEach(EventStream::close);
+    ends.stop();
   }
 
   /** Closes all streams and takes no more. */

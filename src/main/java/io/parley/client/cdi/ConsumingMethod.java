@@ -96,7 +96,7 @@ final class ConsumingMethod extends BackgroundTask {
         consumer.fromNow();
         needsEnd = false;
       } catch (ParleyException e) {
-        LOG.log(HostServer.retryLevel(e), "{0} cannot start yet: {1}", method, e.getMessage());
+        LOG.log(HostServer.retryLevel(), "{0} cannot start yet: {1}", method, e.getMessage());
         return false;
       }
     }

@@ -1,23 +1,30 @@
 package io.parley.client.internal;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The application server in this JVM, which may also run the client's node.
  *
- * <p>A server opens HTTP only after its applications have started. When it stops, WildFly refuses
- * requests before it tells any application, and Payara may stop the node first. So the callbacks of
- * Jakarta EE come too late for a last checkpoint, and each server has to be asked in its own way.
- * Elsewhere, or if a release of the server has changed, nothing is known and nothing is called.
+ * <p>WildFly serves HTTP only after all applications have started, and Payara starts them one after
+ * another. At a stop, WildFly refuses requests before it tells any application, and Payara may stop
+ * the node first. So the callbacks of Jakarta EE come too late for a last checkpoint, and each
+ * server has to be asked in its own way. Elsewhere, or if a release of the server has changed,
+ * nothing is known and nothing is called.
  */
 public abstract class HostServer {
   private static final System.Logger LOG = System.getLogger(HostServer.class.getName());
 
   private static final String BOOT_HINT =
-      ". This server is still booting, and a node on it responds only after all applications have"
+      ". This server is still booting, and a node on it may respond only after all applications have"
           + " started. Move the call from startup code, such as a @Startup bean, to an observer of"
           + " the CDI event ParleyReady";
+
+  /** Requests from the boot may still time out after it, and a node first has to join. */
+  private static final Duration GRACE = Duration.ofSeconds(15);
+
+  private static volatile long quietUntil = System.nanoTime();
 
   HostServer() {}
 
@@ -34,19 +41,28 @@ public abstract class HostServer {
   }
 
   /** Whether the server is still starting its applications. */
-  public static boolean isBooting() {
+  private static boolean isBooting() {
     try {
       HostServer server = current();
-      return server != null && server.booting();
+      boolean booting = server != null && server.booting();
+      if (booting) {
+        quietUntil = System.nanoTime() + GRACE.toNanos();
+      }
+      return booting;
     } catch (Exception | LinkageError e) {
       LOG.log(Level.DEBUG, "The server's state is unknown", e);
       return false;
     }
   }
 
-  /** The level at which to log a retry. During a boot, a missing node is to be expected. */
-  public static Level retryLevel(Throwable failure) {
-    return String.valueOf(failure.getMessage()).contains(BOOT_HINT) ? Level.DEBUG : Level.WARNING;
+  /** Whether a retry deserves a warning. Around the boot, a missing node is to be expected. */
+  public static boolean expectsNode() {
+    return current() == null || (!isBooting() && System.nanoTime() - quietUntil >= 0);
+  }
+
+  /** The level at which to log a retry. */
+  public static Level retryLevel() {
+    return expectsNode() ? Level.WARNING : Level.DEBUG;
   }
 
   /** An addition to the message of a call that no node has responded to; empty after the boot. */
@@ -61,6 +77,8 @@ public abstract class HostServer {
    * @return cancels this; until then the server retains the application's classes
    */
   public static Runnable closeBeforeStop(AutoCloseable resource) {
+    // The first retry may come only after the boot, so the grace period has to begin here.
+    var unused = isBooting();
     try {
       HostServer server = current();
       if (server != null) {

@@ -284,7 +284,9 @@ final class GuardedStore implements ObjectStore {
   }
 
   private void failPending(ArchiveException cause) {
-    pending.forEach(call -> call.result().completeExceptionally(cause));
+    for (Pending call : pending) {
+      call.result().completeExceptionally(cause);
+    }
   }
 
   private ArchiveException unavailable(String problem, @Nullable Throwable cause) {
