@@ -68,7 +68,7 @@ public class HostServerTest {
 
   @Test
   void aCallNamesTheBootOnlyWhileItLasts() throws Exception {
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Parley parley =
             Parley.at(URI.create("http://127.0.0.1:" + silent.getLocalPort()))
                 .login("user", "password")
