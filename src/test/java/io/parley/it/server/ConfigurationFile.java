@@ -19,7 +19,8 @@ import org.xml.sax.SAXException;
  * @param says maps each location to the attribute's value; elements have no value
  */
 public record ConfigurationFile(Map<String, String> says) {
-  private static final List<String> NAMES = List.of("name", "id", "ref", "module", "jndi-name");
+  private static final List<String> NAMES =
+      List.of("name", "id", "ref", "module", "jndi-name", "category");
 
   /** Node-specific settings, and those that Payara adds whenever it saves the file. */
   private static final List<String> OTHERS =
