@@ -32,10 +32,7 @@ public final class CustomerLink {
     return json.text("id");
   }
 
-  /**
-   * The customer's page, at the node's {@code parley.http.public-url}, or else at the address under
-   * which this client has reached the node.
-   */
+  /** The customer's page, at {@code parley.http.public-url} or else at the node's address. */
   public URI url() {
     return URI.create(json.text("url"));
   }

@@ -51,7 +51,7 @@ public final class PeersCommand extends NodeCommand {
 
   @Command(name = "add", description = "Registers a peer at this node, also after its removal.")
   static final class Add extends NodeCommand {
-    @Parameters(paramLabel = "NODE", description = "The peer's id. Retention will wait for it.")
+    @Parameters(paramLabel = "NODE", description = "Its id. Some writes fail until it has joined.")
     String node = "";
 
     @Override

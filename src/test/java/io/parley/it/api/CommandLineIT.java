@@ -63,7 +63,8 @@ class CommandLineIT extends ApiTest {
   void countersAreExactAndHiddenFromAUserWhoOnlyWrites() throws IOException {
     line("counters add @/ü 9007199254740995").expect(0, "now 9007199254740995");
     line("counters add @/ü -3").expect(0, "now 9007199254740992");
-    Path token = Files.writeString(folder.resolve("t"), Tokens.restricted("writeNames=" + name));
+    String jwt = Tokens.restricted("writeNames=" + name).replace("Bearer ", "");
+    Path token = Files.writeString(folder.resolve("token"), jwt);
     assertFalse(line("counters add @/ü --token-file", token).expect(0).out().contains("now"));
     line("counters get @/ü --token-file", token).expect(3, name);
     line("counters --json --token-file", token).expect(0, "[]");
@@ -76,14 +77,13 @@ class CommandLineIT extends ApiTest {
   void aCheckpointIsTakenProvedAndRemoved() throws IOException {
     String root = json(line("checkpoints open @ --expect n1 --wait --json")).text("combinedRoot");
     line("checkpoints show latest").expect(0, name + ", complete", root);
+    line("checkpoints").expect(0, name);
     line("checkpoints verify @").expect(0, name + " match");
     Path state = folder.resolve("state");
     line("checkpoints state latest n1 -o", state).expect(0);
     Path proof = Files.writeString(folder.resolve("proof"), line("checkpoints proof @ n1").out());
     line("verify --id @", proof, "--root", root, "--state", state).expect(0, "proved");
     line("checkpoints delete @").expect(0, "removed");
-    line("checkpoints open @2 --expect n9 --within 100ms --wait").expect(6, "lacks n9");
-    line("checkpoints").expect(0, name + "2", "expired");
   }
 
   @Test
@@ -97,6 +97,7 @@ class CommandLineIT extends ApiTest {
   @Test
   void peersAndGossipAreChanged() {
     line("peers add @").expect(0, "Registered");
+    line("checkpoints open @ --expect @ --within 100ms --wait").expect(6, "expired, and lacks");
     line("peers remove @ --json").expect(0, "removed");
     line("peers").expect(0, name);
     line("gossip split @").expect(0, "Split from " + name);
