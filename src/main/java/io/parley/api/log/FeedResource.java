@@ -3,6 +3,7 @@ package io.parley.api.log;
 import io.parley.api.cloudevents.CloudEventFeed;
 import io.parley.api.csv.CsvRequest;
 import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
 import io.parley.api.problem.ProblemKind;
@@ -22,6 +23,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.group.EventChanges;
 import io.parley.node.state.FeedService;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.EntryFilter;
@@ -57,6 +59,7 @@ public class FeedResource {
   @Inject private Service<Settings> settings;
   @Inject private Service<DataServices> data;
   @Inject private Service<LogReader> logReader;
+  @Inject private Service<EventChanges> eventChanges;
   @Inject private EventStreams streams;
   @Inject private PageBudget budget;
   @Inject private Sessions sessions;
@@ -80,14 +83,35 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("changes") @Nullable String changes,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
-    FeedService feed = feedService(corrections);
     Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator, raw);
+    if (QueryFlag.of("changes", changes)) {
+      if (csv.isPresent()
+          || call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)) {
+        throw RequestException.invalid("changes: only application/json can show them");
+      }
+      return whenCaughtUp(
+          request,
+          after,
+          () ->
+              page(
+                  call,
+                  after,
+                  () ->
+                      FeedPages.changes(
+                          data.get().feed(),
+                          eventChanges.get(),
+                          FeedCursor.decode(after),
+                          filter,
+                          max)));
+    }
+    FeedService feed = feedService(corrections);
     if (csv.isPresent()
         && call.accept().prefers(CsvRequest.MEDIA_TYPE, CloudEventFeed.MEDIA_TYPE)) {
       FeedCsv table =
@@ -100,8 +124,14 @@ public class FeedResource {
       downloads.respond(request, csv.get().download("feed", table));
       return null;
     }
+    return whenCaughtUp(request, after, () -> feedPage(feed, call, after, filter, max));
+  }
+
+  private @Nullable Response whenCaughtUp(
+      HttpServletRequest request, @Nullable String after, Supplier<Response> page) {
+    RequestContext call = RequestContext.of(request);
     try {
-      return feedPage(feed, call, after, filter, max);
+      return page.get();
     } catch (RequestException e) {
       if (e.kind() != ProblemKind.BEHIND) {
         throw e;
@@ -112,7 +142,7 @@ public class FeedResource {
         request,
         waited -> {
           try {
-            return feedPage(feed, call, after, filter, max);
+            return page.get();
           } finally {
             // This method has returned long ago, so nothing else would release the page's budget.
             call.onEnd(call::returned);
@@ -193,13 +223,24 @@ public class FeedResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("corrections") @Nullable String corrections,
+      @QueryParam("changes") @Nullable String changes,
       @QueryParam("separator") @Nullable String separator,
       @QueryParam("raw") @Nullable String raw,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
     return feed(
-        limit, cursor(body, headers), stream, key, from, to, corrections, separator, raw, request);
+        limit,
+        cursor(body, headers),
+        stream,
+        key,
+        from,
+        to,
+        corrections,
+        changes,
+        separator,
+        raw,
+        request);
   }
 
   /** As {@link #lag}, for a cursor that is too long for a URL. */
