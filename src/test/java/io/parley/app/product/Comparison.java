@@ -49,6 +49,12 @@ final class Comparison {
   /** The erased entries that no statement had billed when all nodes knew of the erasure. */
   private final Set<Copy> neverToBill = new HashSet<>();
 
+  /**
+   * Those of them that headquarters never had, so that a restore of their shop has undone their
+   * only erasure.
+   */
+  private final Set<Copy> erasedOnlyAtShop = new HashSet<>();
+
   private final Set<Copy> readWithCorrection = new HashSet<>();
 
   /** From and to when no period may close by itself, because all nodes were restored. */
@@ -67,6 +73,12 @@ final class Comparison {
     this.model = model;
     this.losses = new Losses(model);
     this.table = new TableCheck(company, model, this);
+  }
+
+  void shopRestored(String site) {
+    neverToBill.stream()
+        .filter(one -> one.site.equals(site) && one.stored == 0)
+        .forEach(erasedOnlyAtShop::add);
   }
 
   void restored(Map<String, String> finalsThen) {
@@ -311,7 +323,9 @@ final class Comparison {
       Optional<Sale> sale = counted(event, billed, "a statement");
       if (sale.isPresent()) {
         unless(
-            !neverToBill.containsAll(copiesOf(event, sale.get())),
+            !neverToBill.containsAll(copiesOf(event, sale.get()))
+                || (erasedOnlyAtShop.containsAll(copiesOf(event, sale.get()))
+                    && excuses.use("erased before it was sent, and its shop was restored", event)),
             "an erased sale is not billed",
             event);
       } else {

@@ -518,6 +518,7 @@ final class World implements AutoCloseable {
     Saved saved = backups.get(shop);
     shop.restore(saved.backup());
     model.restore(shop.name, saved.time());
+    comparison.shopRestored(shop.name);
   }
 
   private void changeZone(boolean isStandard) {
