@@ -2,7 +2,7 @@ package io.parley.api.data;
 
 import io.parley.api.http.Cursor;
 import io.parley.api.http.JsonFields;
-import io.parley.api.log.EntryJson;
+import io.parley.api.http.Paging;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.PageBudget;
 import io.parley.api.stream.Payloads;
@@ -128,7 +128,7 @@ public final class RegisterType implements DataType<RegisterCell> {
     }
     JsonObjectBuilder rest = Json.object();
     next.ifPresent(name -> rest.add("next", Cursor.encode(list.letter(), name)));
-    return EntryJson.page(items, item -> item, rest);
+    return Paging.bytes(items, item -> item, rest);
   }
 
   private static byte[] withValue(JsonObjectBuilder head, RegisterCell cell) {

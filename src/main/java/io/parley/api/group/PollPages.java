@@ -5,7 +5,6 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Queries;
 import io.parley.api.log.ChangeJson;
-import io.parley.api.log.EntryJson;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.FeedCursor;
@@ -105,7 +104,7 @@ public final class PollPages {
     if (poll.hasSkippedCorrections()) {
       fields.add("skippedCorrections", true);
     }
-    return EntryJson.page(
+    return Paging.bytes(
         page.items(), PollPages::item, poll.isOverrun() ? fields.add("overrun", true) : fields);
   }
 

@@ -4,6 +4,8 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import jakarta.json.JsonObjectBuilder;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,6 +21,8 @@ public final class Paging {
 
   /** Keeps one answer's memory and time small; another page is cheap. */
   public static final int MAX = 1000;
+
+  private static final byte[] ITEMS = "{\"items\":[".getBytes(StandardCharsets.US_ASCII);
 
   private Paging() {}
 
@@ -103,5 +107,25 @@ public final class Paging {
     JsonObjectBuilder page = Json.object().add("items", Json.array(shown, json));
     next.ifPresent(cursor -> page.add("next", cursor));
     return page;
+  }
+
+  /** The array of these items, each already in JSON, and the fields after it. */
+  public static <T> byte[] bytes(
+      List<T> entries, Function<T, byte[]> item, JsonObjectBuilder behind) {
+    ByteArrayOutputStream page = new ByteArrayOutputStream();
+    page.writeBytes(ITEMS);
+    for (int i = 0; i < entries.size(); i++) {
+      if (i > 0) {
+        page.write(',');
+      }
+      page.writeBytes(item.apply(entries.get(i)));
+    }
+    page.write(']');
+    byte[] fields = Json.bytes(behind);
+    if (fields.length > 2) {
+      page.write(',');
+    }
+    page.write(fields, 1, fields.length - 1);
+    return page.toByteArray();
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.api.log;
 
 import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.stream.Payloads;
 import io.parley.api.text.Json;
@@ -20,9 +21,6 @@ import io.parley.replica.Identity;
 import io.parley.replica.internal.Corrections;
 import io.parley.replica.internal.Provenance;
 import jakarta.json.JsonObjectBuilder;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -32,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Log entries and answers to appends, as clients see them. */
 public final class EntryJson {
-  private static final byte[] ITEMS = "{\"items\":[".getBytes(StandardCharsets.US_ASCII);
+
   private static final char LIST = 'e';
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (.+)");
 
@@ -166,7 +164,8 @@ public final class EntryJson {
 
   /** The same, with further fields. */
   static byte[] feed(Feed feed, JsonObjectBuilder fields) {
-    return page(feed.entries(), entry -> of(entry, feed), continuation(feed).addAll(fields));
+    return Paging.bytes(
+        feed.entries(), entry -> of(entry, feed), continuation(feed).addAll(fields));
   }
 
   static JsonObjectBuilder continuation(Feed feed) {
@@ -193,7 +192,7 @@ public final class EntryJson {
                   page.passed(),
                   () -> LogPosition.of(page.entries().get(page.entries().size() - 1)))));
     }
-    return page(page.entries(), item, next);
+    return Paging.bytes(page.entries(), item, next);
   }
 
   /** A page of the latest entries, with the feed's cursor at the end of the log. */
@@ -204,31 +203,11 @@ public final class EntryJson {
     if (passed != null) {
       fields.add("before", passed.origin() + "/" + passed.sequence());
     }
-    return page(page.entries(), entry -> of(entry, false), fields);
+    return Paging.bytes(page.entries(), entry -> of(entry, false), fields);
   }
 
   private static JsonObjectBuilder listFields(boolean archived) {
     return archived ? Json.object().add("archived", true) : Json.object();
-  }
-
-  /** The array of these entries, and the fields after it. */
-  public static <T> byte[] page(
-      List<T> entries, Function<T, byte[]> item, JsonObjectBuilder behind) {
-    ByteArrayOutputStream page = new ByteArrayOutputStream();
-    page.writeBytes(ITEMS);
-    for (int i = 0; i < entries.size(); i++) {
-      if (i > 0) {
-        page.write(',');
-      }
-      page.writeBytes(item.apply(entries.get(i)));
-    }
-    page.write(']');
-    byte[] fields = Json.bytes(behind);
-    if (fields.length > 2) {
-      page.write(',');
-    }
-    page.write(fields, 1, fields.length - 1);
-    return page.toByteArray();
   }
 
   /** The position after an entry in log order. */

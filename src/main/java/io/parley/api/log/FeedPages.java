@@ -1,5 +1,6 @@
 package io.parley.api.log;
 
+import io.parley.api.http.Paging;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.FeedCursor;
@@ -66,7 +67,7 @@ public final class FeedPages {
       }
       return changes(feed, changes, after, filter, changed.taken());
     }
-    return EntryJson.page(
+    return Paging.bytes(
         changed.items(),
         item -> ChangeJson.of(item, Json.object()),
         addLoss(EntryJson.continuation(page), feed, page.next()));

@@ -5,7 +5,6 @@ import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Paths;
 import io.parley.api.http.QueryFlag;
-import io.parley.api.log.EntryJson;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
@@ -122,7 +121,7 @@ public final class StatementQuery {
             ? Cursor.encode(PERIODS, Long.toString(found.get(limit - 1).period().start()))
             : null;
     return () ->
-        EntryJson.page(
+        Paging.bytes(
             found.subList(0, Math.min(limit, found.size())),
             one -> Json.bytes(json.period(view.definition(), one)),
             StatementJson.end(next));
@@ -211,7 +210,7 @@ public final class StatementQuery {
 
   private static byte[] json(
       Breakdown breakdown, Period period, Page page, JsonObjectBuilder rest) {
-    return EntryJson.page(
+    return Paging.bytes(
         page.items(),
         item -> Json.bytes(StatementJson.item(breakdown, period, item)),
         rest.addAll(StatementJson.end(page.next())));

@@ -2,7 +2,6 @@ package io.parley.app.view.http;
 
 import io.parley.api.http.Paging;
 import io.parley.api.http.TextBody;
-import io.parley.api.log.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.Reading;
@@ -59,7 +58,7 @@ public final class DryRun {
       warnings.add(
           "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":2 to change that");
     }
-    return EntryJson.page(
+    return Paging.bytes(
         sample.subList(0, Math.min(max, sample.size())),
         entry -> item(view, reader, entry),
         dropped.isEmpty()

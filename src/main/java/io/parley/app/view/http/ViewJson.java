@@ -1,5 +1,6 @@
 package io.parley.app.view.http;
 
+import io.parley.api.http.Paging;
 import io.parley.api.log.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.app.view.EntryReader;
@@ -39,7 +40,7 @@ public final class ViewJson {
     String next = result.value().next();
     JsonObjectBuilder end = next == null ? Json.object() : Json.object().add("next", next);
     end.add("more", next != null).addAll(notes);
-    return EntryJson.page(
+    return Paging.bytes(
         result.value().items(), item, result.partial() ? end.add("partial", true) : end);
   }
 
