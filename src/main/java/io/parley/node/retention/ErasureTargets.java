@@ -231,6 +231,8 @@ public final class ErasureTargets {
     ErasureReach reach = reachOf(header);
     // A forgotten later replacement would make this one pass for the last.
     boolean thorough = reach == ErasureReach.VERSION && EventVersions.isCorrection(header);
+    // Nobody has searched for the versions of an event that the other end of a link has erased.
+    thorough |= reach == ErasureReach.EVENT && String.valueOf(erasure.by()).startsWith("site:");
     return before(
         erasure,
         finder.versionsOf(List.of(header), thorough).get(0).takenWith(header, reach),

@@ -116,7 +116,7 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
   private void acknowledged(Cluster cluster, Copy named, Sale sale, boolean voids, Entry entry) {
     Copy original = originalOf(entry);
     unless(
-        model.versionsOf(named).contains(original),
+        named.original().equals(original) || model.versionsOf(named).contains(original),
         "a correction is of the event that was named",
         named,
         original);

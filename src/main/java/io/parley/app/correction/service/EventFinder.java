@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds the events of one request, with their corrections. It may read the archive. */
@@ -161,6 +162,18 @@ final class EventFinder {
             .forEach(known::read);
       }
     }
+    // A site's correction does not say where its original is here. The margin is for the site's
+    // clock.
+    named.stream()
+        .filter(
+            one ->
+                thorough
+                    && one.event().original() == null
+                    && known.with(List.of(one.event().subject())).stream()
+                        .noneMatch(one::isOfEventOf))
+        .mapToLong(one -> Math.max(0, one.event().appended() - TimeUnit.HOURS.toMicros(1)))
+        .min()
+        .ifPresent(from -> complete &= known.scan(subjects, from, state.cuts()));
     List<Version> related = Stream.concat(named.stream(), known.with(subjects).stream()).toList();
     Set<Hash> corrections = new HashSet<>();
     related.forEach(one -> corrections.addAll(one.corrections()));
