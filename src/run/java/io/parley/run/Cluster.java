@@ -203,6 +203,7 @@ public final class Cluster {
       List<NodeProcess.State> states = awaited.stream().map(NodeProcess::state).toList();
       Duration taken = Duration.ofNanos(System.nanoTime() - start);
       if (states.stream().allMatch(NodeProcess.State.READY::equals)) {
+        awaited.forEach(NodeProcess::redeployApplications);
         System.out.println("Ready after " + taken.toSeconds() + " s.");
         return;
       }

@@ -8,8 +8,10 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,9 +86,44 @@ final class NodeProcess {
     return Objects.requireNonNull(process, "start() comes first");
   }
 
+  /**
+   * Deploys the user's applications again. Call it once the node is ready, so that a broken one
+   * cannot keep it from starting.
+   */
+  void redeployApplications() {
+    try {
+      moveApplications(waitingApplications(), product.deployments(spec));
+    } catch (IOException e) {
+      System.out.println(
+          "The applications in " + waitingApplications() + " are not deployed: " + e);
+    }
+  }
+
+  private Path waitingApplications() {
+    return spec.directory().resolve("applications");
+  }
+
+  /** Moves the archives that the user has deployed. */
+  private static void moveApplications(Path from, Path to) throws IOException {
+    if (!Files.isDirectory(from)) {
+      return;
+    }
+    try (DirectoryStream<Path> archives = Files.newDirectoryStream(from, "*.{war,ear}")) {
+      for (Path archive : archives) {
+        if (!archive.endsWith("parley.war")) {
+          Files.move(
+              archive,
+              Files.createDirectories(to).resolve(archive.getFileName()),
+              StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
+    }
+  }
+
   /** Starts the server with a fresh configuration and the database it had. */
   void start() throws IOException {
     Directories.createPrivate(spec.directory());
+    moveApplications(product.deployments(spec), waitingApplications());
     product.prepare(spec);
     Files.copy(launch.war(), product.deployments(spec).resolve("parley.war"));
     Files.createDirectories(spec.data());

@@ -249,10 +249,13 @@ class DistributionIT {
     eventually("the old sale at HQ", () -> assertHas("tea", user(AT_HQ + "tail sales")));
     shop.stop();
     assertHas("stopped in", user("tail -n 5 ~/parley-data/n1/log/server.log"));
+    String deployments = "~/parley-data/n1/server/deployments/";
+    user("echo broken > " + deployments + "own.war");
 
     host.run("chmod -R u+w replaced; rm -rf replaced 'my home/token'");
     user("printf '%s\\n' " + options.replace("-D", "") + " >> ~/parley-data/parley.properties");
     shop = host.asUser("exec parley-server").ready();
+    assertHas("broken", user("cat " + deployments + "own.war"));
     user("echo '{\"item\":\"cake\"}' | parley append sales");
     String sales =
         eventually(
