@@ -289,7 +289,8 @@ final class OrderedSender {
       return refuse(claim, rows, refusal.detail());
     }
     if (postpone) {
-      problems.report("A correction waits: " + refusal.detail());
+      problems.report(
+          "The correction in the row %s waits: %s".formatted(rows.get(0).id(), refusal.detail()));
       return move(claim, OrderedClaim.POSTPONED + write.event());
     }
     problems.report(

@@ -28,6 +28,9 @@ final class OutboxRoutes {
   private String lastFailure = "";
   private int behind;
 
+  /** When each node last took a request, which spares the next one its probe. */
+  private final Map<Route, Long> succeeded = new HashMap<>();
+
   OutboxRoutes(Nodes nodes) {
     this.nodes = nodes;
   }
@@ -54,6 +57,10 @@ final class OutboxRoutes {
     long start = System.nanoTime();
     if (start - skippedUntil.getOrDefault(route, start) < 0) {
       return false;
+    }
+    Long last = succeeded.remove(route);
+    if (last != null && start - last < Nodes.PAUSE.toNanos()) {
+      return true;
     }
     try {
       if (route.probe().join() && !route.refusesStreams()) {
@@ -102,7 +109,9 @@ final class OutboxRoutes {
     if (behind >= nodes.choice().size()) {
       nodes.calls().forget();
     }
-    if (!read.isOver()) {
+    if (read.isSuccess()) {
+      succeeded.put(route, System.nanoTime());
+    } else if (!read.isOver()) {
       skip(route, 0);
     }
     return read;

@@ -15,6 +15,8 @@ final class OwnedPartition {
   /** How long a hand-over retries its checkpoint, before it leaves the work to the next owner. */
   static final Duration HAND_OVER = Duration.ofSeconds(5);
 
+  private static final Duration RIGHTS_RETRY = Duration.ofSeconds(10);
+
   private final int number;
   private final ProcessorContext context;
   private final Retries retries = new Retries();
@@ -22,6 +24,10 @@ final class OwnedPartition {
   private @Nullable PartitionUnit unit;
   private @Nullable ProcessorException stopped;
   private boolean reportedUnavailable;
+
+  /** When to try again a partition that lacked a right, which may have been granted since. */
+  private OptionalLong restartAt = OptionalLong.empty();
+
   private OptionalLong leavingSince = OptionalLong.empty();
 
   /** What the node had at {@link #syncedAt}. An earlier renewal says nothing against it. */
@@ -63,6 +69,7 @@ final class OwnedPartition {
   boolean isOutdated(Lease lease) {
     return !lease.holds(number)
         || retries.staysBehind()
+        || (restartAt.isPresent() && context.wakeup().isDue(restartAt.getAsLong()))
         || (!needsRestore()
             && lease.isAfter(syncedAt)
             && !(lease.epoch().equals(epoch) && lease.checkpoint(number).equals(storedId)));
@@ -197,6 +204,9 @@ final class OwnedPartition {
   }
 
   private void stop(RuntimeException cause) {
+    if (cause instanceof RefusedException refusal && refusal.status() == Calls.FORBIDDEN) {
+      restartAt = OptionalLong.of(System.nanoTime() + RIGHTS_RETRY.toNanos());
+    }
     release();
     stopped =
         new ProcessorException(

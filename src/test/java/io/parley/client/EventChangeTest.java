@@ -2,6 +2,7 @@ package io.parley.client;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Logged;
@@ -242,5 +243,16 @@ class EventChangeTest {
     } catch (RefusedException e) {
       assertTrue(Set.of(404, 409).contains(e.status()), e::toString);
     }
+  }
+
+  @Test
+  void theReplacementOfAnErasedEventMustNameItsKey() {
+    parley.erasures().erase(sales.append(new Sale(91), options("a", "ann")), "asked");
+    LoggedEvent event = sales.log().eventWithId("a");
+    assertTrue(
+        assertThrows(RefusedException.class, () -> event.replace(new Sale(19), codec, "typo"))
+            .detail()
+            .contains("Give it a key"));
+    assertTrue(event.withNewKey("ann").replace(new Sale(19), codec, "typo").changed());
   }
 }

@@ -13,6 +13,7 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.PartRefusedException;
 import io.parley.node.state.Value;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.Limits;
 import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
@@ -130,6 +131,7 @@ record Plan(
       if (entry != null) {
         permission.run();
         requireCorrectable(event, entry);
+        requireKnownKey(changes.get(index), current);
       }
     } catch (RuntimeException e) {
       return new Outcome(
@@ -217,6 +219,20 @@ record Plan(
       throw new TooLargeException(
           "The correction has %d bytes with its reason and its encoded payload, and an entry holds at most %d."
               .formatted(correction.payload().length, Limits.MAX_VALUE_BYTES));
+    }
+  }
+
+  /**
+   * A replacement without its key would count for nobody, and the key's next erasure would miss it.
+   */
+  private static void requireKnownKey(Change change, Version current) {
+    if (change.keepsKey()
+        && change.replacement() != null
+        && current.key() == null
+        && current.header().header().partition() != EntryHeader.NO_PARTITION) {
+      throw new MergeConflictException(
+          "Entry %s was erased together with its key, so the replacement cannot keep that. Give it a key."
+              .formatted(name(current)));
     }
   }
 
