@@ -30,6 +30,7 @@ class InternalsTest {
               "api.grizzly",
               "api.server",
               "client.cdi",
+              "client.internal.PayaraHost",
               "client.LocalTransport",
               "hazelcast.tls",
               "persistence.h2",
