@@ -28,16 +28,27 @@
     <property name="server" value="${home}/lib/wildfly"/>
     <unzip src="${servers}/wildfly-dist-${wildfly.version}.zip" dest="${server}">
       <patternset excludes="*/.galleon/**,*/appclient/**,*/bin/client/**,*/docs/contrib/**,*/docs/examples/**,*/docs/schema/**,*/domain/**"/>
+      <patternset excludes="*/bin/*.jar,*/bin/appclient*,*/bin/domain*,*/bin/installation-*,*/bin/jconsole*,*/bin/jdr*,*/bin/ws*,*/standalone/configuration/standalone-*"/>
       <cutdirsmapper dirs="1"/>
     </unzip>
+    <!-- The installer begins with standalone.xml, so that file must not name a module that is deleted. -->
+    <loadfile property="removals" srcfile="server-config/wildfly/dedicated/05-extensions.cli"/>
+    <echo file="${stage}/extensions.cli" message="embed-server${line.separator}${removals}"/>
+    <java jar="${server}/jboss-modules.jar" fork="true" failonerror="true">
+      <env key="JBOSS_HOME" file="${server}"/>
+      <arg line="-mp '${server}/modules' org.jboss.as.cli '--file=${stage}/extensions.cli'"/>
+    </java>
+    <delete dir="${server}/standalone/configuration/standalone_xml_history"/>
     <java classname="io.parley.run.dist.Preconfigure" classpath="${home}/lib/parley-classes.jar" fork="true" failonerror="true">
       <arg file="${server}"/>
       <arg file="${home}/server-config/wildfly"/>
+      <arg file="src/dist/modules.txt"/>
     </java>
     <delete includeemptydirs="true">
       <fileset dir="${server}/standalone" includes="data/**,log/**,tmp/**,configuration/standalone_xml_history/**"/>
     </delete>
-    <move file="${server}" tofile="${home}/wildfly"/>
+    <copy todir="${home}/wildfly" includeemptydirs="false"><fileset dir="${server}"/></copy>
+    <delete dir="${server}"/>
   </target>
 
   <target name="licenses" depends="wildfly">
@@ -91,6 +102,9 @@
   </target>
 
   <target name="checksums" depends="licenses,repository">
+    <java classname="io.parley.run.dist.Sbom" classpath="${home}/lib/parley-classes.jar:${home}/lib/parley-cli.jar" fork="true" failonerror="true">
+      <arg line="'${home}' ${version}"/>
+    </java>
     <!-- {3} is the file's path from the project's folder. -->
     <checksum algorithm="SHA-256" todir="${stage}/sums" pattern="{0}  {3}">
       <fileset dir="${home}"/>

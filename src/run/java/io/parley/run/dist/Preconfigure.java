@@ -11,7 +11,7 @@ import java.nio.file.Path;
 public final class Preconfigure {
   private Preconfigure() {}
 
-  /** Takes the unpacked server and the folder of its scripts. */
+  /** Takes the unpacked server, the folder of its scripts, and the list of its modules. */
   public static void main(String[] arguments) throws Exception {
     Path scripts = Path.of(arguments[1]);
     for (Database database : Database.values()) {
@@ -19,5 +19,6 @@ public final class Preconfigure {
       ServerProduct.of("wildfly", plain).configure(scripts);
       ServerProduct.of("wildfly", plain.withSinks(scripts.resolve("sinks"))).configure(scripts);
     }
+    UnusedModules.delete(Path.of(arguments[0]), Path.of(arguments[2]));
   }
 }
