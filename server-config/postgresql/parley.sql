@@ -1,10 +1,12 @@
--- What a node needs of PostgreSQL: a role and a database of its own. Run once by a superuser:
+-- What a node needs of PostgreSQL: a role and a database of its own. Run once by a role with CREATEDB and CREATEROLE:
 --     psql -f parley.sql postgres
 -- and then set the password, in a way that keeps it out of files, history and logs:
 --     psql -c '\password parley' postgres
 -- Two nodes never share a database. Where they share a server, give the second one's role and database other names.
 
 CREATE ROLE parley LOGIN;
+-- Only a superuser or a member of a role may give it a database.
+GRANT parley TO CURRENT_USER;
 
 -- Statements take milliseconds, and read and write by indexes. What takes longer waits for somebody, or hangs: it is given up,
 -- its transaction rolled back, and tried again. The statement timeout is longer than the lock timeout, so that a lock wait is
@@ -20,8 +22,13 @@ ALTER ROLE parley SET idle_in_transaction_session_timeout = '30s';
 -- find that its peers know more than its database, and start a new incarnation.
 ALTER ROLE parley SET synchronous_commit = 'on';
 
--- Otherwise wipe.sql must wait for the next checkpoint.
-GRANT pg_checkpoint TO parley;
+DO $$
+BEGIN
+    GRANT pg_checkpoint TO parley;
+EXCEPTION WHEN insufficient_privilege OR undefined_object THEN
+    RAISE NOTICE 'You cannot grant pg_checkpoint, so wipe.sql will wait for the next regular checkpoint';
+END
+$$;
 
 -- C: names are compared byte by byte, which is fast, the same on every machine, and does not change with an update of the system.
 CREATE DATABASE parley OWNER parley ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0;

@@ -46,14 +46,17 @@ $$ LANGUAGE plpgsql;
 CALL pg_temp.await_older_transactions();
 
 -- The planner's statistics hold samples of rows, and ANALYZE keeps those of a table that is empty now.
--- Setting a column to its own type deletes them, and needs no superuser.
+-- Setting a column to its own type deletes them, and needs no superuser. It would also reset the column's storage and compression.
 DO $$
 DECLARE
     one record;
 BEGIN
     FOR one IN
         SELECT c.oid::regclass AS name,
-            string_agg(format('ALTER %I TYPE %s', attname, format_type(atttypid, atttypmod)), ', ') AS columns
+            string_agg(format('ALTER %1$I TYPE %2$s, ALTER %1$I SET STORAGE %3$s, ALTER %1$I SET COMPRESSION %4$s',
+                attname, format_type(atttypid, atttypmod),
+                CASE attstorage WHEN 'p' THEN 'plain' WHEN 'e' THEN 'external' WHEN 'm' THEN 'main' ELSE 'extended' END,
+                CASE attcompression WHEN 'p' THEN 'pglz' WHEN 'l' THEN 'lz4' ELSE 'default' END), ', ') AS columns
         FROM pg_class c JOIN pg_attribute ON attrelid = c.oid
         WHERE relkind = 'r' AND relname LIKE 'parley\_%' AND pg_table_is_visible(c.oid) AND attnum > 0 AND NOT attisdropped
         GROUP BY c.oid
@@ -77,33 +80,46 @@ VACUUM FULL parley_entry, parley_cut_identity,
 -- A checkpoint deletes the files of the write-ahead log that end before it began.
 DO $$
 DECLARE
-    segment text := pg_walfile_name(pg_current_wal_insert_lsn());
+    segment text;
+    ignore_wal boolean := current_setting('parley.ignore_wal', true) IS NOT DISTINCT FROM 'on';
 BEGIN
     -- Without ON_ERROR_STOP, psql goes on after an error. VACUUM rewrites pg_statistic last.
     IF current_setting('parley.analyzed', true) IS DISTINCT FROM 'on'
         OR current_setting('parley.statistics') = pg_relation_filenode('pg_statistic')::text THEN
         RAISE 'An earlier statement has failed, so the files may still hold erased data';
     END IF;
-    IF has_function_privilege('pg_switch_wal()', 'execute') THEN
-        PERFORM pg_switch_wal();
-    END IF;
-    WHILE pg_walfile_name(pg_current_wal_insert_lsn()) = segment LOOP
-        PERFORM pg_logical_emit_message(true, 'parley-wipe', repeat(' ', 262144));
-    END LOOP;
+    BEGIN
+        PERFORM pg_control_checkpoint();
+        segment := pg_walfile_name(pg_current_wal_insert_lsn());
+        IF has_function_privilege(to_regproc('pg_switch_wal'), 'execute') THEN
+            PERFORM pg_switch_wal();
+        END IF;
+        WHILE pg_walfile_name(pg_current_wal_insert_lsn()) = segment LOOP
+            PERFORM pg_logical_emit_message(true, 'parley-wipe', repeat(' ', 262144));
+        END LOOP;
+    -- A managed server may forbid these functions, or lack them.
+    EXCEPTION WHEN insufficient_privilege OR undefined_function OR feature_not_supported OR object_not_in_prerequisite_state THEN
+        IF NOT ignore_wal THEN
+            RAISE 'The tables are wiped, but the write-ahead log keeps erased data: %', SQLERRM
+                USING HINT = 'To accept that, set parley.ignore_wal = on. See src/docs/guides/erasure.md.';
+        END IF;
+        segment := NULL;
+    END;
     COMMIT;
     BEGIN
         CHECKPOINT;
     EXCEPTION WHEN insufficient_privilege THEN
-        RAISE NOTICE 'Waiting for the next checkpoint, which begins within %. To avoid that: GRANT pg_checkpoint TO %',
+        RAISE NOTICE 'Old WAL stays until the next checkpoint, which begins within %. To avoid that: GRANT pg_checkpoint TO %',
             current_setting('checkpoint_timeout'), current_user;
     END;
-    WHILE (SELECT substr(redo_wal_file, 9) <= substr(segment, 9) FROM pg_control_checkpoint()) LOOP
+    WHILE segment IS NOT NULL LOOP
+        EXIT WHEN (SELECT substr(redo_wal_file, 9) > substr(segment, 9) FROM pg_control_checkpoint());
         COMMIT;
         PERFORM pg_sleep(1);
     END LOOP;
     -- The files go just after the checkpoint is recorded.
     PERFORM pg_sleep(1);
-    IF current_setting('wal_recycle')::boolean AND current_setting('parley.ignore_wal', true) IS DISTINCT FROM 'on' THEN
+    IF NOT ignore_wal AND current_setting('wal_recycle')::boolean THEN
         RAISE 'The tables are wiped, but recycled files of the write-ahead log keep erased data'
             USING HINT = 'Set wal_recycle = off, and run this script again. See src/docs/guides/erasure.md.';
     END IF;

@@ -2,6 +2,7 @@ package io.parley.postgres;
 
 import io.parley.Machine;
 import io.parley.it.support.Eventually;
+import io.parley.persistence.wipe.WipeScript;
 import io.parley.run.PostgresBinaries;
 import java.io.Closeable;
 import java.io.IOException;
@@ -216,14 +217,8 @@ public final class PostgresServer implements Closeable {
 
   /** Creates a role and its database with the administrators' script, under the given name. */
   public void createAsInstalled(String name, String password) throws IOException, SQLException {
-    String script =
-        Files.readString(Path.of("server-config", "postgresql", "parley.sql"))
-            .replaceAll("--.*", "")
-            .replaceAll("\\bparley\\b", name);
-    for (String statement : script.split(";", -1)) {
-      if (!statement.isBlank()) {
-        execute(statement);
-      }
+    for (String statement : WipeScript.statements("parley.sql")) {
+      execute(statement.replaceAll("\\bparley\\b", name));
     }
     execute("ALTER ROLE " + name + " PASSWORD '" + password + "'");
   }

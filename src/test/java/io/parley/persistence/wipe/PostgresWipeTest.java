@@ -48,9 +48,9 @@ class PostgresWipeTest {
 
   /** The role and database of {@code parley.sql}. */
   private Address ordinaryRole() throws Exception {
-    for (String statement : WipeScript.statements("parley.sql")) {
-      server.execute(statement);
-    }
+    server.execute("create role manager login createdb createrole password 'secret'");
+    Address manager = new Address(server.url("postgres"), "manager", "secret");
+    WipeScript.run(manager, WipeScript.statements("parley.sql"));
     server.execute("alter role parley password 'secret'");
     return new Address(server.url("parley"), "parley", "secret");
   }
@@ -120,6 +120,15 @@ class PostgresWipeTest {
       server.execute("alter role parley set parley.ignore_wal = on");
       WipeScript.run(address, script);
       assertEquals(7, marks.get("script/done"));
+      server.execute("alter role parley reset parley.ignore_wal");
+      WipeScript.run(
+          new Address(address.url(), server.user(), server.password()),
+          List.of("revoke execute on function pg_walfile_name, pg_control_checkpoint from public"));
+      assertFails("parley.ignore_wal", address, script);
+      server.execute("alter role parley set parley.ignore_wal = on");
+      marks.put("script/due", 8);
+      WipeScript.run(address, script);
+      assertEquals(8, marks.get("script/done"));
     }
   }
 
@@ -165,6 +174,7 @@ class PostgresWipeTest {
               .read("options", em -> Statements.query(em, query, row -> row.getString(1)));
       assertTrue(
           tuned.contains("parley_entry") && !tuned.contains("parley_cell"), tuned.toString());
+      WipeScript.run(address, WipeScript.statements("wipe.sql"));
       String uncompressed =
           "select attname from pg_attribute where attstorage = 'e'"
               + " and attrelid = 'parley_entry_block'::regclass order by 1";
