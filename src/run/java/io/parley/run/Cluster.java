@@ -357,6 +357,7 @@ public final class Cluster {
   private synchronized void stop() {
     stopping = true;
     stopNodes();
+    nodes.forEach(NodeProcess::deleteScratch);
     databases.forEach(LocalPostgres::stop);
     sinks.stop();
   }

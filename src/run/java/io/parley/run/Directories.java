@@ -37,7 +37,8 @@ final class Directories {
 
   /** Copies the files of {@code from}, but not its directories, into {@code to}, which it makes. */
   static void copyFiles(Path from, Path to) throws IOException {
-    Files.createDirectories(to);
+    // Early versions of JDK 17 fail on a link to a directory.
+    Files.createDirectories(Files.isSymbolicLink(to) ? to.toRealPath() : to);
     try (Stream<Path> files = Files.list(from).filter(Files::isRegularFile)) {
       for (Path file : files.toList()) {
         Path copy = to.resolve(file.getFileName());

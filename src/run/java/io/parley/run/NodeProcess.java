@@ -77,6 +77,10 @@ final class NodeProcess {
     return process != null && process.isAlive();
   }
 
+  void deleteScratch() {
+    Scratch.delete(spec.server());
+  }
+
   Path log() {
     return spec.log();
   }
@@ -125,7 +129,12 @@ final class NodeProcess {
     Directories.createPrivate(spec.directory());
     moveApplications(product.deployments(spec), waitingApplications());
     product.prepare(spec);
-    Files.copy(launch.war(), product.deployments(spec).resolve("parley.war"));
+    Path war = product.deployments(spec).resolve("parley.war");
+    if (Scratch.hasRoom(spec.server())) {
+      Files.copy(launch.war(), war);
+    } else {
+      Files.createSymbolicLink(war, launch.war().toAbsolutePath());
+    }
     Files.createDirectories(spec.data());
     Files.createDirectories(log().getParent());
     logStart = Files.exists(log()) ? Files.size(log()) : 0;

@@ -105,7 +105,9 @@ record WildFly(Installation installation) implements ServerProduct {
 
   @Override
   public void prepare(NodeSpec node) throws IOException {
+    Scratch.delete(node.server());
     Directories.delete(node.server());
+    Scratch.linkIfFull(Files.createDirectories(node.server()));
     Directories.copyFiles(configurations(), node.server().resolve("configuration"));
     Secrets.properties(WildFlyCommand.settings(node), node.settings());
     // This logger lists the system properties at each start, and hides only those named "password".

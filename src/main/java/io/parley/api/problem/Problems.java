@@ -18,6 +18,7 @@ import io.parley.node.error.TooLargeException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.outbound.ExchangeException;
+import io.parley.persistence.transaction.FullDisk;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
@@ -27,6 +28,7 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -110,9 +112,11 @@ public final class Problems {
           ProblemKind.REPLICATION,
           "store: " + cause.getMessage() + "; try another node, or retry after its repair");
     }
-    if (cause instanceof StoreException) {
+    Optional<String> full = FullDisk.explain(cause);
+    if (cause instanceof StoreException || full.isPresent()) {
       LOG.log(storeLevel(), "The store failed", cause);
-      return Problem.of(ProblemKind.REPLICATION, "store: it cannot be read now; try again");
+      return Problem.of(
+          ProblemKind.REPLICATION, full.orElse("store: it cannot be read now; try again"));
     }
     LOG.log(System.Logger.Level.ERROR, "A call failed unexpectedly", cause);
     return of(500);

@@ -9,6 +9,7 @@ import io.parley.gossip.Message;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
+import io.parley.persistence.transaction.FullDisk;
 import io.parley.replica.Changes;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Deduplicator;
@@ -109,11 +110,11 @@ public final class GroupCommit {
       fail(writes, new UnconfirmedException("store: " + e.getMessage(), e), outcomes);
     } catch (StoreException e) {
       failure.failed("the store: " + e.getMessage(), bytes, e);
-      fail(
-          writes,
-          new ReplicationException(
-              "store: it cannot commit now, nothing was written; try again", e),
-          outcomes);
+      String detail =
+          FullDisk.explain(e)
+              .map(full -> full + "; nothing was written")
+              .orElse("store: it cannot commit now, nothing was written; try again");
+      fail(writes, new ReplicationException(detail, e), outcomes);
     } catch (RuntimeException | Error e) {
       committer.abandon();
       failure.failed("the writer: " + e, bytes, e);

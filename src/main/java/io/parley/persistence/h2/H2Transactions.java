@@ -2,6 +2,7 @@ package io.parley.persistence.h2;
 
 import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.DatabaseHealth;
+import io.parley.persistence.transaction.FullDisk;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Changes;
@@ -300,8 +301,9 @@ public final class H2Transactions implements Transactions {
   void requireRoom(long bytes) {
     if (!hasRoom(bytes)) {
       throw new StoreException(
-          "The disk of %s: got %d MiB free, want %d"
-              .formatted(database.file(), free.getAsLong() >> 20, bytes >> 20),
+          FullDisk.BELOW_RESERVE
+              + " (%s): got %d MiB free, want %d"
+                  .formatted(database.file(), free.getAsLong() >> 20, bytes >> 20),
           null);
     }
   }

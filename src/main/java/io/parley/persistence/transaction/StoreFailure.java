@@ -31,7 +31,7 @@ public final class StoreFailure {
   }
 
   /** The root cause, because the driver's message is the most useful. */
-  private static Throwable innermost(Throwable error) {
+  static Throwable innermost(Throwable error) {
     Throwable inner = error;
     // Bounded, because a chain of causes can have a cycle.
     for (int depth = 0; depth < 20 && inner.getCause() != null; depth++) {

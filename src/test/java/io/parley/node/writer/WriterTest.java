@@ -35,6 +35,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -258,12 +259,13 @@ class WriterTest {
     store.beforeCommit(
         changes -> {
           if (full.get()) {
-            throw new StoreException("disk full", null);
+            throw new StoreException("disk full", new SQLException("", "53100"));
           }
         });
     CompletableFuture<Entry> lost = append("lost");
     runTasks();
     assertInstanceOf(ReplicationException.class, failure(lost));
+    assertEquals("PostgreSQL's disk is full; nothing was written", failure(lost).getMessage());
     assertTrue(writer.failure().contains("disk full"));
     assertEquals(1, writer.state().entries());
     assertTrue(pushed.isEmpty());

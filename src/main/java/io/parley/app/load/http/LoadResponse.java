@@ -10,6 +10,7 @@ import io.parley.api.text.Json;
 import io.parley.app.load.Target;
 import io.parley.app.load.option.Limits;
 import io.parley.app.load.option.LoadException;
+import io.parley.persistence.transaction.FullDisk;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -84,7 +85,7 @@ final class LoadResponse {
     } else if (failure instanceof LoadException fault) {
       return Problem.of(
           fault.isRefusal() ? ProblemKind.MERGE_CONFLICT : ProblemKind.INVALID_REQUEST, detail);
-    } else if (failure instanceof IOException) {
+    } else if (failure instanceof IOException && FullDisk.explain(failure).isEmpty()) {
       return Problem.of(ProblemKind.SERIALISATION, "the file cannot be read: " + detail);
     } else if (failure instanceof Target.Failure && failure.getCause() != null) {
       // The loader's words name the file's line, where the cause names that of a batch.

@@ -1,0 +1,50 @@
+package io.parley.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Lets WildFly start on a full disk, by linking the folders that it fills to another file system.
+ */
+final class Scratch {
+  /** WildFly copies and unpacks the WAR at each start, and the database needs a reserve. */
+  private static final long NEEDED_BYTES = 256 << 20;
+
+  private Scratch() {}
+
+  /** Takes the server's empty folder. */
+  static void linkIfFull(Path server) throws IOException {
+    for (String other : List.of(System.getProperty("java.io.tmpdir"), "/dev/shm")) {
+      if (!hasRoom(server) && hasRoom(Path.of(other)) && Files.isWritable(Path.of(other))) {
+        Path scratch = Files.createTempDirectory(Path.of(other), "parley-server");
+        Files.createSymbolicLink(server.resolve("scratch"), scratch);
+        for (String name : List.of("configuration", "data", "tmp")) {
+          Files.createSymbolicLink(
+              server.resolve(name), Files.createDirectory(scratch.resolve(name)));
+        }
+        System.out.printf(
+            "The disk of %s is nearly full, so WildFly unpacks in %s%n", server, other);
+        return;
+      }
+    }
+  }
+
+  static boolean hasRoom(Path folder) {
+    return folder.toFile().getUsableSpace() >= NEEDED_BYTES;
+  }
+
+  /** Frees what a server that has ended took on the other file system. */
+  static void delete(Path server) {
+    Path link = server.resolve("scratch");
+    try {
+      // After a reboot, another user may have taken the name.
+      if (Files.exists(link) && Files.getOwner(link).equals(Files.getOwner(server))) {
+        Directories.delete(Files.readSymbolicLink(link));
+      }
+    } catch (IOException e) {
+      System.out.println("Cannot delete the files in " + link + ": " + e);
+    }
+  }
+}
