@@ -25,6 +25,9 @@ import java.util.Optional;
  * keys until a test asks for a proof, and sign only on demand. For one thread at a time.
  */
 final class MemoryHeads {
+  private static final int MAX_RETRIES = 10;
+  private static final long RETRY_MICROS = 100_000;
+
   private final LocalNetwork network;
   private final Collection<MemoryNode> nodes;
   private final List<Runnable> listeners = new ArrayList<>();
@@ -54,8 +57,25 @@ final class MemoryHeads {
   void settle() {
     if (started) {
       network.sign();
+      // A fast test uses up the messages that a node takes from a peer in one second.
+      for (int i = 0; i < MAX_RETRIES && !haveAllKeys(); i++) {
+        network.advanceTo(network.time() + RETRY_MICROS);
+        network.sign();
+      }
       List.copyOf(listeners).forEach(Runnable::run);
     }
+  }
+
+  private boolean haveAllKeys() {
+    for (MemoryNode one : nodes) {
+      for (MemoryNode other : nodes) {
+        String id = other.local().id();
+        if (network.connected(one.local().id(), id) && one.local().heads().current(id).isEmpty()) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   private record NodeHeads(MemoryNode node, List<Runnable> listeners) implements HeadService {
