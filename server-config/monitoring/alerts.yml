@@ -310,6 +310,13 @@ groups:
         annotations:
           summary: "Backups fail at {{ $labels.instance }}. GET /status says why."
 
+      - alert: ParleyBackupBehind
+        expr: parley_backup_age_seconds > 300 or parley_backup_missing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The continuous backup of {{ $labels.instance }} is missing or more than five minutes behind."
+
       - alert: ParleyBackupOverdue
         expr: parley_backup_overdue > 0
         for: 15m

@@ -412,6 +412,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'parley_backup_failure{instance="n1"}', values: 1x20 0}
+      - {series: 'parley_backup_age_seconds{instance="n1"}', values: 0+60x20 3}
       - {series: 'parley_backup_overdue{instance="n1"}', values: 1x20 0}
     alert_rule_test:
       - eval_time: 1m
@@ -419,6 +420,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
             exp_annotations: {summary: "Backups fail at n1. GET /status says why."}
+      - {eval_time: 10m, alertname: ParleyBackupBehind, exp_alerts: []}
+      - eval_time: 11m
+        alertname: ParleyBackupBehind
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "The continuous backup of n1 is missing or more than five minutes behind."}
       - {eval_time: 14m, alertname: ParleyBackupOverdue, exp_alerts: []}
       - eval_time: 15m
         alertname: ParleyBackupOverdue

@@ -5634,7 +5634,7 @@ paths:
     post:
       operationId: startBackup
       tags: [operations]
-      summary: Start a backup of this node's H2 database
+      summary: Start a full backup of this node
       parameters:
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
@@ -5662,6 +5662,34 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/backups/restore/confirm:
+    post:
+      operationId: confirmRestore
+      tags: [operations]
+      summary: End the warning about this node's latest restore
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content: {application/json: {schema: {type: object, additionalProperties: false}}}
+      responses:
+        '204':
+          description: No warning is left
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/backups/{name}:
     get:
       operationId: getBackup
@@ -7840,6 +7868,12 @@ components:
           type: integer
           format: int64
           description: Rows of its database that are damaged and not repaired yet
+        backup:
+          type: object
+          properties:
+            continuous: {type: boolean}
+            upTo: {$ref: '#/components/schemas/Time'}
+            ageSeconds: {type: integer, format: int64, description: 'The time since `upTo`, up to which a backup has all writes'}
         disk:
           type: object
           description: What its database takes on disk. It is measured every 10 seconds, or up to 5 minutes apart if that is slow
@@ -8875,6 +8909,7 @@ components:
         since: {$ref: '#/components/schemas/Time'}
         overdue: {type: boolean, description: Whether the oldest is older than parley.erasure.deadline}
         heldBy: {type: array, items: {$ref: '#/components/schemas/ErasureHold'}}
+        backupsUntil: {type: string, format: date-time, description: When this node's schedule deletes the last backup from before an erasure}
         sites: {$ref: '#/components/schemas/SiteConfirmations'}
         linked: {type: boolean, description: 'Only in the status of a site. `finished` says nothing about the copies at headquarters'}
     ErasureHold:
@@ -8882,7 +8917,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `versions`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks` or `copies`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `repeats`, `versions`, `thresholds`, `groups`, `views`, `keys`, `states`, `responses`, `files`, `postgresql`, `archive`, `sinks`, `copies` or `backup`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -9752,6 +9787,10 @@ components:
       properties:
         available: {type: boolean, description: Whether the database and the folder allow a backup}
         reason: {type: string, description: Why they do not}
+        continuous: {type: boolean}
+        upTo: {$ref: '#/components/schemas/Time'}
+        ageSeconds: {type: integer, format: int64, description: 'The time since `upTo`, up to which a backup has all writes'}
+        restore: {type: string, description: The warning about a restore that nobody has confirmed}
         folder: {type: string}
         interval: {type: string, description: An ISO 8601 duration; absent without a schedule}
         next: {$ref: '#/components/schemas/Time'}

@@ -10,7 +10,7 @@ import {messageOf} from '../view.js';
 /** @import {View} from '../view.js' */
 /** @import {Change} from './users.js' */
 /** @typedef {{name: string, state: 'running' | 'complete' | 'failed', started: string, bytes: string | number, percent: number, error?: string}} Backup */
-/** @typedef {{available: boolean, reason?: string, folder?: string, next?: string, keep: number, overdue: boolean, items: Backup[]}} Backups */
+/** @typedef {{available: boolean, reason?: string, folder?: string, next?: string, keep: number, overdue: boolean, items: Backup[], continuous?: boolean, upTo?: string, ageSeconds?: number, restore?: string}} Backups */
 
 /**
  * Never fails, because a folder that hangs must not hide the rest of the view.
@@ -27,8 +27,14 @@ function outcome({state, percent, error}) {
 }
 
 /** @type {(view: View, status: Backups, change: Change) => HTMLElement} */
-export function backups(view, {available, reason, folder, next, keep, overdue, items}, change) {
+export function backups(view, {available, reason, folder, next, keep, overdue, items, continuous, upTo, ageSeconds = 0, restore}, change) {
   const start = view.action(() => change(() => send('POST', 'backups')).then(() => 'Backup started.'));
+  const confirm = view.action(() => change(() => send('POST', 'backups/restore/confirm')).then(() => 'Restore confirmed.'));
+  const age = upTo ? `Backed up to ${time(upTo)}, ${count(ageSeconds, 'second')} ago` : 'The first backup is not complete yet';
+  const notes = [
+    continuous && el('p', {}, upTo && ageSeconds <= 60 ? badge('good', 'Continuous') : badge('warning', 'Behind'), ' ', age),
+    restore && el('p', {}, badge('warning', 'Restored'), ' ', restore, ' ', button('Confirm restore', confirm)),
+  ];
   const rows = table(items, {
     label: 'Backups',
     key: one => one.name,
@@ -41,7 +47,7 @@ export function backups(view, {available, reason, folder, next, keep, overdue, i
     ],
   });
   if (!available) {
-    return panel({title: 'Backups'}, empty('Not available', reason), items.length > 0 && rows);
+    return panel({title: 'Backups'}, ...notes, empty('Not available', reason), items.length > 0 && rows);
   }
   return panel(
     {
@@ -49,6 +55,7 @@ export function backups(view, {available, reason, folder, next, keep, overdue, i
       description: `${view.user.node} keeps ${count(keep, 'backup')} in ${folder} · ${next ? `Next: ${time(next)}` : 'No schedule'}`,
       tools: [overdue && badge('warning', 'Overdue'), button('Back up now', start, {disabled: items.some(one => one.state === 'running')})],
     },
+    ...notes,
     items.length > 0 ? rows : empty('No backups yet', 'Press Back up now, or run parley backup.'),
   );
 }

@@ -19,6 +19,8 @@ import io.parley.node.Platform;
 import io.parley.node.Plugin;
 import io.parley.node.Service;
 import io.parley.node.group.EventChanges;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -58,6 +60,12 @@ public class ServerApplications implements Plugin {
             ServerLinkPorts.open(platform, server));
     installed = applications;
     return applications.components();
+  }
+
+  @Override
+  public void isolateCopy(WriteBatch batch, Store store) {
+    Sinks.isolate(batch, store);
+    Link.isolate(batch);
   }
 
   private Applications running() {

@@ -46,7 +46,7 @@ final class DeltaCodec {
   private static CanonicalWriter record(Cell cell) {
     CanonicalWriter to = new CanonicalWriter(ITEM).number(cell.version()).number(cell.timestamp());
     if (!(cell instanceof Entry entry)) {
-      return to.flag(false).bytes(((NamedCell) cell).redacted().content());
+      return to.flag(false).bytes(((NamedCell) cell).content());
     }
     to.flag(true).bytes(entry.header().encode());
     Absence absence = entry.absence();
@@ -78,7 +78,7 @@ final class DeltaCodec {
   private static Cell cell(Origin origin, FieldReader in) {
     Stamp stamp = new Stamp(origin, in.natural(), in.natural());
     if (!in.flag()) {
-      return CellKinds.read(stamp, bytes(in)).redacted();
+      return CellKinds.read(stamp, bytes(in));
     }
     EntryHeader header = EntryHeader.decode(bytes(in));
     byte[] absence = in.bytes();

@@ -10,6 +10,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -176,6 +177,14 @@ public final class ExportCheck {
   private void require(boolean holds, String cause) {
     if (!holds) {
       throw frames.malformed(cause);
+    }
+  }
+
+  byte[] nextChunk() {
+    try {
+      return ((Frame.Bytes) next()).chunk().bytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

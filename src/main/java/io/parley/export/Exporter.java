@@ -66,6 +66,12 @@ public final class Exporter {
   private long leastLag = Long.MAX_VALUE;
   private long missingStates;
 
+  /** Runs in the writer's turn that reads a backup's last page; null for an export. */
+  private @Nullable Runnable backupEnd;
+
+  /** Whether to check and list all named cells, which takes as long as there are many. */
+  private boolean checksAll = true;
+
   /** Begins an export of all that a cursor does not cover. */
   public Exporter(ExportHost host, VersionVector after) {
     this(host, after, PAGE_BYTES);
@@ -78,6 +84,19 @@ public final class Exporter {
     this.loaded = host.read(() -> host.replica().removals());
     this.header = header(host.read(() -> host.replica().state()), host.heads(), after);
     this.have = header.after();
+  }
+
+  /**
+   * Writes a full backup or an increment, with password hashes. Not for programs.
+   *
+   * @param atEnd runs on the writer while the replica holds exactly what the backup does
+   */
+  public static void backUp(ExportHost host, VersionVector after, OutputStream out, Runnable atEnd)
+      throws IOException {
+    Exporter exporter = new Exporter(host, after);
+    exporter.backupEnd = atEnd;
+    exporter.checksAll = after.size() == 0;
+    exporter.writeTo(out);
   }
 
   private static Frame.Header header(ReplicaState state, HeadsState heads, VersionVector after) {
@@ -114,7 +133,7 @@ public final class Exporter {
         Step step = host.read(() -> step(out.position()));
         if (!step.cells().page().deltas().isEmpty()) {
           writeStates(step.cells().page(), out);
-          out.write(step.cells());
+          out.write(backupEnd == null ? step.cells().redacted() : step.cells());
         }
         for (Frame.Kept kept : step.kept()) {
           if (checked.add(kept.origin())) {
@@ -125,9 +144,11 @@ public final class Exporter {
         end = step.end();
       }
       // A row may have gone missing at any time while it was read.
-      have.asMap()
-          .keySet()
-          .forEach(origin -> SourceCheck.requireAllCells(host, origin, out.position()));
+      if (checksAll) {
+        have.asMap()
+            .keySet()
+            .forEach(origin -> SourceCheck.requireAllCells(host, origin, out.position()));
+      }
       writeHeads(end.heads(), out);
       out.write(new Frame.Trailer(missingStates, end.archived(), end.reconciled()));
     } catch (RuntimeException e) {
@@ -158,17 +179,21 @@ public final class Exporter {
       if (delta.purged() != null) {
         // A cell that is listed already may have been deleted.
         unlisted = null;
+        checksAll = true;
       }
     }
     if (cells.page().more()) {
       return new Step(cells, List.of(), null);
     }
     if (unlisted == null) {
-      unlisted = new TreeMap<>(state.purgedTimestamp() < 0 ? Map.of() : have.asMap());
+      unlisted = new TreeMap<>(state.purgedTimestamp() < 0 || !checksAll ? Map.of() : have.asMap());
       listed = VersionVector.EMPTY;
     }
     if (!unlisted.isEmpty()) {
       return new Step(cells, List.of(list(unlisted)), null);
+    }
+    if (backupEnd != null) {
+      backupEnd.run();
     }
     long archived =
         loaded.archiving().stream()

@@ -7,8 +7,11 @@ import io.parley.crdt.VersionVector;
 import io.parley.head.Head;
 import io.parley.head.PrefixProof;
 import io.parley.head.PublicKeys;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
 import io.parley.replica.Stamp;
 import java.util.List;
@@ -43,7 +46,23 @@ sealed interface Frame {
   }
 
   /** A page in which each delta with entries has the log's root. */
-  record Cells(Page page, List<PrefixProof> proofs) implements Frame {}
+  record Cells(Page page, List<PrefixProof> proofs) implements Frame {
+    /** Without password hashes, which only a backup may carry. */
+    Cells redacted() {
+      return new Cells(
+          new Page(page.deltas().stream().map(Cells::redacted).toList(), page.more(), page.end()),
+          proofs);
+    }
+
+    private static Delta redacted(Delta one) {
+      List<Cell> cells =
+          one.cells().stream()
+              .map(cell -> cell instanceof NamedCell named ? named.redacted() : cell)
+              .toList();
+      return new Delta(
+          one.origin(), one.from(), one.to(), cells, one.head(), one.start(), one.purged());
+    }
+  }
 
   /** Precedes a state's chunks, which precede the page that names the state. */
   record State(StateHead head) implements Frame {}

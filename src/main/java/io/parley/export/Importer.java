@@ -2,9 +2,11 @@ package io.parley.export;
 
 import io.parley.checkpoint.StateHead;
 import io.parley.crdt.VersionVector;
+import io.parley.head.HeadsState;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.NamedCell;
+import io.parley.replica.Replica;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.io.IOException;
@@ -14,7 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -58,12 +62,25 @@ public final class Importer {
     }
   }
 
+  /**
+   * Adds a file of {@link Exporter#backUp} to a replica that nothing else uses. Repeating a file
+   * changes nothing. Not for programs.
+   *
+   * @param states stores a state from its chunks
+   * @return all heads and keys that the node had
+   */
+  public static HeadsState restore(
+      InputStream in, Replica replica, BiConsumer<StateHead, Supplier<byte[]>> states)
+      throws IOException {
+    return new Replay(new ExportCheck(in), replica).run(states);
+  }
+
   private ImportResult merge(boolean foreign) throws IOException {
     turn(batch -> history.header(foreign));
     while (true) {
       Frame frame = file.next();
       if (frame instanceof Frame.Cells page) {
-        if (pages.add(page)) {
+        if (pages.add(page.redacted())) {
           unpin();
         }
       } else if (frame instanceof Frame.State state) {
@@ -114,16 +131,8 @@ public final class Importer {
   private void store(StateHead state) {
     pins.add(host.states().pin(List.of(state)));
     if (!host.states().holds(state)) {
-      host.states().store(state, this::nextChunk);
+      host.states().store(state, file::nextChunk);
       states++;
-    }
-  }
-
-  private byte[] nextChunk() {
-    try {
-      return ((Frame.Bytes) file.next()).chunk().bytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -4,7 +4,6 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
-import io.parley.node.admin.Backups;
 import io.parley.node.archive.NodeArchive;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
@@ -92,7 +91,7 @@ public class Node implements NodeStatus {
   @Produces final Service<HeadService> heads = () -> running().heads;
   @Produces final Service<NodeExports> exports = () -> running().exports;
   @Produces final Service<Verifier> verifier = () -> running().verifier;
-  @Produces final Service<Backups> backups = () -> running().backups;
+  @Produces final Service<NodeBackups> backups = () -> running().backups;
   @Produces final Service<ForkService> forks = () -> running().forks;
   @Produces final Service<CleanerTask> cleaner = () -> running().cleaner;
   @Produces final Service<NodeArchive> archive = () -> running().archive;

@@ -82,11 +82,7 @@ final class NodeComponents {
             .metrics(all -> NodeGauges.registerTokens(all, node.tokens.tokens()))
             .tick(node.tokens::tick)
             .stop(node.tokens::stop),
-        new Component("the backup")
-            .metrics(all -> NodeGauges.registerBackups(all, node.backups))
-            .tick(node.backups::tick)
-            .warnings(node.backups::warnings)
-            .stop(node.backups::stop));
+        node.backups.component());
   }
 
   private static Components afterApplications(RunningNode node) {

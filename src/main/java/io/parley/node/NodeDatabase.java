@@ -6,6 +6,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.admin.LocalRows;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Backup;
@@ -162,6 +163,10 @@ record NodeDatabase(
             new H2BackupSource(
                 new H2Backup(h2, store.reads()), new StoredSettings(factory, notes), damaged))
         : Optional.empty();
+  }
+
+  LocalRows rows() {
+    return new LocalRows(store.reads().withoutEntries(), notes);
   }
 
   /** Measures what it takes on disk. */

@@ -3,6 +3,8 @@ package io.parley.node;
 import io.parley.head.HeadsState;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -24,4 +26,7 @@ public interface Plugin {
 
   /** Creates the services, and starts nothing. An exception fails the deployment. */
   Components install(Platform platform, Server server);
+
+  /** Stages what keeps a restored copy from reaching the original's targets. No node runs yet. */
+  void isolateCopy(WriteBatch batch, Store store);
 }

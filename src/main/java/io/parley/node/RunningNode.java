@@ -12,7 +12,6 @@ import io.parley.head.LogTiles;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
-import io.parley.node.admin.Backups;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.archive.NodeArchive;
@@ -104,7 +103,7 @@ final class RunningNode implements AutoCloseable {
   final DiskUsage disk;
   final NodeHeads heads;
   final ForkService forks;
-  final Backups backups;
+  final NodeBackups backups;
   final CleanerTask cleaner;
   final NodeArchive archive;
   final NodeErasures erasures;
@@ -129,6 +128,7 @@ final class RunningNode implements AutoCloseable {
               throw new IllegalStateException(fault);
             });
     NodeDatabase database = NodeDatabase.open(dataSource, factory, transaction, settings);
+    NodeBackups.restore(settings, database, plugin::isolateCopy, clock);
     return new RunningNode(settings, clock, database, executor, plugin);
   }
 
@@ -164,12 +164,7 @@ final class RunningNode implements AutoCloseable {
     this.transport = core.transport;
     this.writer = core.writer;
     this.forks = core.forks;
-    this.backups =
-        new Backups(
-            Backups.Options.of(settings),
-            database.backup(this::hasDamagedRows),
-            clock::instant,
-            work -> executor.getThreadFactory().newThread(work).start());
+
     this.integrity = core.integrity;
     this.monitor =
         new NodeMonitor(
@@ -284,26 +279,6 @@ final class RunningNode implements AutoCloseable {
             new Random(entropy.nextLong()),
             clock,
             executor);
-    StoredMarks marks = new StoredMarks(store.reads(), database.notes());
-    List<ErasureStep> steps =
-        new ArrayList<>(
-            DatabaseSteps.of(
-                store,
-                checkpoints.storage(),
-                database.wipe(),
-                marks,
-                database.lease().isPresent()));
-    steps.add(archive.erasureStep());
-    steps.addAll(applications.erasureSteps());
-    this.erasures = platform.erasures(steps, marks);
-    this.partitionStates =
-        new PartitionStates(
-            settings,
-            data.groups(),
-            data.batches(),
-            writer::state,
-            checkpoints.storage(),
-            clock::elapsed);
     this.exports =
         new NodeExports(
             settings,
@@ -319,6 +294,28 @@ final class RunningNode implements AutoCloseable {
                 archive.reader()::reaches,
                 applications::imported,
                 applications::senderBeyond));
+    this.backups = new NodeBackups(this, executor.getThreadFactory());
+    StoredMarks marks = new StoredMarks(store.reads(), database.notes());
+    List<ErasureStep> steps =
+        new ArrayList<>(
+            DatabaseSteps.of(
+                store,
+                checkpoints.storage(),
+                database.wipe(),
+                marks,
+                database.lease().isPresent()));
+    steps.add(archive.erasureStep());
+    steps.addAll(applications.erasureSteps());
+    backups.continuous().ifPresent(one -> steps.add(one.erasureStep()));
+    this.erasures = platform.erasures(steps, marks);
+    this.partitionStates =
+        new PartitionStates(
+            settings,
+            data.groups(),
+            data.batches(),
+            writer::state,
+            checkpoints.storage(),
+            clock::elapsed);
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
@@ -359,10 +356,6 @@ final class RunningNode implements AutoCloseable {
 
   private boolean hasFinishedErasures() {
     return erasures.status().finished();
-  }
-
-  private boolean hasDamagedRows() {
-    return monitor.damaged() > 0;
   }
 
   private List<String> problems() {

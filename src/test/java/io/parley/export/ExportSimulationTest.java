@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.Seeds;
 import io.parley.Trials;
 import io.parley.crdt.VersionVector;
+import io.parley.local.MemoryStore;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,41 @@ class ExportSimulationTest {
   @Test
   void filesAloneMakeSitesConverge(TestInfo test) {
     Seeds.of(test, Trials.of(6)).run(seed -> new ExportSimulationTest().simulate(seed));
+  }
+
+  @Test
+  void aBackupFollowsCutsPurgesAndErasures(TestInfo test) {
+    Seeds.of(test, Trials.of(4)).run(seed -> new ExportSimulationTest().backUp(seed));
+  }
+
+  private void backUp(long seed) {
+    world = new Site.World(seed);
+    random = world.random;
+    Site a = world.site("a");
+    Site b = world.site("b");
+    Site c = world.site("c");
+    world.connect(a, b);
+    world.connect(a, c);
+    world.connect(b, c);
+    if (seed % 2 == 0) {
+      a.keep(100, 0);
+    }
+    a.beforeStep =
+        () -> {
+          if (random.nextInt(4) == 0) {
+            work();
+          }
+        };
+    MemoryBackup backup = new MemoryBackup();
+    for (int i = 0; i < 5; i++) {
+      IntStream.range(0, random.nextInt(80)).forEach(step -> work());
+      backup.add(a);
+    }
+    MemoryStore store = new MemoryStore();
+    backup.restore(store, random);
+    // An interrupted restore begins again.
+    backup.restore(store, random);
+    store.all(ErasureCell.KIND).forEach(one -> assertEquals(List.of(), store.erasable(one, 1)));
   }
 
   /** Changes the fields, so each seed needs its own instance. */

@@ -32,20 +32,16 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
   /** Returns before the nodes are ready. */
   static MeteredCluster launch(Path folder, Path war, Database database, int nodes)
       throws IOException {
-    return launch(folder, war, database, nodes, false);
+    return launch(folder, war, database, nodes, Map.of());
   }
 
-  /** The same, and on request with a PostgreSQL server for sinks. */
-  static MeteredCluster launch(Path folder, Path war, Database database, int nodes, boolean sinks)
+  /** The same, with further settings. */
+  static MeteredCluster launch(
+      Path folder, Path war, Database database, int nodes, Map<String, String> more)
       throws IOException {
-    Map<String, String> settings =
-        Map.of(
-            "parley.run.database",
-            database.name().toLowerCase(Locale.ROOT),
-            "parley.run.nodes",
-            Integer.toString(nodes),
-            "parley.run.dwh",
-            sinks ? "postgresql" : "none");
+    Map<String, String> settings = new HashMap<>(more);
+    settings.put("parley.run.database", database.name().toLowerCase(Locale.ROOT));
+    settings.put("parley.run.nodes", Integer.toString(nodes));
     return new MeteredCluster(ServerNode.launch(folder, war, settings), folder, database, nodes);
   }
 

@@ -35,6 +35,12 @@ public final class Metering {
   }
 
   private List<Row> run(Path folder) throws Exception {
+    if (options.backup()) {
+      for (Database database : options.databases()) {
+        rows.addAll(new BackupCost(folder.resolve(database.name()), database, events).measure());
+      }
+      return rows;
+    }
     String other = options.other();
     Path otherWar = other.isEmpty() ? null : Options.war(other);
     Baseline table = measureTable();
@@ -106,7 +112,8 @@ public final class Metering {
     }
 
     private MeteredCluster launch() throws Exception {
-      return MeteredCluster.launch(folder, war, database, options.nodes(), true);
+      return MeteredCluster.launch(
+          folder, war, database, options.nodes(), Map.of("parley.run.dwh", "postgresql"));
     }
 
     /** Returns the events a second. */

@@ -16,9 +16,16 @@ import java.util.Locale;
  * @param other a WAR or a released commit; empty if there is none
  * @param close whether to close the month
  * @param kill whether to kill a node while it upgrades
+ * @param backup whether to measure only a continuous backup and its restore
  */
 record Options(
-    int events, List<Database> databases, int nodes, String other, boolean close, boolean kill) {
+    int events,
+    List<Database> databases,
+    int nodes,
+    String other,
+    boolean close,
+    boolean kill,
+    boolean backup) {
   static Options read() {
     int events = Integer.parseInt(get("events", "1000000"));
     if (events < 1 || events % UsageEvents.BATCH != 0) {
@@ -32,7 +39,8 @@ record Options(
         Integer.parseInt(get("nodes", "1")),
         get("other", ""),
         Boolean.parseBoolean(get("close", "false")),
-        Boolean.parseBoolean(get("kill", "false")));
+        Boolean.parseBoolean(get("kill", "false")),
+        Boolean.parseBoolean(get("backup", "false")));
   }
 
   private static String get(String name, String otherwise) {

@@ -6,6 +6,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.node.NodeBackups;
 import io.parley.node.Service;
 import io.parley.node.admin.Backup;
 import io.parley.node.admin.BackupRefusedException;
@@ -26,20 +27,21 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** Backups of this node's database. */
 @Path("backups")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class BackupResource {
-  @Inject private Service<Backups> backups;
+  @Inject private Service<NodeBackups> backups;
 
   /** Starts a backup without waiting for it, because it may outlast any request's timeout. */
   @POST
   public Response start(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
     try {
-      Backup begun = backups.get().start();
+      Backup begun = backups.get().full().start();
       return Responses.jsonBuilder(Response.Status.ACCEPTED, json(begun))
           .location(uri.getBaseUriBuilder().path("backups").path(begun.name()).build())
           .build();
@@ -57,24 +59,48 @@ public class BackupResource {
   /** The schedule and the backups. */
   @GET
   public Response list() {
-    Backups all = backups.get();
+    Backups all = backups.get().full();
     Backups.Listing listing = all.list();
-    JsonObjectBuilder json = Json.object().add("available", listing.obstacle().isEmpty());
+    JsonObjectBuilder json = summary(backups.get()).add("available", listing.obstacle().isEmpty());
     listing.obstacle().ifPresent(reason -> json.add("reason", reason));
     all.options().folder().ifPresent(folder -> json.add("folder", folder.path().toString()));
     all.options().interval().ifPresent(interval -> json.add("interval", interval.toString()));
     all.next().ifPresent(next -> json.add("next", time(next)));
+    backups.get().restoreWarning().get().ifPresent(text -> json.add("restore", text));
     JsonArrayBuilder items = Json.array();
     listing.items().forEach(one -> items.add(json(one)));
     return Responses.json(
         json.add("keep", all.options().keep()).add("overdue", all.isOverdue()).add("items", items));
   }
 
+  /** What the status says too. It does not touch the folder. */
+  static JsonObjectBuilder summary(NodeBackups backups) {
+    JsonObjectBuilder json = Json.object().add("continuous", backups.continuous().isPresent());
+    backups
+        .upTo()
+        .ifPresent(
+            upTo ->
+                json.add("upTo", time(upTo))
+                    .add(
+                        "ageSeconds",
+                        Math.max(0, ChronoUnit.SECONDS.between(upTo, Instant.now()))));
+    return json;
+  }
+
+  /** Ends the warning about the latest restore. */
+  @POST
+  @Path("restore/confirm")
+  public Response confirmRestore(InputStream body, @Context HttpHeaders headers) {
+    RequestBody.none(body, headers);
+    backups.get().restoreWarning().confirm();
+    return Response.noContent().build();
+  }
+
   /** One backup's progress or outcome. */
   @GET
   @Path("{name}")
   public Response one(@PathParam("name") String name) {
-    return backups.get().list().items().stream()
+    return backups.get().full().list().items().stream()
         .filter(one -> one.name().equals(name))
         .findFirst()
         .map(one -> Responses.json(json(one)))
@@ -96,7 +122,7 @@ public class BackupResource {
     return backup.error() == null ? json : json.add("error", backup.error());
   }
 
-  private static String time(Instant instant) {
+  static String time(Instant instant) {
     return Times.rfc3339(Times.microsRoundedUp(instant));
   }
 }

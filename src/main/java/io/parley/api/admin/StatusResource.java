@@ -6,6 +6,7 @@ import io.parley.api.log.RetentionJson;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
+import io.parley.node.NodeBackups;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.archive.NodeArchive;
@@ -35,6 +36,7 @@ public class StatusResource {
   @Inject private Service<NodeArchive> archive;
   @Inject private Service<NodeErasures> erasures;
   @Inject private Service<DiskUsage> disk;
+  @Inject private Service<NodeBackups> backups;
   @Inject private ApiPlugin plugin;
 
   /** Returns the facts that decide readiness. */
@@ -44,6 +46,11 @@ public class StatusResource {
     List<String> problems = monitor.get().problems();
     JsonObjectBuilder progress = RetentionJson.progress(erasures.get().status());
     progress.addAll(plugin.erasureStatus(rights, problems.isEmpty()));
+    backups
+        .get()
+        .full()
+        .keptUntil(erasures.get().latest())
+        .ifPresent(until -> progress.add("backupsUntil", BackupResource.time(until)));
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())
@@ -56,6 +63,7 @@ public class StatusResource {
             .addAll(ArchiveJson.status(archive.get().view(), rights))
             .addAll(disk.get().latest().map(StatusResource::disk).orElseGet(Json::object))
             .add("erasures", progress)
+            .add("backup", BackupResource.summary(backups.get()))
             .add("problems", Json.strings(problems))
             .add("warnings", Json.strings(ArchiveJson.visible(monitor.get().warnings(), rights))));
   }

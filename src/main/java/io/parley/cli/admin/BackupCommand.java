@@ -18,15 +18,28 @@ import picocli.CommandLine.Option;
 @Command(
     name = "backup",
     description = {
-      "Backs up a running node's H2 database.",
+      "Takes a full backup of a running node.",
       "The node writes the file to its parley.backup.folder.%n"
     })
 public final class BackupCommand extends NodeCommand {
   @Option(names = "--list", description = "Only list the node's backups.")
   boolean list;
 
+  @Option(names = "--confirm-restore", description = "Only end the warning about a restore.")
+  boolean confirm;
+
   @Override
   protected Exit run() {
+    if (confirm) {
+      api()
+          .retrying(
+              () ->
+                  api()
+                      .send(
+                          api().request("/backups/restore/confirm").POST(BodyPublishers.noBody())));
+      print(Fields.of(), "The restore is confirmed");
+      return Exit.OK;
+    }
     Fields backups = api().get("/backups");
     if (list) {
       print(backups, () -> show(backups));
@@ -66,12 +79,24 @@ public final class BackupCommand extends NodeCommand {
     return backup;
   }
 
+  static String summary(Fields backup) {
+    return (backup.flag("continuous") ? "continuous, " : "")
+        + (backup.has("upTo")
+            ? "up to %s (%s s ago)"
+                .formatted(
+                    Units.time(backup.text("upTo")), Units.number(backup.number("ageSeconds")))
+            : "none yet");
+  }
+
   private void show(Fields backups) {
     Table facts = new Table();
     if (backups.has("reason")) {
       facts.row("unavailable", backups.text("reason"));
     }
     facts.row("folder", backups.text("folder"));
+    if (backups.flag("continuous")) {
+      facts.row("backup", summary(backups));
+    }
     facts.row("keep", backups.text("keep"));
     facts.row(
         "next", Units.time(backups.text("next")) + (backups.flag("overdue") ? " (overdue)" : ""));

@@ -298,6 +298,13 @@ public final class EraseCommand extends NodeCommand {
       holds(progress).forEach(hold -> terminal().print("  held by " + hold));
     }
     sites.ifPresent(terminal()::print);
+    if (progress.has("backupsUntil")) {
+      terminal()
+          .print(
+              "This node's backups keep erased bodies until about "
+                  + Units.time(progress.text("backupsUntil"))
+                  + ". Each parley backup brings that forward.");
+    }
     keptFromSites.forEach(warning -> terminal().error("warning: " + warning));
     if (linked) {
       terminal()

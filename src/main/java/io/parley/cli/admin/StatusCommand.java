@@ -67,6 +67,9 @@ public final class StatusCommand extends NodeCommand {
                   Units.bytes(archive.number("bytes")),
                   archive.text("url")));
     }
+    if (status.has("backup")) {
+      facts.row("backup", BackupCommand.summary(status.object("backup")));
+    }
     if (status.has("erasures")) {
       Fields erasures = status.object("erasures");
       facts.row("erasures", EraseCommand.summary(erasures));

@@ -63,6 +63,7 @@ public final class AuditTrail {
   private final StoredAudit stored;
   private final LongSupplier micros;
   private final Consumer<String> log;
+  private volatile Runnable changed = () -> {};
   private List<StoredEvent> done = new ArrayList<>();
   private Map<Key, Refused> refused = new LinkedHashMap<>();
 
@@ -96,6 +97,7 @@ public final class AuditTrail {
       done.add(event);
       full = done.size() >= MAX_AT_ONCE;
     }
+    changed.run();
     if (full) {
       // The caller that fills the buffer flushes it, so no event is dropped.
       flush();
@@ -216,5 +218,10 @@ public final class AuditTrail {
               }
             });
     return quoted.append('"').toString();
+  }
+
+  /** Sets what runs after each audited change. It must not wait. */
+  public void onChange(Runnable listener) {
+    changed = listener;
   }
 }

@@ -47,18 +47,34 @@ public final class Backups {
   private static final int STALL_TICKS = 300;
   private static final int FOLDER_WAIT_SECONDS = 5;
 
-  /** The database. */
+  /** What a backup is taken of. */
   public interface Source {
     /** As {@link io.parley.persistence.h2.H2Backup#write}. */
     void write(Path file, Instant taken, IntConsumer progress);
 
     /** As {@link io.parley.persistence.h2.H2Backup#abandon}. */
-    void abandon();
+    default void abandon() {}
 
     /** Notes a backup, and returns the time of this database's earliest. */
-    Instant first(Instant taken);
+    default Instant first(Instant taken) {
+      return Instant.EPOCH;
+    }
 
-    boolean hasDamagedRows();
+    default boolean hasDamagedRows() {
+      return false;
+    }
+
+    /** Runs once the file has its name, and before older ones are deleted. */
+    default void completed() throws IOException {}
+
+    /** Whether a backup must not wait for the schedule. */
+    default boolean needsFull() {
+      return false;
+    }
+
+    default List<String> warnings() {
+      return List.of();
+    }
   }
 
   /** The values of {@link BackupSettings}. */
@@ -87,6 +103,10 @@ public final class Backups {
   private final Instant opened;
   private final SerialTask task;
   private final AtomicInteger idleTicks = new AtomicInteger();
+
+  /** The ticks until a backup that is needed at once is tried again. */
+  private final AtomicInteger backoff = new AtomicInteger();
+
   private final ReentrantLock requesting = new ReentrantLock();
 
   /** The last attempt, unless it succeeded. */
@@ -94,6 +114,10 @@ public final class Backups {
 
   private volatile @Nullable Backup newest;
   private volatile @Nullable String problem;
+
+  /** When the backups in the folder were taken. */
+  private volatile List<Instant> times = List.of();
+
   private volatile Instant notBefore;
   private volatile boolean inspected;
   private volatile boolean stopped;
@@ -101,7 +125,7 @@ public final class Backups {
   /**
    * Starts nothing before the first {@link #tick}.
    *
-   * @param source empty unless the database is an embedded H2 file
+   * @param source empty unless the backup is continuous or the database is an embedded H2 file
    * @param executor loses a thread for as long as a backup takes
    */
   public Backups(
@@ -156,7 +180,8 @@ public final class Backups {
   private BackupFolder folder() {
     if (source.isEmpty()) {
       throw new BackupRefusedException(
-          "This node's database is not an embedded H2 file. Back up PostgreSQL with pg_dump", null);
+          "This node's database is not an embedded H2 file. Set parley.backup.continuous, or back up PostgreSQL with pg_dump",
+          null);
     }
     return options
         .folder()
@@ -214,6 +239,7 @@ public final class Backups {
   public void tick() {
     if (running().isEmpty()) {
       idleTicks.set(0);
+      backoff.updateAndGet(left -> Math.max(0, left - 1));
     } else if (idleTicks.incrementAndGet() == STALL_TICKS) {
       problem = "no progress for " + STALL_TICKS + " s; check the disk of " + folder().path();
       source.orElseThrow().abandon();
@@ -228,7 +254,8 @@ public final class Backups {
   }
 
   private boolean isDue() {
-    return next().filter(next -> !next.isAfter(clock.get())).isPresent();
+    return (backoff.get() == 0 && source.filter(Source::needsFull).isPresent())
+        || next().filter(next -> !next.isAfter(clock.get())).isPresent();
   }
 
   /** When the schedule starts a backup. */
@@ -270,8 +297,23 @@ public final class Backups {
             .findFirst()
             .map(Backup::of)
             .orElse(null);
+    listTimes();
     folder().deletePartial();
     folder().requireWritable();
+  }
+
+  private void listTimes() throws IOException {
+    times = folder().list().stream().map(BackupFolder.Item::taken).toList();
+  }
+
+  /** When the schedule deletes the last backup that began before a time; empty if none did. */
+  public Optional<Instant> keptUntil(Instant time) {
+    List<Instant> all = times;
+    long later = all.stream().filter(time::isBefore).count();
+    long intervals = Math.max(0, options.keep() - 1 - later);
+    return next()
+        .filter(next -> later < all.size())
+        .map(next -> next.plus(options.interval().orElseThrow().multipliedBy(intervals)));
   }
 
   private void take(Backup begun) throws IOException {
@@ -280,6 +322,7 @@ public final class Backups {
     Instant taken = begun.started();
     Instant first = database.first(taken);
     folder().write(taken, file -> database.write(file, taken, done -> step(begun, file, done)));
+    database.completed();
     Path file = folder().path().resolve(begun.name());
     newest = Backup.of(new BackupFolder.Item(begun.name(), taken, Files.size(file)));
     LOG.log(Level.INFO, "Backup {0} is complete", file);
@@ -287,6 +330,7 @@ public final class Backups {
         database.hasDamagedRows()
             ? begun.name() + " has damaged rows, so older backups are kept"
             : prune(first, taken);
+    listTimes();
     // Erased data is wiped only between backups, so slow ones must not follow each other at once.
     notBefore = after(AFTER_START);
     attempt = null;
@@ -323,10 +367,15 @@ public final class Backups {
     LOG.log(stopped ? Level.INFO : Level.WARNING, "Cannot take a backup: " + cause, e.getCause());
     problem = cause;
     notBefore = after(AFTER_FAILURE);
+    // A long backup that keeps failing must leave the node most of its time.
+    long took =
+        running().map(one -> ChronoUnit.SECONDS.between(one.started(), clock.get())).orElse(0L);
+    backoff.set((int) Math.min(AFTER_FAILURE.toSeconds(), 5 + 4 * Math.abs(took)));
     running().ifPresent(one -> attempt = one.failed(cause));
   }
 
-  private static String describe(Throwable e) {
+  /** The cause of a failure, for the status. */
+  public static String describe(Throwable e) {
     String text =
         e instanceof FileSystemException || e instanceof Error || e.getMessage() == null
             ? e.toString()
@@ -341,7 +390,7 @@ public final class Backups {
 
   /** Whether something has failed since the last success. */
   public boolean isFailing() {
-    return problem != null;
+    return problem != null || source.filter(one -> !one.warnings().isEmpty()).isPresent();
   }
 
   /** Whether two intervals have passed without a backup. */
@@ -363,7 +412,8 @@ public final class Backups {
     if (isOverdue()) {
       warnings.add("backup: overdue, none has succeeded since " + lastOrOpened());
     }
-    return warnings;
+    source.ifPresent(one -> one.warnings().forEach(text -> warnings.add("backup: " + text)));
+    return warnings.stream().distinct().toList();
   }
 
   /** Cancels a running backup. Call it before the database closes. */

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -35,6 +36,9 @@ final class GuardedStore implements ObjectStore {
   private static final long REMEMBER_SLOW_NANOS = Duration.ofMinutes(1).toNanos();
 
   private record Pending(CompletableFuture<?> result, long start) {}
+
+  /** Gets the key of each object that may have changed. */
+  volatile Consumer<String> changed = key -> {};
 
   private final String name;
   private final Supplier<ObjectStore> store;
@@ -120,7 +124,14 @@ final class GuardedStore implements ObjectStore {
 
   @Override
   public boolean put(String key, byte[] bytes, @Nullable String tag) {
-    return write(objects -> objects.put(key, bytes, tag));
+    return write(
+        objects -> {
+          try {
+            return objects.put(key, bytes, tag);
+          } finally {
+            changed.accept(key);
+          }
+        });
   }
 
   @Override
@@ -128,6 +139,7 @@ final class GuardedStore implements ObjectStore {
     write(
         objects -> {
           objects.delete(key);
+          changed.accept(key);
           return true;
         });
   }

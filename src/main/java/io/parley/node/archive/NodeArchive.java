@@ -144,6 +144,11 @@ public final class NodeArchive {
     }
   }
 
+  /** Sets what gets the key of each object that this node writes or deletes. */
+  public void onChange(Consumer<String> listener) {
+    objects.changed = listener;
+  }
+
   public ArchiveReader reader() {
     return reader;
   }

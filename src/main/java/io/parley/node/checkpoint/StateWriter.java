@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores one state's bytes as they arrive, in constant memory. Closing it before it is finished
@@ -110,6 +112,14 @@ public final class StateWriter implements AutoCloseable {
   public void close() {
     if (!finished) {
       begun.ifPresent(store::abandon);
+    }
+  }
+
+  /** Stores a state from its chunks while no node runs on the store, so that nothing sweeps it. */
+  public static void restore(ChunkStore store, StateHead head, Supplier<byte[]> chunks) {
+    try (StateWriter out = new StateWriter(store, new Pins())) {
+      Stream.generate(chunks).limit(head.chunks()).forEach(one -> out.write(one, 0, one.length));
+      out.finish().pin().close();
     }
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Backups of a running H2 node. */
+/** Backups of a running node. */
 @NullMarked
 public final class BackupSettings {
   /** Without it, the node takes no backups. */
@@ -16,7 +16,7 @@ public final class BackupSettings {
           "parley.backup.folder",
           "",
           "the path of a folder, with backslashes only on Windows",
-          "With H2: where backups are written. It must exist. The nodes of a cluster may share it.",
+          "Where backups are written. It must exist. The nodes of a cluster may share it.",
           text -> {
             // H2 would take it for a separator, and write somewhere else.
             Setting.require(File.separatorChar == '\\' || !text.contains("\\"), "no backslash");
@@ -31,7 +31,7 @@ public final class BackupSettings {
               Duration.ofDays(1),
               Duration.ofSeconds(10),
               Duration.ofDays(365),
-              "A backup starts when this node's newest one is this old. Without it, only on request."));
+              "A backup starts when this node's newest one is this old. Left out: a day for a continuous backup, and otherwise only on request."));
 
   /** Counts scheduled and requested backups alike. */
   public static final Setting<Integer> KEEP =
@@ -43,9 +43,43 @@ public final class BackupSettings {
           "backups",
           "How many of this node's backups stay. The folder needs room for one more.");
 
-  static final List<Setting<?>> ALL = List.of(FOLDER, INTERVAL, KEEP);
+  public static final Setting<Optional<Boolean>> CONTINUOUS =
+      optional(
+          Setting.flag(
+              "parley.backup.continuous",
+              false,
+              "Keeps a complete backup, with keys and secrets, a few seconds behind the node. Left out: a lone node warns that it has none."));
+
+  public static final Setting<Optional<Path>> PASSPHRASE_FILE =
+      Setting.file(
+          "parley.backup.passphrase-file",
+          "A file with the passphrase that encrypts a continuous backup.");
+
+  public static final Setting<Optional<Path>> HOME =
+      Setting.folder(
+          "parley.backup.home",
+          "The data folder, whose settings and secrets the backup includes. The launcher sets it.");
+
+  static final List<Setting<?>> ALL =
+      List.of(FOLDER, INTERVAL, KEEP, CONTINUOUS, PASSPHRASE_FILE, HOME);
 
   private BackupSettings() {}
+
+  static void check(Settings settings) {
+    boolean continuous = settings.get(CONTINUOUS).orElse(false);
+    if (continuous && settings.get(FOLDER).isEmpty()) {
+      throw new IllegalArgumentException(CONTINUOUS.name() + ": want " + FOLDER.name() + " too");
+    }
+    if (!continuous
+        && settings.get(PASSPHRASE_FILE).isPresent()
+        && settings.get(RestoreSettings.FOLDER).isEmpty()) {
+      throw new IllegalArgumentException(
+          PASSPHRASE_FILE.name()
+              + ": only a continuous backup is encrypted; want "
+              + CONTINUOUS.name()
+              + " too");
+    }
+  }
 
   private static <T> Setting<Optional<T>> optional(Setting<T> of) {
     return new Setting<>(

@@ -131,6 +131,10 @@ public record Setting<T>(
         text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
   }
 
+  static Setting<Optional<Path>> folder(String name, String purpose) {
+    return new Setting<>(name, "", "the path of a folder", purpose, file(name, purpose).parser());
+  }
+
   static void require(boolean holds, String allowed) {
     if (!holds) {
       throw new IllegalArgumentException("want " + allowed);

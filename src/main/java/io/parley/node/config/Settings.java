@@ -7,10 +7,13 @@ import io.parley.hazelcast.HazelcastSettings;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -59,11 +62,14 @@ public final class Settings {
               LinkSettings.ALL,
               SignOnSettings.ALL,
               BackupSettings.ALL,
+              RestoreSettings.ALL,
               AccessSettings.ALL)
           .flatMap(List::stream)
           .toList();
 
   private final IdentityHashMap<Setting<?>, Object> values;
+
+  private final Map<String, String> given = new TreeMap<>();
 
   private Settings(IdentityHashMap<Setting<?>, Object> values) {
     this.values = values;
@@ -92,7 +98,10 @@ public final class Settings {
       throw new IllegalArgumentException(wrong.toString());
     }
     Settings settings = new Settings(values);
+    ALL.forEach(
+        one -> source.apply(one.name()).ifPresent(text -> settings.given.put(one.name(), text)));
     ArchiveSettings.check(settings);
+    BackupSettings.check(settings);
     if (settings.get(QueueSettings.INBOX_BYTES) < 2 * settings.get(ProtocolSettings.MAX_MESSAGE)) {
       throw new IllegalArgumentException(
           "%s: got \"%s\", want at least twice %s, which is %s"
@@ -130,6 +139,11 @@ public final class Settings {
     } catch (UnknownHostException e) {
       return "node";
     }
+  }
+
+  /** The texts of the settings that are set, by name. They include secrets. */
+  public Map<String, String> given() {
+    return Collections.unmodifiableMap(given);
   }
 
   /** The value of a setting. */

@@ -53,7 +53,7 @@ public final class NodeErasures {
   private final SerialTask task;
   private final AtomicLong removals = new AtomicLong();
 
-  private ErasureLedger ledger = ErasureLedger.EMPTY;
+  private volatile ErasureLedger ledger = ErasureLedger.EMPTY;
   private long loaded = -1;
   private volatile ErasureReport report = ErasureReport.NONE;
 
@@ -198,5 +198,12 @@ public final class NodeErasures {
 
   public void stop(Duration deadline) {
     task.stop(deadline);
+  }
+
+  /** The time of the latest erasure that the steps know of, or else the epoch. */
+  public Instant latest() {
+    ErasureLedger all = ledger;
+    return Instant.EPOCH.plus(
+        all.size() == 0 ? 0 : all.get(all.size() - 1).timestamp(), ChronoUnit.MICROS);
   }
 }

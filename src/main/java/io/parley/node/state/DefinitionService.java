@@ -129,4 +129,9 @@ public final class DefinitionService {
   public static UnknownNameException unknown(String kind, String name) {
     return new UnknownNameException("%s \"%s\": unknown at this node".formatted(kind, name));
   }
+
+  /** The definitions of a kind in a store on which no node runs. */
+  public static List<Definition> stored(Store store, String kind) {
+    return live(store.all(CELLS.kind())).stream().filter(one -> one.kind().equals(kind)).toList();
+  }
 }

@@ -2,10 +2,12 @@ package io.parley.persistence.h2;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -16,8 +18,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +32,11 @@ public final class BackupFolder {
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final String COMPLETE = ".mv.db";
   private static final String PARTIAL = ".partial";
+
+  /** Fills a file. */
+  public interface Content {
+    void accept(Path file) throws IOException;
+  }
 
   /** A file in the folder. */
   public record Item(String name, Instant taken, long bytes) {}
@@ -45,21 +52,40 @@ public final class BackupFolder {
 
   private final Path path;
   private final String prefix;
+  private final String suffix;
   private final LongSupplier free;
 
   public BackupFolder(Path path, String node) {
-    // A file system that does not report its space has a total of 0.
-    this(
-        path,
-        node,
-        () -> path.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : path.toFile().getUsableSpace());
+    this(path, node, free(path));
   }
 
   /** Asks {@code free} for the bytes that the disk has left. */
   public BackupFolder(Path path, String node, LongSupplier free) {
+    this(path, node, COMPLETE, free);
+  }
+
+  private BackupFolder(Path path, String node, String suffix, LongSupplier free) {
     this.path = path.toAbsolutePath();
+    this.suffix = suffix;
     this.prefix = node + "-";
     this.free = free;
+  }
+
+  /** For other backups than copies of an H2 database. */
+  public static BackupFolder of(Path path, String series, String suffix) {
+    return new BackupFolder(path, series, suffix, free(path));
+  }
+
+  private static LongSupplier free(Path path) {
+    // A file system that does not report its space has a total of 0.
+    return () ->
+        path.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : path.toFile().getUsableSpace();
+  }
+
+  /** The folder of a backup's increments, which is deleted with it. */
+  public static Path increments(Path backup) {
+    return backup.resolveSibling(
+        String.valueOf(backup.getFileName()).replaceFirst("[.][a-z]+$", ".increments"));
   }
 
   public Path path() {
@@ -67,7 +93,7 @@ public final class BackupFolder {
   }
 
   public String name(Instant taken) {
-    return prefix + TIME.format(taken) + COMPLETE;
+    return prefix + TIME.format(taken) + suffix;
   }
 
   /** Fails unless it can take more. The folder is never created: its volume may not be mounted. */
@@ -93,13 +119,13 @@ public final class BackupFolder {
 
   /** The complete backups, newest first. */
   public List<Item> list() throws IOException {
-    return list(COMPLETE);
+    return list(suffix);
   }
 
-  private List<Item> list(String suffix) throws IOException {
+  private List<Item> list(String ending) throws IOException {
     requireFolder();
     Pattern own =
-        Pattern.compile(Pattern.quote(prefix) + "(\\d{8}T[\\d.]+Z)" + Pattern.quote(suffix));
+        Pattern.compile(Pattern.quote(prefix) + "(\\d{8}T[\\d.]+Z)" + Pattern.quote(ending));
     List<Item> items = new ArrayList<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(path, Files::isRegularFile)) {
       for (Path file : files) {
@@ -119,9 +145,21 @@ public final class BackupFolder {
   }
 
   /** Has {@code content} fill a private file, which gets its final name once it is on disk. */
-  public void write(Instant taken, Consumer<Path> content) throws IOException {
-    Path partial = path.resolve(prefix + TIME.format(taken) + PARTIAL);
-    if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+  public void write(Instant taken, Content content) throws IOException {
+    publish(
+        path.resolve(prefix + TIME.format(taken) + PARTIAL), path.resolve(name(taken)), content);
+  }
+
+  /** The same for any file, which may exist. */
+  public static void replace(Path file, Content content) throws IOException {
+    Path partial = Path.of(file + PARTIAL);
+    Files.deleteIfExists(partial);
+    publish(partial, file, content, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static void publish(Path partial, Path target, Content content, CopyOption... options)
+      throws IOException {
+    if (target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.createFile(
           partial,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -133,7 +171,7 @@ public final class BackupFolder {
       try (FileChannel file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
         file.force(true);
       }
-      RedoFiles.forceFolder(Files.move(partial, path.resolve(name(taken))));
+      RedoFiles.forceFolder(Files.move(partial, target, options));
     } finally {
       Files.deleteIfExists(partial);
     }
@@ -163,6 +201,11 @@ public final class BackupFolder {
 
   private void delete(List<Item> items) throws IOException {
     for (Item item : items) {
+      Path increments = increments(path.resolve(item.name()));
+      for (String name : Objects.requireNonNullElse(increments.toFile().list(), new String[0])) {
+        Files.deleteIfExists(increments.resolve(name));
+      }
+      Files.deleteIfExists(increments);
       Files.deleteIfExists(path.resolve(item.name()));
     }
   }

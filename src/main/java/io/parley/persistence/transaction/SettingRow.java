@@ -33,6 +33,15 @@ public class SettingRow {
   /** When the database was last restored from a backup, in microseconds since the epoch. */
   public static final String RESTORED = "restored";
 
+  /** Present from the start of a restore to its end. It names the backup. */
+  public static final String RESTORING = "restore.unfinished";
+
+  /** The time of a restore, and then its warning unless that is confirmed. */
+  public static final String RESTORE_WARNING = "restore.warning";
+
+  /** The backup folder, and the mount point that it was on. */
+  public static final String BACKUP_MOUNT = "backup.mount";
+
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
@@ -57,6 +66,9 @@ public class SettingRow {
           REDO_OPEN,
           REWRITES,
           RESTORED,
+          RESTORING,
+          RESTORE_WARNING,
+          BACKUP_MOUNT,
           LEASE,
           ANCHOR,
           IDENTITY,

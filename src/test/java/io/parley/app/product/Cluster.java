@@ -3,6 +3,7 @@ package io.parley.app.product;
 import io.parley.app.site.Secret;
 import io.parley.archive.MemoryObjects;
 import io.parley.archive.ObjectStore;
+import io.parley.export.MemoryBackup;
 import io.parley.gossip.Message;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.replica.Changes;
@@ -44,6 +45,7 @@ final class Cluster {
   boolean signs = true;
 
   private final Map<String, Server> nodes = new TreeMap<>();
+  private final Map<String, MemoryBackup> backups = new HashMap<>();
   private final Queue<Sent> sent = new ArrayDeque<>();
 
   /** The node that reaches no other; null if all are connected. */
@@ -92,6 +94,9 @@ final class Cluster {
   }
 
   void restart(String id, Disk disk) {
+    if (!disk.equals(nodes.get(id).disk)) {
+      backups.remove(id);
+    }
     boot(id, disk);
     join();
   }
@@ -110,10 +115,23 @@ final class Cluster {
     return new Backup(disks, new TreeMap<>(archive.contents()));
   }
 
+  /** Adds to all continuous backups, and returns whether they now have everything. */
+  boolean addIncrements() {
+    return nodes().stream()
+        .allMatch(one -> one.backUp(backups.computeIfAbsent(one.id, id -> new MemoryBackup())));
+  }
+
+  Backup continuousBackup() {
+    Map<String, Disk> disks = new TreeMap<>();
+    nodes.forEach((id, node) -> disks.put(id, node.restored(backups.get(id))));
+    return new Backup(disks, new TreeMap<>(archive.contents()));
+  }
+
   void restore(Backup backup) {
     List.copyOf(archive.contents().keySet()).forEach(archive::remove);
     backup.objects().forEach((key, object) -> archive.set(key, object.bytes()));
     nodes.clear();
+    backups.clear();
     isolated = null;
     backup.disks().forEach((id, disk) -> boot(id, disk.restored(clock.now())));
     join();

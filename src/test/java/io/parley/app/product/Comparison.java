@@ -89,6 +89,11 @@ final class Comparison {
     held = new Bounds(company.clock.now(), Long.MAX_VALUE);
   }
 
+  void lostDisks() {
+    losses.viewRebuilt();
+    held = new Bounds(company.clock.now(), Long.MAX_VALUE);
+  }
+
   /** Call it before an administrator closes a period or changes the view. */
   void releaseHold() {
     held = new Bounds(held.start(), Math.min(held.end(), company.clock.now()));

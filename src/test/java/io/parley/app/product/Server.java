@@ -19,7 +19,10 @@ import io.parley.app.statement.service.Statements;
 import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveReader;
 import io.parley.archive.Archiver;
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.export.ExportHost;
+import io.parley.export.MemoryBackup;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
@@ -28,8 +31,10 @@ import io.parley.gossip.Heads;
 import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
+import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.head.NodeKeys;
+import io.parley.head.SignedLog;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
 import io.parley.merkle.Hash;
@@ -55,6 +60,8 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.IdentityPolicy;
 import io.parley.retention.Cleaner;
 import io.parley.segment.Segments;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -69,6 +76,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** One run of a node, from its start to its crash. It is wired as a server is, without threads. */
 final class Server implements Writes, Transport {
@@ -86,6 +94,7 @@ final class Server implements Writes, Transport {
   final Sinks sinks;
   final Transfers transfers;
   private final Cluster cluster;
+  private final Replica replica;
   private final Committer committer;
   private final Heads heads;
   private final Queue<Consumer<Heads>> headTasks = new ArrayDeque<>();
@@ -110,7 +119,7 @@ final class Server implements Writes, Transport {
     IntSupplier size = () -> cluster.size;
     store.beforeCommit(changes -> {});
 
-    Replica replica = Replica.open(id, store, random.nextLong(), Duration.ofMinutes(1), random);
+    replica = Replica.open(id, store, random.nextLong(), Duration.ofMinutes(1), random);
     gossip = new Gossip(replica, this, random, GossipSettings.DEFAULT);
     committer = new Committer(replica, gossip);
     NodeKeys keys =
@@ -180,6 +189,42 @@ final class Server implements Writes, Transport {
     return Feed.read(disk.store(), state(), cursor, 100_000, Long.MAX_VALUE).entries().stream()
         .filter(filter::matches)
         .count();
+  }
+
+  /** Adds to its continuous backup, and returns false while the node waits for bodies. */
+  boolean backUp(MemoryBackup backup) {
+    InvocationHandler host =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "replica" -> replica;
+              case "heads" -> heads.state();
+              case "tiles" -> new MemoryTiles(disk.store());
+              case "read" -> ((Supplier<?>) arguments[0]).get();
+              case "states" -> proxy;
+              case "pin" -> (Runnable) () -> {};
+              default -> throw new UnsupportedOperationException(method.getName());
+            };
+    committer.refresh();
+    if (replica.state().unverified().size() > 0) {
+      return false;
+    }
+    Class<?>[] ports = {ExportHost.class, ExportHost.States.class};
+    backup.add((ExportHost) Proxy.newProxyInstance(getClass().getClassLoader(), ports, host));
+    return true;
+  }
+
+  /** What a restore makes of the backup that this node has just added to. */
+  Disk restored(MemoryBackup backup) {
+    Disk fresh = Disk.empty();
+    HeadsState signed = backup.restore(fresh.store(), cluster.random);
+    fresh.heads().saveKeys(signed.keys());
+    for (Origin one : state().origins().keySet()) {
+      boolean writing = one.equals(state().current()) || heads.state().log(one).writing();
+      fresh
+          .heads()
+          .save(List.of(new SignedLog(one, signed.log(one).heads(), writing, List.of())), true);
+    }
+    return fresh;
   }
 
   /** Lets so many commits succeed. The next one is the last, and may not reach the disk. */

@@ -31,7 +31,7 @@ record Setup(
       kinds.addAll(EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE));
     }
     SplittableRandom further = new SplittableRandom(31 * seed);
-    EnumSet.range(Step.Kind.REBUILD, Step.Kind.PERIODLESS).stream()
+    EnumSet.range(Step.Kind.REBUILD, Step.Kind.LOSE_DISK).stream()
         .filter(kind -> further.nextInt(100) < percent)
         .forEach(kinds::add);
     if (Math.floorMod(seed, 3) != 0) {

@@ -62,7 +62,9 @@ record Step(Kind kind, long seed) {
     /** A node begins again with an empty disk. */
     NEW_NODE(1),
     /** A second view is defined, which has no periods. */
-    PERIODLESS(2);
+    PERIODLESS(2),
+    /** Headquarters or a shop loses all disks, and is restored from its continuous backups. */
+    LOSE_DISK(3);
 
     final int weight;
 

@@ -59,6 +59,7 @@ final class World implements AutoCloseable {
   private final Map<Cluster, Saved> backups = new HashMap<>();
   private final Tills tills;
   private final Clerks clerks;
+  private final boolean losesDisks;
   private Random random;
 
   private int offset;
@@ -70,6 +71,7 @@ final class World implements AutoCloseable {
   World(Setup setup, List<String> trace) throws SQLException {
     ChangingZone.set(0, true);
     this.trace = trace;
+    this.losesDisks = setup.has(Step.Kind.LOSE_DISK);
     this.model =
         new Model(
             setup.hasTime(),
@@ -110,6 +112,9 @@ final class World implements AutoCloseable {
         say("  refused: %s", e.getMessage());
       }
       notePrices();
+      if (losesDisks && step.seed() % 3 == 0) {
+        company.clusters().forEach(Cluster::addIncrements);
+      }
     }
     say("rest, and compare");
     rest();
@@ -188,6 +193,7 @@ final class World implements AutoCloseable {
         rest();
         rebuild();
       }
+      case LOSE_DISK -> loseDisks(cluster);
       case NEW_NODE -> replaceNode(node.id);
       case PERIODLESS -> {
         say("define a view without periods at %s", node.id);
@@ -228,6 +234,17 @@ final class World implements AutoCloseable {
     Figures before = comparison.figures(hq.first());
     hq.nodes().forEach(node -> hq.restart(node.id, node.disk.withoutIndexes()));
     before.require(comparison.figures(hq.first()), "a rebuilt view answers as before");
+  }
+
+  /** The model is told of no loss, so every sale, erasure and statement must come back. */
+  private void loseDisks(Cluster cluster) {
+    if (cluster.addIncrements()) {
+      say("%s loses its disks, and is restored from its continuous backups", cluster.name);
+      cluster.restore(cluster.continuousBackup());
+      if (cluster.equals(hq)) {
+        comparison.lostDisks();
+      }
+    }
   }
 
   private void replaceNode(String id) {

@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
  * What the cluster records about a sink beside its definition, so that every node shows it and the
  * next sender respects it. Each note is a cell of its own, because different nodes write them.
  *
+ * @param isolated whether it is paused because this cluster is a restored copy, so that even
+ *     erasures must not reach the target
  * @param switched when it was last paused or resumed, or an entry was set aside
  * @param overrun when a sender last found that entries were gone before it had delivered them; or 0
  * @param aside the entry that an administrator has asked the sender to park
  */
 record Notes(
     boolean paused,
+    boolean isolated,
     long switched,
     SinkStatus.@Nullable Failure failure,
     long overrun,
@@ -42,6 +45,7 @@ record Notes(
   private static final String LATE_SKIPS = ".late-skips";
   private static final String LOST_ROWS = ".lost-rows";
   private static final String LOST_ERASURES = ".lost-erasures";
+  private static final String ISOLATED = "\"isolated\"";
   private static final int MAX_ERROR_CHARS = 1500;
 
   /**
@@ -59,7 +63,8 @@ record Notes(
     Definition rows = all.get(sink + LOST_ROWS);
     Definition erasures = all.get(sink + LOST_ERASURES);
     return new Notes(
-        pause != null && pause.json().equals("true"),
+        pause != null && !pause.json().equals("false"),
+        pause != null && pause.json().equals(ISOLATED),
         Math.max(pause == null ? 0 : pause.time(), aside == null ? 0 : aside.time()),
         failure == null || failure.time() < epoch ? null : failure(failure.json()),
         overrun == null || overrun.time() < epoch ? 0 : overrun.time(),
@@ -93,6 +98,10 @@ record Notes(
 
   static void pause(WriteBatch batch, String sink, boolean paused) {
     DefinitionService.record(batch, KIND, sink + PAUSE, Boolean.toString(paused));
+  }
+
+  static void isolate(WriteBatch batch, String sink) {
+    DefinitionService.record(batch, KIND, sink + PAUSE, ISOLATED);
   }
 
   static void fail(WriteBatch batch, String sink, SinkStatus.Failure failure) {

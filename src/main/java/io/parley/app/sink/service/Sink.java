@@ -171,7 +171,11 @@ final class Sink {
   /** Every node erases, because only it knows that it will not send those entries any more. */
   private void erase() {
     Target target = setup.target();
-    if (target == null || retired || !needsUpkeep() || !attempts.isDue(nextErasure)) {
+    if (target == null
+        || retired
+        || !needsUpkeep()
+        || !attempts.isDue(nextErasure)
+        || notes(null).isolated()) {
       return;
     }
     Target.Past past = parts.past();

@@ -307,6 +307,11 @@ public final class Sinks {
         WEIGHT);
   }
 
+  /** Pauses all sinks of a restored copy. */
+  public static void isolate(WriteBatch batch, Store store) {
+    DefinitionService.stored(store, KIND).forEach(one -> Notes.isolate(batch, one.name()));
+  }
+
   /** Pauses or resumes a sink. Resuming also ends a backoff. The result is {@code paused}. */
   public Write<Boolean> pausing(String name, boolean paused) {
     get(name);

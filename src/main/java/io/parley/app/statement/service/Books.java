@@ -53,7 +53,7 @@ public final class Books implements VisibleBooks {
   }
 
   public ClosingNotes notes() {
-    return new ClosingNotes(ledger, chain);
+    return new ClosingNotes(ledger, chain, new Restores(parts).latest());
   }
 
   public StatementReader reader() {

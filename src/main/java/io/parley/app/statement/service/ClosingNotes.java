@@ -35,7 +35,11 @@ public final class ClosingNotes {
   private final Chain chain;
   private final List<DroppedVersion> dropped;
 
-  ClosingNotes(Ledger ledger, Chain chain) {
+  /** The time of the latest restore or import, or 0. */
+  private final long restored;
+
+  ClosingNotes(Ledger ledger, Chain chain, long restored) {
+    this.restored = restored;
     this.ledger = ledger;
     this.chain = chain;
     this.dropped = DroppedVersions.of(ledger.views, ledger.view.name());
@@ -119,9 +123,24 @@ public final class ClosingNotes {
             dropped.stream()
                 .filter(one -> isDue(one, period.name(), opened))
                 .flatMap(one -> one.warning(ledger.definition()).stream()),
-            skipped(period).stream().map(ClosingNotes::warning))
+            Stream.concat(
+                skipped(period).stream().map(ClosingNotes::warning), afterRestore(period, opened)))
         .distinct()
         .toList();
+  }
+
+  /** For the view's first closing after a restore, and the first of each period that had ended. */
+  private Stream<String> afterRestore(Period period, long opened) {
+    boolean first =
+        restored > 0
+            && restored < opened
+            && chain.all().stream()
+                .filter(one -> period.end() > restored || one.period().name().equals(period.name()))
+                .mapToLong(one -> one.summary().place().opened())
+                .noneMatch(time -> restored < time && time < opened);
+    return Stream.of(
+            "this closing follows a restore or an import, which may have lost entries, corrections, prices and statements. If you have issued a statement with this number before, compare the two")
+        .filter(text -> first);
   }
 
   private boolean isDue(DroppedVersion version, String period, long opened) {

@@ -71,7 +71,7 @@ final class Restores {
     }
   }
 
-  private long latest() {
+  long latest() {
     return Math.max(parts.restored().getAsLong(), recorded(RESTORED));
   }
 

@@ -28,6 +28,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import java.net.URI;
@@ -137,6 +138,11 @@ public final class Link {
               + LinkSettings.URL.name());
     }
     return parts.token().get();
+  }
+
+  /** Pauses the link of a restored copy. It then starts without any call to headquarters. */
+  public static void isolate(WriteBatch batch) {
+    LinkRecords.pause(batch, true);
   }
 
   private boolean isSending() {

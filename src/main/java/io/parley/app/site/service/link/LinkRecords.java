@@ -8,6 +8,7 @@ import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.node.writer.Write;
 import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,8 +68,11 @@ record LinkRecords(Host host) {
   }
 
   Write<Stamp> pausing(boolean paused) {
-    return Host.atomic(
-        batch -> SharedRecords.write(batch, PAUSED, Flag.newBuilder().setValue(paused).build()), 0);
+    return Host.atomic(batch -> pause(batch, paused), 0);
+  }
+
+  static Stamp pause(WriteBatch batch, boolean paused) {
+    return SharedRecords.write(batch, PAUSED, Flag.newBuilder().setValue(paused).build());
   }
 
   /** Once this write is stable, the node has all that any node of the site wrote before it. */

@@ -1,0 +1,180 @@
+package io.parley.node;
+
+import io.parley.gossip.Peer;
+import io.parley.node.admin.Backup;
+import io.parley.node.admin.Backups;
+import io.parley.node.backup.ContinuousBackup;
+import io.parley.node.backup.RestoreWarning;
+import io.parley.node.backup.Restorer;
+import io.parley.node.config.BackupSettings;
+import io.parley.node.config.RestoreSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.writer.NodeClock;
+import io.parley.persistence.chunk.JpaChunkStore;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.BiConsumer;
+
+/** Connects backups and restores to a node. Thread-safe. */
+public final class NodeBackups {
+  private final Backups full;
+  private final Optional<ContinuousBackup> continuous;
+  private final RestoreWarning restore;
+  private final RunningNode node;
+
+  /** Call it once the node has its exports. */
+  NodeBackups(RunningNode node, ThreadFactory threads) {
+    NodeDatabase database = node.database;
+    this.node = node;
+    this.restore = new RestoreWarning(database.rows());
+    var parts =
+        new ContinuousBackup.Parts(
+            node.settings,
+            node.exports,
+            node.writer::state,
+            database.rows(),
+            node.platform.storage().rewrites(),
+            database.heads()::force,
+            node.clock::instant);
+    this.continuous =
+        node.settings
+            .get(BackupSettings.CONTINUOUS)
+            .filter(on -> on)
+            .map(on -> new ContinuousBackup(parts, Executors.newSingleThreadExecutor(threads)));
+    this.full =
+        new Backups(
+            continuous
+                .map(ContinuousBackup::options)
+                .orElseGet(() -> Backups.Options.of(node.settings)),
+            continuous
+                .map(Backups.Source.class::cast)
+                .or(() -> database.backup(() -> node.monitor.damaged() > 0)),
+            node.clock::instant,
+            work -> threads.newThread(work).start());
+    continuous.ifPresent(
+        one -> {
+          node.audit.onChange(one::urge);
+          node.archive.onChange(one::archived);
+        });
+  }
+
+  /** Restores the database if the settings ask for it. */
+  static void restore(
+      Settings settings,
+      NodeDatabase database,
+      BiConsumer<WriteBatch, Store> isolate,
+      NodeClock clock) {
+    Runnable upkeep =
+        () -> {
+          database.relieve();
+          database.index();
+        };
+    var chunks = new JpaChunkStore(database.factory(), database.notes());
+    boolean restored =
+        Restorer.run(
+            new Restorer.Parts(
+                settings,
+                database.store(),
+                database.heads(),
+                chunks,
+                database.rows(),
+                upkeep,
+                isolate,
+                clock::time));
+    String refusal = "nothing was restored, because the database is not empty";
+    if (settings.get(RestoreSettings.ONLY)) {
+      database.close();
+      if (restored) {
+        Restorer.report(Restorer.FINISHED);
+      }
+      throw new IllegalStateException(
+          restored
+              ? "the restore is finished; start without " + RestoreSettings.ONLY.name()
+              : refusal);
+    }
+    if (!restored && settings.get(RestoreSettings.FOLDER).isPresent()) {
+      database
+          .store()
+          .health()
+          .warn(
+              "restore",
+              "it is not empty, so this start has restored nothing. Remove "
+                  + RestoreSettings.FOLDER.name());
+    }
+  }
+
+  public Backups full() {
+    return full;
+  }
+
+  public Optional<ContinuousBackup> continuous() {
+    return continuous;
+  }
+
+  public RestoreWarning restoreWarning() {
+    return restore;
+  }
+
+  /** The time up to which a backup has this node's writes. */
+  public Optional<Instant> upTo() {
+    return continuous.isPresent() ? continuous.get().upTo() : full.newest().map(Backup::started);
+  }
+
+  /** Whether this node has the only copy of its data, and nobody has said that that is meant. */
+  private boolean isMissing() {
+    return node.settings.get(BackupSettings.CONTINUOUS).isEmpty()
+        && node.settings.hazelcast().isAlone()
+        && node.writer.status().peers().stream()
+            .allMatch(peer -> peer.state() == Peer.State.REMOVED);
+  }
+
+  private List<String> warnings() {
+    List<String> all = new ArrayList<>(full.warnings());
+    restore.get().ifPresent(text -> all.add(RestoreWarning.PREFIX + text));
+    if (isMissing()) {
+      all.add(
+          "backup: this node has no peer and no continuous backup, so a lost disk loses its data and keys. Give parley-server --backup FOLDER, or set parley.backup.continuous");
+    }
+    return all;
+  }
+
+  Component component() {
+    return new Component("the backup")
+        .metrics(this::register)
+        .tick(
+            () -> {
+              continuous.ifPresent(ContinuousBackup::tick);
+              full.tick();
+            })
+        .warnings(this::warnings)
+        .stop(this::stop);
+  }
+
+  private void stop(Duration deadline) {
+    full.stop(deadline);
+    if (continuous.isPresent()) {
+      continuous.get().stop(deadline);
+    }
+  }
+
+  private void register(Metrics metrics) {
+    NodeGauges.registerBackups(metrics, full);
+    metrics.gauge(
+        "parley.backup.age.seconds",
+        "How far the continuous backup is behind; 0 without one",
+        this::continuous,
+        one -> one.map(ContinuousBackup::age).orElse(Duration.ZERO).toMillis() / 1e3);
+    metrics.gauge(
+        "parley.backup.missing",
+        "1 at a lone node without a continuous backup",
+        this::isMissing,
+        missing -> missing ? 1 : 0);
+  }
+}

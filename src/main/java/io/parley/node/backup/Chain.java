@@ -1,0 +1,213 @@
+package io.parley.node.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
+import io.parley.persistence.h2.BackupFolder;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import javax.crypto.Cipher;
+import javax.crypto.CipherInputStream;
+import javax.crypto.CipherOutputStream;
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The files of a full backup and its increments. Part 0 is {@code NAME.full}, and part 7 is {@code
+ * NAME.increments/000007}.
+ *
+ * <p>A part has a line with the format, 16 bytes that identify the key, a random IV, a ZIP archive,
+ * its time, and an HMAC-SHA256 of its number and all of that. With a passphrase, the archive is
+ * encrypted with AES-CTR, and both keys come from PBKDF2. Otherwise the HMAC's key comes from the
+ * name alone, and detects only accidents. {@link #verify} a part before you {@link #read} it.
+ */
+final class Chain {
+  static final String FULL = ".full";
+  private static final byte[] FORMAT = "parley-backup 1\n".getBytes(UTF_8);
+  private static final int BLOCK = 16;
+  private static final int HEADER = FORMAT.length + 2 * BLOCK;
+  private static final int TRAILER = Long.BYTES + Hash.SIZE;
+  private static final int BUFFER = 1 << 16;
+  private static final int ITERATIONS = 600_000;
+
+  /** Fills a part, and returns the time up to which it has all writes. */
+  interface Content {
+    Instant writeTo(ZipOutputStream out) throws IOException;
+  }
+
+  final String name;
+  private final Path full;
+  private final boolean encrypted;
+  private final byte[] secret;
+
+  /** The passphrase may be empty. */
+  Chain(Path full, String passphrase) {
+    this.full = full;
+    this.name = String.valueOf(full.getFileName());
+    this.encrypted = !passphrase.isEmpty();
+    byte[] salt = name.getBytes(UTF_8);
+    try {
+      this.secret =
+          !encrypted
+              ? salt
+              : SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                  .generateSecret(new PBEKeySpec(passphrase.toCharArray(), salt, ITERATIONS, 256))
+                  .getEncoded();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  Path file(long part) {
+    return part == 0
+        ? full
+        : BackupFolder.increments(full).resolve(String.format(Locale.ROOT, "%06d", part));
+  }
+
+  /** The highest number among the files. */
+  long lastPart() {
+    return Stream.ofNullable(BackupFolder.increments(full).toFile().list())
+        .flatMap(Stream::of)
+        .filter(one -> one.matches("\\d{6,18}"))
+        .mapToLong(Long::parseLong)
+        .max()
+        .orElse(0);
+  }
+
+  private byte[] key(String purpose) {
+    return Hash.sha256(secret, purpose.getBytes(UTF_8)).bytes();
+  }
+
+  private byte[] keyId() {
+    return encrypted ? Arrays.copyOf(key("id"), BLOCK) : new byte[BLOCK];
+  }
+
+  /** False only if the full backup has a header, and that is for another passphrase or none. */
+  boolean fitsPassphrase() throws IOException {
+    try (InputStream in = Files.newInputStream(full)) {
+      return Files.size(full) < HEADER
+          || !Arrays.equals(in.readNBytes(FORMAT.length), FORMAT)
+          || Arrays.equals(in.readNBytes(BLOCK), keyId());
+    }
+  }
+
+  private Mac mac(long part) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(key("part " + part), "HmacSHA256"));
+      return mac;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** In this mode, encrypting and decrypting are the same. */
+  private Cipher cipher(byte[] iv) {
+    try {
+      Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
+      cipher.init(
+          Cipher.ENCRYPT_MODE, new SecretKeySpec(key("content"), "AES"), new IvParameterSpec(iv));
+      return cipher;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Writes a part to a file that gets its name later. {@code progress} may throw to cancel. */
+  void write(Path target, long part, Content content, Runnable progress) throws IOException {
+    byte[] iv = new byte[BLOCK];
+    new SecureRandom().nextBytes(iv);
+    Mac mac = mac(part);
+    try (OutputStream file = Files.newOutputStream(target)) {
+      OutputStream signed =
+          new FilterOutputStream(file) {
+            @Override
+            public void write(byte[] bytes, int from, int length) throws IOException {
+              progress.run();
+              mac.update(bytes, from, length);
+              out.write(bytes, from, length);
+            }
+
+            @Override
+            public void close() { // The trailer follows the archive.
+            }
+          };
+      signed.write(ByteBuffer.allocate(HEADER).put(FORMAT).put(keyId()).put(iv).array());
+      Instant time;
+      try (var zip =
+          new ZipOutputStream(
+              new BufferedOutputStream(
+                  encrypted ? new CipherOutputStream(signed, cipher(iv)) : signed, BUFFER))) {
+        // Compressing increments would take processor time from the writes that they follow.
+        zip.setLevel(part == 0 ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+        time = content.writeTo(zip);
+      }
+      signed.write(ByteBuffer.allocate(Long.BYTES).putLong(time.toEpochMilli()).array());
+      file.write(mac.doFinal());
+    }
+  }
+
+  /** Checks every byte of a part, and returns its time. The exception names the file. */
+  Instant verify(Path file, long part, LongConsumer progress) throws IOException {
+    Mac mac = mac(part);
+    try (InputStream in = counted(file, progress)) {
+      for (long left = Files.size(file) - TRAILER; left > 0; left -= BUFFER) {
+        mac.update(in.readNBytes((int) Math.min(left, BUFFER)));
+      }
+      byte[] time = in.readNBytes(Long.BYTES);
+      if (MessageDigest.isEqual(mac.doFinal(time), in.readAllBytes())) {
+        return Instant.ofEpochMilli(ByteBuffer.wrap(time).getLong());
+      }
+    } catch (NoSuchFileException e) {
+      throw new IOException(file + " is missing", e);
+    } catch (IOException e) {
+      throw new IOException(file + " cannot be read: " + e, e);
+    }
+    throw new IOException(file + " is damaged or truncated");
+  }
+
+  ZipInputStream read(long part, LongConsumer progress) throws IOException {
+    InputStream in = new BufferedInputStream(counted(file(part), progress), BUFFER);
+    if (!Arrays.equals(in.readNBytes(FORMAT.length), FORMAT)) {
+      in.close();
+      throw new IOException(file(part) + " is from a newer release; upgrade Parley");
+    }
+    in.skipNBytes(BLOCK);
+    byte[] iv = in.readNBytes(BLOCK);
+    return new ZipInputStream(encrypted ? new CipherInputStream(in, cipher(iv)) : in);
+  }
+
+  private static InputStream counted(Path file, LongConsumer progress) throws IOException {
+    return new FilterInputStream(Files.newInputStream(file)) {
+      @Override
+      public int read(byte[] bytes, int from, int length) throws IOException {
+        int count = in.read(bytes, from, length);
+        progress.accept(Math.max(0, count));
+        return count;
+      }
+    };
+  }
+}

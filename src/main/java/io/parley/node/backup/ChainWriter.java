@@ -1,0 +1,172 @@
+package io.parley.node.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.archive.ObjectStore;
+import io.parley.archive.store.FolderStore;
+import io.parley.archive.store.S3Options;
+import io.parley.export.Exporter;
+import io.parley.node.config.ArchiveSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.error.ReplicationException;
+import io.parley.replica.ReplicaState;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Writes the parts of one chain. One thread at a time may use it, except for {@link #archived}.
+ *
+ * <p>A part's ZIP archive has these entries, in this order:
+ *
+ * <ul>
+ *   <li>{@code local}, if it has changed: the {@link NodeFiles} and the small tables.
+ *   <li>{@code export}: the replicated writes since the previous part.
+ *   <li>{@code rows}: the idempotency keys of exactly those writes, and the new events of the
+ *       audit. A key without its write would lose a retry, and a write without its key would double
+ *       it.
+ *   <li>{@code archive/KEY} and {@code deleted/KEY}: the archive's changed objects. They are read
+ *       after the export, so they include all that it calls archived.
+ *   <li>{@code state}: the state digest, and the logs that this node may sign as their writer.
+ * </ul>
+ */
+final class ChainWriter {
+  /** Keys of this age are copied again, in case the clock went back. It exceeds one period. */
+  private static final long RECENT_MICROS = 6_000_000;
+
+  final Chain chain;
+  private final ContinuousBackup.Parts node;
+  private final Set<String> objects = ConcurrentHashMap.newKeySet();
+  private Position position;
+  private byte[] savedLocal = {};
+
+  /** Nothing has reported the objects that changed before this writer existed. */
+  private boolean scanned;
+
+  ChainWriter(ContinuousBackup.Parts node, Chain chain, Position position) {
+    this.node = node;
+    this.chain = chain;
+    this.position = position;
+  }
+
+  Position position() {
+    return position;
+  }
+
+  void archived(String key) {
+    objects.add(key);
+  }
+
+  boolean hasChanges() throws IOException {
+    return !position.version().covers(node.state().get().version())
+        || !objects.isEmpty()
+        || position.audit() != node.rows().lastAuditEvent()
+        || !Arrays.equals(savedLocal, local());
+  }
+
+  private byte[] local() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    NodeFiles.collect(node.settings()).write(out);
+    node.rows().writeSmallTables(out);
+    return bytes.toByteArray();
+  }
+
+  /** Writes the next part. After a failure, continue with a new writer. */
+  void write(Path file, Runnable progress) throws IOException {
+    chain.write(file, position.part() + 1, this::fill, progress);
+  }
+
+  private Instant fill(ZipOutputStream zip) throws IOException {
+    Position before = position;
+    byte[] local = local();
+    if (!Arrays.equals(local, savedLocal)) {
+      zip.putNextEntry(new ZipEntry("local"));
+      zip.write(local);
+      savedLocal = local;
+    }
+    long audit = node.rows().lastAuditEvent();
+    StringJoiner end = new StringJoiner("\n");
+    zip.putNextEntry(new ZipEntry("export"));
+    Exporter.backUp(
+        node.host(),
+        before.version(),
+        zip,
+        () -> {
+          ReplicaState state = node.host().replica().state();
+          if (!node.history().equals(before.history())) {
+            throw new ReplicationException("the node has changed its history meanwhile");
+          }
+          position =
+              new Position(
+                  chain.name,
+                  before.part() + 1,
+                  node.clock().get(),
+                  before.history(),
+                  state.of(state.current()).timestamp(),
+                  node.rows().lastAnswer(),
+                  audit,
+                  state.version());
+          end.add(state.digest().stateDigest().hex());
+          state.origins().keySet().stream()
+              .filter(one -> one.equals(state.current()) || node.host().heads().log(one).writing())
+              .forEach(one -> end.add(one.toString()));
+        });
+    // After a power cut, the node would use the versions again that only the backup has.
+    node.force().run();
+    zip.putNextEntry(new ZipEntry("rows"));
+    DataOutputStream rows = new DataOutputStream(new BufferedOutputStream(zip));
+    long recent = ChronoUnit.MICROS.between(Instant.EPOCH, position.time()) - RECENT_MICROS;
+    node.rows().writeAnswers(Math.min(before.answers(), recent), position.answers(), rows);
+    node.rows().writeAudit(before.audit(), rows);
+    rows.flush();
+    Optional<Path> archive = archiveFolder(node.settings());
+    // A node does not learn what its peers write to a shared archive.
+    if (archive.isPresent() && node.settings().hazelcast().isAlone()) {
+      writeObjects(archive.get(), before.time(), zip);
+    } else {
+      objects.clear();
+    }
+    zip.putNextEntry(new ZipEntry("state"));
+    zip.write(end.toString().getBytes(UTF_8));
+    return position.time();
+  }
+
+  static Optional<Path> archiveFolder(Settings settings) {
+    return settings.get(ArchiveSettings.URL).filter(url -> !S3Options.isUrl(url)).map(Path::of);
+  }
+
+  private void writeObjects(Path folder, Instant since, ZipOutputStream zip) throws IOException {
+    ObjectStore store = new FolderStore(folder);
+    // File systems round their times.
+    long earliest = since.minusSeconds(60).toEpochMilli();
+    for (String after = ""; !scanned; ) {
+      List<String> keys = store.list("", after, 10_000);
+      scanned = keys.isEmpty();
+      for (String key : keys) {
+        if (folder.resolve(key).toFile().lastModified() >= earliest) {
+          objects.add(key);
+        }
+        after = key;
+      }
+    }
+    for (String key : List.copyOf(objects)) {
+      objects.remove(key);
+      Optional<byte[]> bytes = store.get(key).map(ObjectStore.Stored::bytes);
+      zip.putNextEntry(new ZipEntry((bytes.isPresent() ? "archive/" : "deleted/") + key));
+      zip.write(bytes.orElse(new byte[0]));
+    }
+  }
+}

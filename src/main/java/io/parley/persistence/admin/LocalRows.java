@@ -1,0 +1,182 @@
+package io.parley.persistence.admin;
+
+import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.SettingRow;
+import io.parley.persistence.transaction.Statements;
+import io.parley.persistence.transaction.Transactions;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the rows that no peer has to and from a backup. A batch names its table and columns, so it
+ * fits both databases, and a later schema whose new columns have defaults.
+ */
+public record LocalRows(Reads reads, Transactions transactions) {
+  private static final int BATCH = 2000;
+  private static final String ANSWERS = "parley_idempotent_answer";
+
+  /** The first column of each table is its key. */
+  private record Batch(String table, List<String> columns, List<@Nullable Object[]> rows) {}
+
+  /** Writes the node's own users, its peers, its stored settings and its signing key. */
+  public void writeSmallTables(DataOutputStream out) throws IOException {
+    write(query("parley_user", "order by name"), out);
+    write(query("parley_peer", "order by node"), out);
+    write(query("parley_signing", "where name = 'seed'"), out);
+    Batch settings = query("parley_setting", "order by name");
+    settings.rows().removeIf(row -> SettingRow.OWN.contains(row[0]));
+    write(settings, out);
+  }
+
+  public long lastAuditEvent() {
+    return number("select max(id) from parley_audit");
+  }
+
+  public void writeAudit(long after, DataOutputStream out) throws IOException {
+    write(query("parley_audit", "where id > ?", after), out);
+  }
+
+  /** When the latest idempotency key was used, or 0. */
+  public long lastAnswer() {
+    return number("select max(created) from " + ANSWERS);
+  }
+
+  /** Writes the responses to the idempotency keys that were used in a range of time. */
+  public void writeAnswers(long after, long upTo, DataOutputStream out) throws IOException {
+    for (long from = after; from < upTo; ) {
+      // One commit's keys share their time, so a batch ends between two times.
+      long next =
+          number(
+              "select created from "
+                  + ANSWERS
+                  + " where created > ? order by created offset "
+                  + BATCH
+                  + " rows fetch first 1 rows only",
+              from);
+      long to = next == 0 ? upTo : Math.min(next, upTo);
+      write(query(ANSWERS, "where created > ? and created <= ?", from, to), out);
+      from = to;
+    }
+  }
+
+  private long number(String sql, Object... parameters) {
+    List<Long> found =
+        reads.read(
+            "a backup's rows", em -> Statements.query(em, sql, row -> row.getLong(1), parameters));
+    return found.isEmpty() ? 0 : found.get(0);
+  }
+
+  private Batch query(String table, String rest, Object... parameters) {
+    List<String> columns = new ArrayList<>();
+    Statements.RowMapper<@Nullable Object[]> values =
+        row -> {
+          @Nullable Object[] all = new Object[row.getMetaData().getColumnCount()];
+          for (int i = 0; i < all.length; i++) {
+            all[i] = row.getObject(i + 1);
+            if (columns.size() == i) {
+              columns.add(row.getMetaData().getColumnName(i + 1));
+            }
+          }
+          return all;
+        };
+    String sql = "select * from " + table + " " + rest;
+    return new Batch(
+        table, columns, reads.read(table, em -> Statements.query(em, sql, values, parameters)));
+  }
+
+  private static void write(Batch batch, DataOutputStream out) throws IOException {
+    if (batch.rows().isEmpty()) {
+      return;
+    }
+    out.write(batch.columns().size());
+    out.writeUTF(batch.table());
+    out.writeUTF(String.join(",", batch.columns()));
+    out.writeInt(batch.rows().size());
+    for (var row : batch.rows()) {
+      for (Object value : row) {
+        if (value instanceof Number number) {
+          out.write('n');
+          out.writeLong(number.longValue());
+        } else if (value instanceof byte[] bytes) {
+          out.write('b');
+          out.writeInt(bytes.length);
+          out.write(bytes);
+        } else if (value instanceof Boolean flag) {
+          out.write(flag ? 't' : 'f');
+        } else if (value == null) {
+          out.write('-');
+        } else {
+          out.write('s');
+          out.writeUTF((String) value);
+        }
+      }
+    }
+  }
+
+  /** Stores all batches of a stream, in place of the rows with the same keys. */
+  public void restore(InputStream stream) throws IOException {
+    DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
+    for (int width = in.read(); width > 0; width = in.read()) {
+      String table = in.readUTF();
+      String columns = in.readUTF();
+      if (!table.matches("parley_\\w+") || !columns.matches("[\\w,]+")) {
+        throw new IOException("The backup has rows of an unknown table");
+      }
+      List<Object[]> rows = Arrays.asList(new Object[in.readInt()][width]);
+      for (@Nullable Object[] row : rows) {
+        for (int i = 0; i < width; i++) {
+          row[i] = value(in);
+        }
+      }
+      String delete = "delete from %s where %s = ?".formatted(table, columns.split(",", 2)[0]);
+      String insert =
+          "insert into %s (%s) values (?%s)".formatted(table, columns, ",?".repeat(width - 1));
+      transactions.write(
+          "restore " + table,
+          em -> {
+            Statements.updateEach(em, delete, rows, row -> new Object[] {row[0]});
+            Statements.updateEach(em, insert, rows, row -> row);
+          });
+    }
+  }
+
+  private static @Nullable Object value(DataInputStream in) throws IOException {
+    return switch (in.readByte()) {
+      case 'n' -> in.readLong();
+      case 'b' -> in.readNBytes(in.readInt());
+      case 's' -> in.readUTF();
+      case 't' -> true;
+      case 'f' -> false;
+      default -> null;
+    };
+  }
+
+  /** Reads a stored setting, which may be one of {@link SettingRow#OWN}. */
+  public Optional<String> setting(String name) {
+    return reads.read(name, em -> SettingRow.content(em, name));
+  }
+
+  /** Stores settings in one transaction. An empty value deletes one. */
+  public void set(Map<String, String> settings) {
+    transactions.write(
+        "store a setting",
+        em ->
+            settings.forEach(
+                (name, value) -> {
+                  if (value.isEmpty()) {
+                    SettingRow.delete(em, name);
+                  } else {
+                    em.merge(new SettingRow(name, value));
+                  }
+                }));
+  }
+}
