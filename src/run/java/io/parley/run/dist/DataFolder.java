@@ -10,10 +10,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The folder that outlives a version. It is a local cluster's folder with a file of settings. */
 record DataFolder(Path path) {
-  private static final String LINK_URL = "parley.link.url";
+  static final String LINK_URL = "parley.link.url";
+  static final String LINK_TOKEN = "link.token";
 
   /** Creates what is missing. {@code home} is the distribution. */
   static DataFolder open(Path given, Path home) throws IOException, RunFailure {
@@ -50,22 +53,19 @@ record DataFolder(Path path) {
     return path.resolve("parley.properties");
   }
 
-  private Path tokenFile() {
-    return path.resolve("link.token");
-  }
-
-  void save(Options.Link link) throws IOException, RunFailure {
-    if (!Files.isReadable(link.tokenFile())) {
-      throw new RunFailure("--token-file: want a file that you can read, not the token itself");
+  /** Replaces these settings in the file, and keeps its other lines. An empty value removes one. */
+  void save(Map<String, String> settings) throws IOException {
+    String text = settingsText();
+    for (Map.Entry<String, String> setting : new TreeMap<>(settings).entrySet()) {
+      text =
+          text.replaceAll("(?m)^\\h*" + Pattern.quote(setting.getKey()) + "[\\h=:].*\\R?", "")
+                  .stripTrailing()
+              + "\n";
+      if (!setting.getValue().isEmpty()) {
+        text += setting.getKey() + "=" + setting.getValue() + "\n";
+      }
     }
-    String token = TextFile.read(link.tokenFile());
-    if (!token.matches("\\S+")) {
-      throw new RunFailure("--token-file: want one line with the token in " + link.tokenFile());
-    }
-    String others =
-        settingsText().replaceAll("(?m)^\\h*parley\\.link\\.(url|token-file)[\\h=:].*\\R?", "");
-    write(tokenFile(), token + "\n");
-    write(settingsFile(), others.stripTrailing() + "\n" + LINK_URL + "=" + link.url() + "\n");
+    write(settingsFile(), text);
   }
 
   /** The given settings override those of the file, which override the defaults. */
@@ -87,9 +87,18 @@ record DataFolder(Path path) {
     }
     // A backslash in a password or a path is not an escape.
     settings.load(new StringReader(settingsText().replace("\\", "\\\\")));
+    // Relative paths let the folder move, or be restored elsewhere.
+    for (String name : settings.stringPropertyNames()) {
+      String value = settings.getProperty(name).strip();
+      if (name.matches(".*[-.](file|folder|authorities)")
+          && !value.isEmpty()
+          && Files.exists(path.resolve(value))) {
+        settings.setProperty(name, path.resolve(value).toString());
+      }
+    }
     settings.putAll(given);
     if (settings.containsKey(LINK_URL)) {
-      settings.putIfAbsent("parley.link.token-file", tokenFile().toString());
+      settings.putIfAbsent("parley.link.token-file", path.resolve(LINK_TOKEN).toString());
     }
     return settings;
   }
@@ -99,7 +108,7 @@ record DataFolder(Path path) {
   }
 
   /** Replaces a file in one step. Only the owner can read it, as with any temporary file. */
-  private void write(Path file, String text) throws IOException {
+  void write(Path file, String text) throws IOException {
     Path part = Files.createTempFile(path, null, ".part");
     Files.writeString(part, text, StandardOpenOption.SYNC);
     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);

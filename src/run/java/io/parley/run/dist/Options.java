@@ -4,14 +4,23 @@ import io.parley.run.RunFailure;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The arguments of {@code parley-server}. Errors repeat no value, because it may be a secret. */
-record Options(Optional<Path> data, Optional<Link> link, Map<String, String> settings) {
+record Options(
+    Command command,
+    Map<String, String> values,
+    Optional<Link> link,
+    Map<String, String> settings) {
   static final String USAGE =
       """
       Usage: parley-server [--data FOLDER] [--link URL --token-file FILE] [-Dparley.NAME=VALUE]...
@@ -28,26 +37,113 @@ record Options(Optional<Path> data, Optional<Link> link, Map<String, String> set
 
   record Link(URI url, Path tokenFile) {}
 
+  /** The arguments of {@code restore}. */
+  record Restoring(
+      Path folder,
+      Optional<String> until,
+      boolean check,
+      boolean copy,
+      boolean replace,
+      Optional<String> node,
+      Optional<Path> passphraseFile) {}
+
+  /** The options that the data folder keeps. */
+  private static final String SAVED = "--link --token-file --backup --passphrase-file";
+
+  private static final List<String> FLAGS = List.of("--check", "--copy", "--replace");
+
+  /** A subcommand, with the name of its operand, if it has one, and its options. */
+  enum Command {
+    START("", SAVED),
+    INSTALL("", SAVED),
+    RESTORE("FOLDER", "--until --check --copy --replace --node --passphrase-file");
+
+    private final String operand;
+    private final String options;
+
+    Command(String operand, String options) {
+      this.operand = operand;
+      this.options = options;
+    }
+
+    private String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    private boolean takes(String name) {
+      return name.equals("--data") || List.of(options.split(" ")).contains(name);
+    }
+  }
+
   static Options parse(List<String> arguments) throws RunFailure {
-    Map<String, String> options = new HashMap<>();
+    Map<String, String> values = new HashMap<>();
     Map<String, String> settings = new HashMap<>();
+    Deque<String> words = new ArrayDeque<>();
     for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
-      String[] parts = rest.next().split("=", 2);
+      String argument = rest.next();
+      String[] parts = argument.split("=", 2);
       String name = parts[0];
-      if (name.startsWith("-D")) {
+      if (!name.startsWith("-")) {
+        words.add(argument);
+      } else if (name.startsWith("-D")) {
         settings.put(name.substring(2), parts.length == 2 ? parts[1] : "true");
-      } else if (List.of("--data", "--link", "--token-file").contains(name)) {
+      } else if (Stream.of(Command.values()).noneMatch(command -> command.takes(name))) {
+        throw misuse("unknown option " + name);
+      } else if (FLAGS.contains(name)) {
+        if (parts.length == 2) {
+          throw misuse(name + " takes no value");
+        }
+        values.put(name, "");
+      } else {
         String value = parts.length == 2 ? parts[1] : rest.hasNext() ? rest.next() : "";
-        if (value.isEmpty() || value.startsWith("-") || options.put(name, value) != null) {
+        if (value.isEmpty() || value.startsWith("-") || values.put(name, value) != null) {
           throw new RunFailure(name + " needs exactly one value");
         }
-      } else {
-        String fault = name.startsWith("-") ? "unknown option " + name : "unexpected argument";
-        throw new RunFailure(fault + "; see parley-server --help");
       }
     }
-    return new Options(
-        Optional.ofNullable(options.get("--data")).map(Path::of), link(options), settings);
+    String word = Objects.requireNonNullElse(words.poll(), "start");
+    Command command =
+        Stream.of(Command.values())
+            .filter(known -> known.word().equals(word))
+            .findAny()
+            .orElseThrow(() -> misuse("unexpected argument"));
+    for (String name : values.keySet()) {
+      if (!command.takes(name)) {
+        throw misuse(word + " does not take " + name);
+      }
+    }
+    if (words.size() != (command.operand.isEmpty() ? 0 : 1)) {
+      throw misuse(words.isEmpty() ? word + " needs a " + command.operand : "unexpected argument");
+    }
+    words.forEach(operand -> values.put(command.operand, operand));
+    return new Options(command, values, link(values), settings);
+  }
+
+  private static RunFailure misuse(String fault) {
+    return new RunFailure(fault + "; see parley-server --help");
+  }
+
+  Optional<String> value(String name) {
+    return Optional.ofNullable(values.get(name));
+  }
+
+  Optional<Path> path(String name) {
+    return value(name).map(value -> Path.of(value).toAbsolutePath().normalize());
+  }
+
+  Optional<Path> data() {
+    return path("--data");
+  }
+
+  Restoring restoring() {
+    return new Restoring(
+        path("FOLDER").orElseThrow(),
+        value("--until"),
+        values.containsKey("--check"),
+        values.containsKey("--copy"),
+        values.containsKey("--replace"),
+        value("--node"),
+        path("--passphrase-file"));
   }
 
   private static Optional<Link> link(Map<String, String> options) throws RunFailure {

@@ -59,12 +59,18 @@ public final class Server {
             .or(() -> variable(Launch.DATA_VARIABLE))
             .or(() -> variable("HOME").map(user -> user.resolve("parley-data")))
             .orElseThrow(() -> new RunFailure("HOME is not set, so give --data FOLDER"));
+    switch (options.command()) {
+      case START -> start(home, path, options);
+      default -> throw new RunFailure("unexpected argument; see parley-server --help");
+    }
+  }
+
+  private static void start(Path home, Path path, Options options)
+      throws IOException, InterruptedException, RunFailure {
     DataFolder data = DataFolder.open(path, home);
     FileChannel lock = Cluster.lock(data.path());
     try (lock) {
-      if (options.link().isPresent()) {
-        data.save(options.link().get());
-      }
+      SavedOptions.save(options, data);
       Properties settings = data.settings(options.settings());
       check(settings, System.getenv().keySet(), data);
       List<String> jvm = jvmOptions(Objects.toString(settings.remove(JVM), ""));

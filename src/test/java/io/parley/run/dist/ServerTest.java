@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,12 @@ class ServerTest {
     String message = assertThrows(RunFailure.class, call).getMessage();
     assertTrue(message.contains(reason), message);
     assertFalse(message.contains("s3cret"), message);
+  }
+
+  private void save(Object... arguments) throws Exception {
+    SavedOptions.save(
+        Options.parse(Stream.of(arguments).map(Object::toString).toList()),
+        DataFolder.open(folder, HOME));
   }
 
   @ParameterizedTest
@@ -103,8 +110,8 @@ class ServerTest {
         data.settingsFile(),
         "parley.link.url=old\nparley.link.token-file = old\nparley.link.margin=1d");
     URI url = URI.create("https://hq.example.org/parley");
-    data.save(new Options.Link(url, Files.writeString(folder.resolve("given"), "new\r\n")));
-    assertRefused("not the token", () -> data.save(new Options.Link(url, Path.of("s3cret"))));
+    save("--link", url, "--token-file", Files.writeString(folder.resolve("given"), "new\r\n"));
+    assertRefused("not the token", () -> save("--link", url, "--token-file", "s3cret"));
 
     assertEquals(
         List.of("parley.link.margin=1d", "parley.link.url=" + url),
