@@ -304,6 +304,13 @@ groups:
         annotations:
           summary: "Entries expired or were lost before they crossed the link of {{ $labels.instance }}."
 
+      - alert: ParleyCertificate
+        expr: parley_https_certificate_warnings > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The HTTPS certificate of {{ $labels.instance }} needs renewal. GET /status says why."
+
       - alert: ParleyBackupFailed
         expr: parley_backup_failure > 0
         labels: {severity: ticket}

@@ -35,6 +35,7 @@ import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.Views;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
+import io.parley.node.config.Settings;
 import io.parley.replica.NamedCell;
 import io.parley.tlog.SigningKey;
 import java.io.File;
@@ -403,9 +404,17 @@ class ArchitectureTest {
           .and()
           .doNotHaveFullyQualifiedName(UNPACKS_POSTGRES)
           .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              "java..", "javax.xml..", "org.w3c.dom..", "org.xml.sax..", NULLNESS, RUN, TEXT)
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(
+                      "java..",
+                      "javax.xml..",
+                      "org.w3c.dom..",
+                      "org.xml.sax..",
+                      NULLNESS,
+                      RUN,
+                      TEXT)
+                  // DistributionIT runs the check of the settings without libraries.
+                  .or(belongToAnyOf(Settings.class)))
           .allowEmptyShould(true);
 
   @ArchTest

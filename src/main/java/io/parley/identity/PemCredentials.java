@@ -35,14 +35,15 @@ final class PemCredentials implements Credentials.Source {
   private static final Map<String, String> SIGNATURES =
       Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
-  private final String node;
+  private final @Nullable String node;
   private final Path chain;
   private final Path key;
   private final Path authorities;
   private List<String> texts = List.of();
   private @Nullable Credentials credentials;
 
-  PemCredentials(String node, Path chain, Path key, Path authorities) {
+  /** Without a node id, the certificate may have any name. */
+  PemCredentials(@Nullable String node, Path chain, Path key, Path authorities) {
     this.node = node;
     this.chain = chain;
     this.key = key;
@@ -56,7 +57,9 @@ final class PemCredentials implements Credentials.Source {
     Credentials present = credentials;
     if (present == null || !now.equals(texts)) {
       List<X509Certificate> shown = certificates(chain, now.get(0));
-      requireNode(shown.get(0));
+      if (node != null) {
+        requireNode(shown.get(0));
+      }
       PrivateKey own = privateKey(now.get(1));
       requirePair(own, shown.get(0).getPublicKey());
       present =

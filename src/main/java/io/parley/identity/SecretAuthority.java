@@ -21,17 +21,21 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNamesBuilder;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.jcajce.provider.asymmetric.util.EC5Util;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /**
  * The certificate authority that each node derives from the cluster's secret. All nodes get the
@@ -82,6 +86,10 @@ final class SecretAuthority {
               name, BigInteger.ONE, Date.from(Instant.EPOCH), Date.from(NO_END), name, publicKey);
       own.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
       own.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+      own.addExtension(
+          Extension.subjectKeyIdentifier,
+          false,
+          new JcaX509ExtensionUtils().createSubjectKeyIdentifier(publicKey));
       certificate = signed(own);
     } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
       throw new IllegalStateException("This JVM does not support P-256 keys", e);
@@ -94,7 +102,8 @@ final class SecretAuthority {
   }
 
   /** A certificate for a node's key, valid for either side of a connection. */
-  X509Certificate certify(String node, KeyPair keys, BigInteger serial, Instant now) {
+  X509Certificate certify(
+      String node, KeyPair keys, BigInteger serial, Instant now, String... hosts) {
     try {
       JcaX509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
@@ -111,6 +120,19 @@ final class SecretAuthority {
           false,
           new ExtendedKeyUsage(
               new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
+      if (hosts.length > 0) {
+        GeneralNamesBuilder names = new GeneralNamesBuilder();
+        for (String host : hosts) {
+          int type = IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName;
+          names.addName(new GeneralName(type, host));
+        }
+        builder.addExtension(Extension.subjectAlternativeName, false, names.build());
+        // Strict clients, such as Python's, require the key identifiers.
+        builder.addExtension(
+            Extension.authorityKeyIdentifier,
+            false,
+            new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
+      }
       return signed(builder);
     } catch (OperatorCreationException | CertIOException | GeneralSecurityException e) {
       throw new IllegalStateException("No certificate for " + node, e);

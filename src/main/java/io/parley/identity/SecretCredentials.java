@@ -28,6 +28,7 @@ final class SecretCredentials implements Credentials.Source {
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
   private final KeyPair keys;
+  private final String[] hosts;
   private List<ClusterSecret> known = List.of();
   private Instant made = Instant.MIN;
   private @Nullable Credentials credentials;
@@ -35,7 +36,9 @@ final class SecretCredentials implements Credentials.Source {
   /**
    * @param secrets at least one
    */
-  SecretCredentials(String node, Supplier<List<ClusterSecret>> secrets, InstantSource clock) {
+  SecretCredentials(
+      String node, Supplier<List<ClusterSecret>> secrets, InstantSource clock, String... hosts) {
+    this.hosts = hosts;
     this.node = node;
     this.secrets = secrets;
     this.clock = clock;
@@ -61,7 +64,8 @@ final class SecretCredentials implements Credentials.Source {
       present =
           new Credentials(
               keys.getPrivate(),
-              List.of(authorities.get(0).certify(node, keys, new BigInteger(127, random), time)),
+              List.of(
+                  authorities.get(0).certify(node, keys, new BigInteger(127, random), time, hosts)),
               authorities.stream().map(SecretAuthority::anchor).collect(Collectors.toSet()),
               Optional.of(time));
       known = now;

@@ -69,6 +69,7 @@ final class NodeComponents {
             .start(node.disk::measureIfDue)
             .tick(node.disk::tick)
             .stop(node.disk::stop),
+        HttpsCertificate.component(node.settings, node.clock::instant, node.platform.executor()),
         new Component("the scrub")
             .metrics(node.integrity::register)
             .tick(node.integrity::tick)

@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.node.config.Settings;
 import io.parley.run.launch.Launch;
 import io.parley.run.shell.Shell;
 import io.parley.run.shop.Api;
@@ -82,7 +83,8 @@ public final class Cluster {
         own.putAll(databases.get(index).settings());
       }
       NodeSpec whole = new NodeSpec(spec.id(), spec.directory(), spec.ports(), own, false);
-      nodes.add(new NodeProcess(settings.name(index), whole, product, launch));
+      String name = own.getOrDefault("parley.node-id", settings.name(index));
+      nodes.add(new NodeProcess(name, whole, product, launch));
     }
   }
 
@@ -141,7 +143,7 @@ public final class Cluster {
   /** Runs a cluster in a folder that the caller has locked. */
   public static void run(Launch launch, Properties properties)
       throws IOException, InterruptedException, RunFailure {
-    RunSettings settings = settings(properties);
+    RunSettings settings = settings(properties, true);
     ServerProduct product = product(settings, launch.server(), launch.scripts());
     product.configure(launch.scripts());
     new Cluster(settings, product, launch).run();
@@ -151,7 +153,10 @@ public final class Cluster {
       throws RunFailure {
     String name = settings.server();
     try {
-      Installation plain = Installation.of(home).on(settings.databaseInUse());
+      Installation plain =
+          Installation.of(home)
+              .on(settings.databaseInUse())
+              .withHttps(settings.passedOn().containsKey("parley.https.key-store"));
       return ServerProduct.of(
           name, settings.hasDwh() ? plain.withSinks(scripts.resolve("sinks")) : plain);
     } catch (IllegalArgumentException e) {
@@ -159,10 +164,20 @@ public final class Cluster {
     }
   }
 
-  private static RunSettings settings(Properties properties) throws RunFailure {
+  /** Refuses what a start would. Ports can be checked only while the nodes are stopped. */
+  public static void check(Properties properties, boolean ports) throws RunFailure {
+    settings(properties, ports);
+  }
+
+  private static RunSettings settings(Properties properties, boolean ports) throws RunFailure {
     try {
       RunSettings settings = RunSettings.from(properties);
-      settings.checkPorts();
+      Map<String, String> variables = new HashMap<>(System.getenv());
+      variables.remove(Launch.DATA_VARIABLE);
+      Settings.check(settings.passedOn(), variables);
+      if (ports) {
+        settings.checkPorts();
+      }
       return settings;
     } catch (IllegalArgumentException e) {
       throw new RunFailure(e.getMessage());
@@ -177,6 +192,11 @@ public final class Cluster {
       }
       awaitReady(nodes);
       explain();
+      // The systemd unit waits for this file.
+      String ready = System.getenv("SERVICE_READY_FILE");
+      if (ready != null) {
+        Files.writeString(Path.of(ready), "");
+      }
       if (settings.demo()) {
         demonstrate();
       }
@@ -211,7 +231,6 @@ public final class Cluster {
         if (states.get(i) == NodeProcess.State.ENDED) {
           endedEarly(awaited.get(i));
         } else if (states.get(i) == NodeProcess.State.REFUSED && !isStopping()) {
-          System.out.println(awaited.get(i).tail());
           throw new RunFailure(awaited.get(i).refusal());
         } else if (taken.compareTo(settings.deadline()) > 0
             && states.get(i) != NodeProcess.State.READY) {
@@ -266,7 +285,7 @@ public final class Cluster {
           .append(nodes.get(0).page())
           .append("\n       Log in as admin, with the password in ")
           .append(layout.adminPassword())
-          .append('\n');
+          .append(" unless you have changed it\n");
     }
     System.out.println(text + "\n" + launch.hints(loadShell, ownAdmin) + "\nStop:  Ctrl-C\n");
   }

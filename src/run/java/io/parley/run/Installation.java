@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param sinks a folder of scripts that add data sources for sinks
  */
 public record Installation(
-    Path home, Path javaHome, Database database, boolean dedicated, Optional<Path> sinks) {
+    Path home,
+    Path javaHome,
+    Database database,
+    boolean dedicated,
+    Optional<Path> sinks,
+    boolean https) {
   public Installation {
     if (!Files.isDirectory(home)) {
       throw new IllegalArgumentException("server: got " + home + ", want an unpacked server");
@@ -26,7 +31,7 @@ public record Installation(
   }
 
   public Installation(Path home, Path javaHome, Database database, boolean dedicated) {
-    this(home, javaHome, database, dedicated, Optional.empty());
+    this(home, javaHome, database, dedicated, Optional.empty(), false);
   }
 
   /** An installation that uses the current JDK and H2. */
@@ -35,12 +40,16 @@ public record Installation(
   }
 
   public Installation on(Database other) {
-    return new Installation(home, javaHome, other, dedicated, sinks);
+    return new Installation(home, javaHome, other, dedicated, sinks, https);
   }
 
   /** The same with the scripts of this folder, whose name becomes part of the configuration's. */
   public Installation withSinks(Path scripts) {
-    return new Installation(home, javaHome, database, dedicated, Optional.of(scripts));
+    return new Installation(home, javaHome, database, dedicated, Optional.of(scripts), https);
+  }
+
+  public Installation withHttps(boolean wanted) {
+    return new Installation(home, javaHome, database, dedicated, sinks, wanted);
   }
 
   boolean needsPostgresDriver() {
@@ -51,6 +60,7 @@ public record Installation(
   String suffix() {
     return (dedicated ? "" : "-shared")
         + database.suffix()
+        + (https ? "-https" : "")
         + sinks.map(folder -> "-" + folder.getFileName()).orElse("");
   }
 

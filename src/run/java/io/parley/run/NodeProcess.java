@@ -198,14 +198,14 @@ final class NodeProcess {
         + (causes.isEmpty() ? "" : "--- causes ---\n" + String.join("\n", causes) + "\n");
   }
 
-  /** Says in one line why the server refused the WAR. */
+  /** Says why the server refused the WAR, in one line if the log has the cause. */
   String refusal() {
     List<String> causes = causes();
     if (causes.isEmpty()) {
-      return id + " did not deploy Parley; see why above";
+      return id + " did not deploy Parley:\n" + tail();
     }
     String root = causes.get(causes.size() - 1).replaceFirst("^Caused by: (\\S+: )?", "");
-    return id + " did not deploy Parley: " + root.replaceFirst("^(.{240}).+", "$1... (see above)");
+    return id + " did not deploy Parley: " + root + " (see " + log() + ")";
   }
 
   /** The causes from the log's stack traces. Long traces push them out of the log's tail. */

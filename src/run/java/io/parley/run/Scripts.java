@@ -42,6 +42,12 @@ record Scripts(List<String> lines) {
     if (installation.sinks().isPresent()) {
       lines.addAll(lines(installation.sinks().get(), names));
     }
+    if (installation.https()) {
+      for (String line : Files.readAllLines(directory.resolve("https.template"))) {
+        lines.add(line.replace("@PASSWORD@", "parley").replace("@PORT@", "8443"));
+      }
+      lines.addAll(lines(directory.resolve("https"), names));
+    }
     return new Scripts(lines);
   }
 

@@ -2,13 +2,13 @@ package io.parley.app.view;
 
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.payload.Payload;
-import io.parley.app.view.payload.Spelling;
 import io.parley.json.JsonTree;
 import io.parley.json.Numeral;
 import io.parley.json.Pointer;
 import io.parley.json.Selection;
 import io.parley.json.UnreadableException;
 import io.parley.replica.Entry;
+import io.parley.text.internal.Spelling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -72,7 +72,7 @@ public final class Access {
       users = new UsersFile(file.get(), System::nanoTime);
     } else {
       Accounts own = new Accounts(stored, cluster, new SecureRandom());
-      administrator(own, password);
+      administrator(own, stored, password);
       users = own;
       accounts = Optional.of(own);
     }
@@ -86,9 +86,15 @@ public final class Access {
             settings.get(AccessSettings.USER_BURST)));
   }
 
-  private static void administrator(Accounts accounts, Optional<Path> given) {
+  /** A given file sets the password only if it has changed, so that a change by the API stays. */
+  private static void administrator(Accounts accounts, StoredUsers stored, Optional<Path> given) {
+    Optional<PasswordHash> applied = stored.filePassword();
+    if (given.isEmpty() && applied.isPresent()) {
+      stored.putFilePassword(Optional.empty());
+    }
     if (given.isPresent()) {
       String password = password(given.get());
+      boolean unchanged = applied.filter(hash -> hash.matches(password)).isPresent();
       Optional<User> admin = accounts.find(ADMIN);
       boolean others =
           accounts.all().stream()
@@ -97,11 +103,18 @@ public final class Access {
         LOG.log(Level.INFO, "{0} was removed by another administrator, and stays removed", ADMIN);
       } else if (admin
           .filter(a -> others || Accounts.isAdministrator(a))
-          .filter(a -> a.password().matches(password))
+          .filter(a -> unchanged || a.password().matches(password))
           .isEmpty()) {
         // Its roles may have been taken away by another administrator, too.
         accounts.put(
             ADMIN, password, admin.filter(a -> others).map(User::roles).orElse(Set.of(Role.ADMIN)));
+      }
+      if (!unchanged) {
+        stored.putFilePassword(
+            accounts
+                .find(ADMIN)
+                .map(User::password)
+                .or(() -> Optional.of(PasswordHash.of(password, new SecureRandom()))));
       }
     } else if (accounts.all().stream().noneMatch(Accounts::isAdministrator)) {
       Path file = ownFile();

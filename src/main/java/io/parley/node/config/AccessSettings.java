@@ -29,8 +29,8 @@ public final class AccessSettings {
   public static final Setting<Optional<Path>> ADMIN_PASSWORD_FILE =
       Setting.file(
           "parley.admin-password-file",
-          "A file with the password of the user admin, which others may not read. Each start sets"
-              + " this password, unless another administrator has removed admin. Left out: the"
+          "A file with the password of the user admin, which others may not read. A start sets"
+              + " it if the file has changed, unless another administrator has removed admin. Left out: the"
               + " first start makes one, in a file that the log names.");
 
   static final Setting<String> ISSUER =

@@ -1,5 +1,6 @@
 package io.parley.node.config;
 
+import io.parley.text.internal.Spelling;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -59,13 +60,18 @@ final class SettingNames {
       }
     }
     if (!unknown.isEmpty()) {
+      String first = unknown.first();
+      String hint =
+          Spelling.nearest(first, first.startsWith("PARLEY_") ? knownVariables : known)
+              .map(name -> "; did you mean " + name + "?")
+              .orElse("");
       throw new IllegalArgumentException(
-          "settings: got " + unknown + ", want only " + new TreeSet<>(known) + " and parley.db.*");
+          "settings: got " + unknown + ", want only those in settings.md" + hint);
     }
   }
 
   /** The environment variable that MicroProfile Config reads for a name. */
-  private static String variable(String name) {
+  static String variable(String name) {
     return name.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
   }
 }

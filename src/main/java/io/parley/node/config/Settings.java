@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -52,6 +53,7 @@ public final class Settings {
               LimitSettings.ALL,
               List.<Setting<?>>of(DB_SYNC, DB_SYNC_ALONE, READY_CAUGHT_UP),
               MemberCredentials.ALL,
+              HttpsSettings.ALL,
               SigningSettings.ALL,
               WitnessSettings.ALL,
               ArchiveSettings.ALL,
@@ -116,6 +118,20 @@ public final class Settings {
     Config config = ConfigProvider.getConfig();
     SettingNames.refuseUnknown(config.getPropertyNames(), System.getenv());
     return read(name -> config.getOptionalValue(name, String.class), hostName());
+  }
+
+  /** Refuses what {@link #fromConfig} would. The launcher calls it without the WAR's libraries. */
+  public static void check(Map<String, String> properties, Map<String, String> variables) {
+    SettingNames.refuseUnknown(properties.keySet(), variables);
+    for (Setting<?> setting : ALL) {
+      String text =
+          properties.getOrDefault(
+              setting.name(), variables.get(SettingNames.variable(setting.name())));
+      // Only the server can expand an expression.
+      if (text != null && !text.isEmpty() && !text.contains("${")) {
+        setting.value(text);
+      }
+    }
   }
 
   /** The host name without its domain. Characters that are invalid in a node id become hyphens. */

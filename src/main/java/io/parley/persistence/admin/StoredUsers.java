@@ -5,6 +5,7 @@ import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Transactions;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Arrays;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
  * io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class StoredUsers {
+  private static final String FILE_PASSWORD = "admin.file-password";
+
   private final Transactions transactions;
   private final Reads reads;
 
@@ -63,6 +66,19 @@ public final class StoredUsers {
                     roles,
                     user.password().encoded(),
                     RightsFormat.stored(user.rights()))));
+  }
+
+  /** The password that admin's file had at the last start, if there was a file. */
+  public Optional<PasswordHash> filePassword() {
+    return reads
+        .read("a setting", em -> SettingRow.content(em, FILE_PASSWORD))
+        .filter(text -> !text.isEmpty())
+        .map(PasswordHash::parse);
+  }
+
+  public void putFilePassword(Optional<PasswordHash> hash) {
+    String text = hash.map(PasswordHash::encoded).orElse("");
+    transactions.write("write a setting", em -> em.merge(new SettingRow(FILE_PASSWORD, text)));
   }
 
   /** Removes a user, if there is one of this name. */

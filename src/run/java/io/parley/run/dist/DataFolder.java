@@ -18,6 +18,9 @@ record DataFolder(Path path) {
   static final String LINK_URL = "parley.link.url";
   static final String LINK_TOKEN = "link.token";
 
+  /** The names of the settings whose values are paths. */
+  static final String PATHS = ".*(-file|\\.(folder|authorities|certificate|keys?))";
+
   /** Creates what is missing. {@code home} is the distribution. */
   static DataFolder open(Path given, Path home) throws IOException, RunFailure {
     Path path = given.toAbsolutePath().normalize();
@@ -90,9 +93,7 @@ record DataFolder(Path path) {
     // Relative paths let the folder move, or be restored elsewhere.
     for (String name : settings.stringPropertyNames()) {
       String value = settings.getProperty(name).strip();
-      if (name.matches(".*[-.](file|folder|authorities)")
-          && !value.isEmpty()
-          && Files.exists(path.resolve(value))) {
+      if (name.matches(PATHS) && !value.isEmpty() && Files.exists(path.resolve(value))) {
         settings.setProperty(name, path.resolve(value).toString());
       }
     }
@@ -103,13 +104,23 @@ record DataFolder(Path path) {
     return settings;
   }
 
+  boolean hasArchivedEntries() {
+    String[] names = path.resolve("archive").toFile().list((folder, name) -> !name.equals("+work"));
+    return names != null && names.length > 0;
+  }
+
   private String settingsText() throws IOException {
     return String.join("\n", TextFile.lines(settingsFile()));
   }
 
   /** Replaces a file in one step. Only the owner can read it, as with any temporary file. */
   void write(Path file, String text) throws IOException {
-    Path part = Files.createTempFile(path, null, ".part");
+    // A start with the same options must work on a full disk.
+    if (Files.exists(file) && Files.readString(file).equals(text)) {
+      return;
+    }
+    Path part =
+        Files.createTempFile(Files.createDirectories(file.resolveSibling("")), null, ".part");
     Files.writeString(part, text, StandardOpenOption.SYNC);
     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
   }

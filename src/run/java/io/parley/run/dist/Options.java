@@ -23,16 +23,28 @@ record Options(
     Map<String, String> settings) {
   static final String USAGE =
       """
-      Usage: parley-server [--data FOLDER] [--link URL --token-file FILE] [-Dparley.NAME=VALUE]...
-      Runs a Parley node on 127.0.0.1 until it gets Ctrl-C or SIGTERM.
+      Usage: parley-server [OPTION]...               Run a node until Ctrl-C or SIGTERM.
+             sudo parley-server install [OPTION]...  Make it a systemd service, or upgrade that.
+             parley-server invite NAME --address HOST[:PORT]  Write NAME.join for a new machine.
+             parley-server restore FOLDER [--until TIME] [--check] [--copy] [--replace]
+                 [--node ID] [--passphrase-file FILE]         Fill the data folder from a backup.
 
-        --data FOLDER        The data, keys and settings (default: PARLEY_DATA, or ~/parley-data).
-        --link URL           Link to this headquarters, such as https://hq.example.org/parley.
-        --token-file FILE    The site's token. The data folder keeps the URL and the token.
-        -Dparley.NAME=VALUE  A setting for this start, such as -Dparley.run.http.port=8081.
-                             To keep it, put it in parley.properties in the data folder.
-        -h, --help           Show this text.
-        -V, --version        Show the version.
+        --data FOLDER           The data, keys and settings (default: PARLEY_DATA, or ~/parley-data).
+        -Dparley.NAME=VALUE     A setting for this start, such as -Dparley.run.http.port=8081.
+                                install saves it in parley.properties, or removes it if empty.
+        -h, --help              Show this text.
+        -V, --version           Show the version.
+
+      The data folder keeps these options:
+        --address HOST[:PORT]   Serve other machines over HTTPS (default port: 8443).
+        --certificate FILE      The PEM certificate and its chain. Without it, one is made.
+        --key FILE              Its PEM key. Both files are read again when they change.
+        --backup FOLDER         Keep a continuous backup there.
+        --passphrase-file FILE  The backup's passphrase.
+        --link URL              Link to this headquarters, such as https://hq.example.org/parley.
+        --token-file FILE       The site's token.
+        --cacert FILE           The private CA of headquarters.
+        --join FILE             Join the cluster that wrote this invitation.
       """;
 
   record Link(URI url, Path tokenFile) {}
@@ -48,7 +60,8 @@ record Options(
       Optional<Path> passphraseFile) {}
 
   /** The options that the data folder keeps. */
-  private static final String SAVED = "--link --token-file --backup --passphrase-file";
+  private static final String SAVED =
+      "--link --token-file --cacert --backup --passphrase-file --address --certificate --key --join";
 
   private static final List<String> FLAGS = List.of("--check", "--copy", "--replace");
 
@@ -56,6 +69,7 @@ record Options(
   enum Command {
     START("", SAVED),
     INSTALL("", SAVED),
+    INVITE("NAME", "--address"),
     RESTORE("FOLDER", "--until --check --copy --replace --node --passphrase-file");
 
     private final String operand;

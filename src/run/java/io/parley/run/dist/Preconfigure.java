@@ -15,9 +15,11 @@ public final class Preconfigure {
   public static void main(String[] arguments) throws Exception {
     Path scripts = Path.of(arguments[1]);
     for (Database database : Database.values()) {
-      Installation plain = Installation.of(Path.of(arguments[0])).on(database);
-      ServerProduct.of("wildfly", plain).configure(scripts);
-      ServerProduct.of("wildfly", plain.withSinks(scripts.resolve("sinks"))).configure(scripts);
+      for (boolean https : new boolean[] {false, true}) {
+        Installation plain = Installation.of(Path.of(arguments[0])).on(database).withHttps(https);
+        ServerProduct.of("wildfly", plain).configure(scripts);
+        ServerProduct.of("wildfly", plain.withSinks(scripts.resolve("sinks"))).configure(scripts);
+      }
     }
   }
 }

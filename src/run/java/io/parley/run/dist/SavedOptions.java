@@ -3,11 +3,14 @@ package io.parley.run.dist;
 import io.parley.run.RunFailure;
 import io.parley.text.TextFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Properties;
 
 /** Turns options into files and settings of the data folder, once all of them are checked. */
 final class SavedOptions {
@@ -21,17 +24,84 @@ final class SavedOptions {
 
   static void save(Options options, DataFolder data) throws IOException, RunFailure {
     SavedOptions saved = new SavedOptions(data);
+    saved.join(options);
     saved.link(options);
+    saved.https(options);
     saved.backup(options);
+    if (options.command() == Options.Command.INSTALL) {
+      saved.settings.putAll(options.settings());
+    }
+    Properties result = data.settings(saved.settings);
+    result.putAll(options.settings());
+    result.values().removeIf(""::equals);
+    Server.prepare(result, data, false);
     for (Map.Entry<String, String> file : saved.files.entrySet()) {
-      data.write(data.path().resolve(file.getKey()), file.getValue() + "\n");
+      data.write(data.path().resolve(file.getKey()), file.getValue().stripTrailing() + "\n");
     }
     if (!saved.settings.isEmpty()) {
       data.save(saved.settings);
     }
   }
 
+  private void join(Options options) throws IOException, RunFailure {
+    Path file = options.path("--join").orElse(null);
+    if (file == null) {
+      return;
+    }
+    Properties invitation = new Properties();
+    invitation.load(new StringReader(read("--join", file, "text")));
+    String node = invitation.getProperty(Invitation.NODE);
+    if (node == null || !invitation.containsKey(Address.MEMBERS)) {
+      throw new RunFailure("--join: want a file that parley-server invite has written");
+    }
+    if (Files.exists(data.path().resolve("n1"))) {
+      if (!node.equals(data.settings(Map.of()).get(Invitation.NODE))) {
+        throw new RunFailure("--join: " + data.path() + " has another node's data; see --data");
+      }
+      // The node has joined before, and its secrets may be newer than the file's.
+      return;
+    }
+    for (String name : invitation.stringPropertyNames()) {
+      if (name.matches(Invitation.FILE + "((tls|sink-secrets)/)?[^/]+")) {
+        files.put(name.substring(Invitation.FILE.length()), invitation.getProperty(name));
+      } else {
+        settings.put(name, invitation.getProperty(name));
+      }
+    }
+  }
+
+  private void https(Options options) throws IOException, RunFailure {
+    options.value("--address").ifPresent(address -> settings.put(Address.SETTING, address));
+    Path chain = options.path("--certificate").orElse(null);
+    Path key = options.path("--key").orElse(chain);
+    if (key != null) {
+      if (chain == null || Address.of(data.settings(settings)).isEmpty()) {
+        throw new RunFailure("give --address, --certificate and --key together");
+      }
+      pem("--certificate", chain, "CERTIFICATE");
+      pem("--key", key, "PRIVATE KEY");
+      if (Files.getPosixFilePermissions(key).contains(PosixFilePermission.OTHERS_READ)) {
+        throw new RunFailure("--key: others may read it; run chmod 600 " + key);
+      }
+      settings.put(Address.CERTIFICATE, portable(chain));
+      settings.put("parley.https.key", portable(key));
+    }
+  }
+
+  private static String pem(String option, Path file, String label) throws IOException, RunFailure {
+    String text = read(option, file, "text");
+    if (!text.contains(label + "-----") || text.contains("ENCRYPTED")) {
+      throw new RunFailure(option + ": want a PEM file with an unencrypted " + label);
+    }
+    return text;
+  }
+
   private void link(Options options) throws IOException, RunFailure {
+    Path authority = options.path("--cacert").orElse(null);
+    if (authority != null) {
+      files.put("tls/link.pem", pem("--cacert", authority, "CERTIFICATE"));
+      settings.put("parley.link.authorities", "tls/link.pem");
+    }
     if (options.link().isPresent()) {
       Options.Link link = options.link().get();
       String token = read("--token-file", link.tokenFile(), "token");
@@ -59,7 +129,8 @@ final class SavedOptions {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       }
       if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-        throw new RunFailure("--backup: cannot write to " + folder + "; is its disk mounted?");
+        throw new RunFailure(
+            "--backup: cannot write to " + folder + "; check its owner and its mount");
       }
       settings.put("parley.backup.folder", portable(folder));
       settings.put("parley.backup.continuous", "true");
@@ -72,7 +143,9 @@ final class SavedOptions {
 
   private static String read(String option, Path file, String what) throws IOException, RunFailure {
     if (!Files.isReadable(file)) {
-      throw new RunFailure(option + ": want a file that you can read, not the " + what + " itself");
+      throw new RunFailure(
+          "%s: want a file that %s can read, not the %s itself"
+              .formatted(option, System.getProperty("user.name"), what));
     }
     return TextFile.read(file);
   }

@@ -2,16 +2,18 @@ package io.parley.run.dist;
 
 import io.parley.run.Cluster;
 import io.parley.run.RunFailure;
+import io.parley.run.Secrets;
 import io.parley.run.launch.Launch;
 import io.parley.run.shell.Shell;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -61,6 +63,8 @@ public final class Server {
             .orElseThrow(() -> new RunFailure("HOME is not set, so give --data FOLDER"));
     switch (options.command()) {
       case START -> start(home, path, options);
+      case INSTALL -> install(home, DataFolder.open(path, home), options);
+      case INVITE -> Invitation.write(options, DataFolder.open(path, home));
       default -> throw new RunFailure("unexpected argument; see parley-server --help");
     }
   }
@@ -72,8 +76,7 @@ public final class Server {
     try (lock) {
       SavedOptions.save(options, data);
       Properties settings = data.settings(options.settings());
-      check(settings, System.getenv().keySet(), data);
-      List<String> jvm = jvmOptions(Objects.toString(settings.remove(JVM), ""));
+      List<String> jvm = prepare(settings, data, true);
       String command = Shell.quoted(home.resolve("bin/parley"));
       if (options.data().isPresent()) {
         command = Launch.DATA_VARIABLE + "=" + Shell.quoted(data.path()) + " " + command;
@@ -81,8 +84,55 @@ public final class Server {
       boolean fresh = Files.notExists(data.path().resolve("n1"));
       System.out.printf(
           "Starting %s with %s data in %s%n", release(), fresh ? "new" : "the", data.path());
-      Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), settings);
+      if (settings.containsKey(Address.SETTING)) {
+        Secrets.file(Files.createDirectories(data.path().resolve("tls")).resolve("secret"));
+      }
+      Address.explain(settings, data, System.out);
+      Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), forLauncher(settings));
     }
+  }
+
+  /**
+   * Saves the options and prints the unit. {@code lib/install.sh} runs it as the folder's owner.
+   */
+  private static void install(Path home, DataFolder data, Options options)
+      throws IOException, RunFailure {
+    if (System.getProperty("service.program") == null) {
+      throw new RunFailure("put install before its options");
+    }
+    boolean stopped = !Boolean.getBoolean("service.running");
+    if (stopped) {
+      Cluster.lock(data.path()).close();
+    }
+    SavedOptions.save(options, data);
+    Properties settings = data.settings(Map.of());
+    prepare(settings, data, false);
+    Cluster.check(forLauncher(settings), stopped);
+    Address.explain(settings, data, System.err);
+    System.out.print(ServiceUnit.of(home, data, settings));
+  }
+
+  /** Completes and checks the settings, and returns the options of the node's JVM. */
+  static List<String> prepare(Properties settings, DataFolder data, boolean starting)
+      throws IOException, RunFailure {
+    check(settings, System.getenv().keySet(), data);
+    List<String> jvm = jvmOptions(settings.getProperty(JVM, ""));
+    Address address = Address.of(settings).orElse(null);
+    if (address != null) {
+      InetAddress bind = address.apply(settings, data);
+      Address.requireFree(bind, starting ? address.port() : 0);
+      jvm.add("-Dserver.https.address=" + bind.getHostAddress());
+      jvm.add("-Dserver.https.port=" + address.port());
+      jvm.add("-Djdk.tls.rejectClientInitiatedRenegotiation=true");
+    }
+    Cluster.check(forLauncher(settings), false);
+    return jvm;
+  }
+
+  private static Properties forLauncher(Properties settings) {
+    Properties rest = (Properties) settings.clone();
+    rest.keySet().removeAll(Set.of(JVM, Address.SETTING, Address.BIND));
+    return rest;
   }
 
   private static Optional<Path> variable(String name) {

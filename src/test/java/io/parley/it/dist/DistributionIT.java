@@ -131,7 +131,7 @@ class DistributionIT {
     return host.asUser(script).expect(0);
   }
 
-  private static void assertHas(String wanted, String text) {
+  static void assertHas(String wanted, String text) {
     assertTrue(text.contains(wanted), () -> wanted + " in " + text);
   }
 
@@ -181,7 +181,9 @@ class DistributionIT {
         hqPort + " (HTTP of n1) is taken",
         host.asUser("parley-server --data ~/second " + ports(hqPort)).expect(1));
     String typo = "parley-server --data ~/second -Dparley.kep=5 " + ports(Ports.reserved(3));
-    assertHas("did not deploy Parley: settings: got [parley.kep]", host.asUser(typo).expect(1));
+    assertHas("error: settings: got [parley.kep]", host.asUser(typo).expect(1));
+    assertEquals(
+        1, host.asUser("PARLEY_KEP=5 parley-server --data ~/second").expect(1).lines().count());
     assertHas("unknown option --prot", host.asUser("parley-server --prot 1").expect(1));
     assertHas("cannot find java", host.asUser("JAVA_HOME= parley-server").expect(2));
     host.run(

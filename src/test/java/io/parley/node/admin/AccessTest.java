@@ -113,7 +113,7 @@ class AccessTest {
 
   @Test
   @Tag(Tier.FULL)
-  void anAdminWhomAnotherHasRemovedOrDemotedStaysSo() throws Exception {
+  void changesToAdminSurviveARestartAndANewFileSetsOnlyThePassword() throws Exception {
     Map<String, String> given = file("parley.admin-password-file", PASSWORD);
     try (Database database = Database.h2(folder)) {
       Access first = start(database, given);
@@ -124,7 +124,12 @@ class AccessTest {
       first.accounts().put("admin", "another password", Set.of(Role.READER));
       User admin = start(database, given).users().find("admin").orElseThrow();
       assertEquals(Set.of(Role.READER), admin.roles());
-      assertTrue(admin.password().matches(PASSWORD));
+      assertTrue(admin.password().matches("another password"));
+
+      given = file("parley.admin-password-file", "a third password");
+      admin = start(database, given).users().find("admin").orElseThrow();
+      assertEquals(Set.of(Role.READER), admin.roles());
+      assertTrue(admin.password().matches("a third password"));
     }
   }
 

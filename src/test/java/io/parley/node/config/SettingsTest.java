@@ -180,7 +180,7 @@ class SettingsTest {
     IllegalArgumentException e =
         assertThrows(
             IllegalArgumentException.class, () -> SettingNames.refuseUnknown(names, variables));
-    assertTrue(e.getMessage().contains("got [" + name + "], want only ["), e.getMessage());
+    assertTrue(e.getMessage().contains("got [" + name + "], want only those"), e.getMessage());
   }
 
   @ParameterizedTest

@@ -48,18 +48,19 @@ class ServerTest {
     "--link https://ann:s3cret@hq.example.org --token-file t, without login",
     "--link https://hq.example.org:x --token-file t, is invalid",
     "-Dhttp.port=1, begins with",
+    "install -Dparley.backup.kep=1, did you mean parley.backup.keep?",
+    "install -Dparley.backup.keep=0, want 1 to",
+    "--address 0.0.0.0, that other machines call",
+    "--address localhost --certificate pom.xml, want a PEM file",
+    "--join LICENSE, invite has written",
+    "restore, needs a FOLDER",
     "-Dparley.run.server=payara, only wildfly",
     "-Dparley.run.dwh=postgresql, no PostgreSQL"
   })
   void aWrongArgumentIsRefused(String arguments, String reason) throws Exception {
     DataFolder data = DataFolder.open(folder, HOME);
-    assertRefused(
-        reason,
-        () ->
-            Server.check(
-                data.settings(Options.parse(List.of(arguments.split(" "))).settings()),
-                Set.of(),
-                data));
+    assertRefused(reason, () -> save((Object[]) arguments.split(" ")));
+    assertEquals(-1, Files.mismatch(HOME.resolve("lib/parley.properties"), data.settingsFile()));
   }
 
   @Test

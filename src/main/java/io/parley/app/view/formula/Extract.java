@@ -1,7 +1,7 @@
 package io.parley.app.view.formula;
 
-import io.parley.app.view.payload.Spelling;
 import io.parley.json.UnreadableException;
+import io.parley.text.internal.Spelling;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;

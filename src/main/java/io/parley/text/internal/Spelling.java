@@ -1,4 +1,4 @@
-package io.parley.app.view.payload;
+package io.parley.text.internal;
 
 import java.util.Collection;
 import java.util.Comparator;

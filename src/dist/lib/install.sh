@@ -1,0 +1,65 @@
+# shellcheck shell=sh disable=SC2154
+# Root's part of parley-server install, which sets $home and $java. All work in the data folder is left to its owner, because root
+# would follow the links there. INSTALL_ROOT stands in for / in the system's paths.
+target=${INSTALL_ROOT:-}/opt/parley-server
+unit=${INSTALL_ROOT:-}/etc/systemd/system/parley.service
+data=${PARLEY_DATA:-} backup='' previous=''
+for argument in "$@"; do
+    case $previous in --data | --backup) argument=$previous=$argument ;; esac
+    case $argument in
+        -h | --help | -V | --version) return ;;
+        --data=[!-]*) data=${argument#*=} ;;
+        --backup=[!-]*) backup=${argument#*=} ;;
+    esac
+    previous=$argument
+done
+command -v systemctl > /dev/null || fail "this machine has no systemd; have its service manager run $home/bin/parley-server --data FOLDER"
+[ "$(id -u)" = 0 ] || fail 'install needs root; run it with sudo'
+
+user=${SUDO_USER:-root} installed='' running=false
+[ ! -e "$unit" ] || installed=$(sed -n 's/^# Data folder: //p' "$unit")
+data=${data:-$installed}
+if [ -z "$data" ]; then
+    [ ! -e "${INSTALL_ROOT:-}/etc/parley/parley.env" ] || fail 'upgrade the node of /etc/parley/parley.env with its install.sh, or give --data for a second node'
+    data=$(getent passwd "$user" | cut -d: -f6)/parley-data
+fi
+data=$(realpath -ms "$data")
+[ "${installed:-$data}" = "$data" ] || fail "the service has its data in $installed; to replace it, stop it and delete $unit"
+case $data/ in "$home"/* | "$target"/*) fail "$data is inside the distribution, which an upgrade replaces" ;; esac
+[ ! -e "$data" ] || user=$(stat -L -c %U "$data")
+group=$(id -g "$user")
+[ "$user" != root ] || echo "warning: the node will run as root; to avoid that, give --data a folder that another user owns" >&2
+for folder in "$data" ${backup:+"$backup"}; do
+    [ -e "$folder" ] || { mkdir "$folder" && chown -h "$user:$group" "$folder"; } || fail "cannot give $folder to $user; is its disk mounted?"
+done
+booted=${INSTALL_ROOT:-}/run/systemd/system
+[ ! -d "$booted" ] || case $(systemctl is-active parley 2> /dev/null) in active | activating) running=true ;; esac
+if [ -d "$data/n1" ]; then age=the; else age=new; fi
+echo "Installing the service parley for the user $user, with $age data in $data"
+
+# Root owns the copy, so the node cannot change its code. A running service is left alone until the options are checked.
+trap 'rm -rf "$target.new"' EXIT
+rm -rf "$target.new"
+(umask 022 && mkdir -p "${target%/*}" "${unit%/*}")
+cp -R "$home" "$target.new"
+chmod -R u=rwX,go=rX "$target.new"
+# Links are kept, because an update of Java may move its real folder.
+java=$(realpath -s "$(command -v "$java")")
+case $java in */bin/java) ;; *) java=$(realpath "$java") ;; esac
+text=$(PARLEY_DATA=$data LC_ALL=C.UTF-8 setpriv --reuid "$user" --regid "$group" --init-groups "$java" -XX:TieredStopAtLevel=1 \
+    "-Dservice.program=$target/bin/parley-server" "-Dservice.java=${java%/bin/java}" "-Dservice.running=$running" \
+    -cp "$target.new/lib/parley-classes.jar" io.parley.run.dist.Server "$target.new" "$@")
+
+[ $running = false ] || systemctl stop parley
+rm -rf "$target"
+mv "$target.new" "$target"
+(umask 022 && printf '# Data folder: %s\n%s\n' "$data" "$text" > "$unit")
+systemctl ${INSTALL_ROOT:+"--root=$INSTALL_ROOT"} --quiet enable parley
+if [ -d "$booted" ]; then
+    systemctl daemon-reload
+    systemctl start parley || { journalctl -u parley -n 15 -o cat --no-pager >&2; fail 'the service did not start, and keeps trying'; }
+    echo "The node is ready, and starts at boot. Its commands are in $target/bin"
+else
+    echo "The service is enabled but not started, because systemd is not running. Its command is in $unit"
+fi
+exit
