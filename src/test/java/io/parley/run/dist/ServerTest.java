@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,12 @@ class ServerTest {
     assertFalse(message.contains("s3cret"), message);
   }
 
+  private void save(Object... arguments) throws Exception {
+    SavedOptions.save(
+        Options.parse(Stream.of(arguments).map(Object::toString).toList()),
+        DataFolder.open(folder, HOME));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--token=s3cret, unknown option --token",
@@ -41,18 +48,19 @@ class ServerTest {
     "--link https://ann:s3cret@hq.example.org --token-file t, without login",
     "--link https://hq.example.org:x --token-file t, is invalid",
     "-Dhttp.port=1, begins with",
+    "install -Dparley.backup.kep=1, did you mean parley.backup.keep?",
+    "install -Dparley.backup.keep=0, want 1 to",
+    "--address 0.0.0.0, that other machines call",
+    "--address localhost --certificate pom.xml, want a PEM file",
+    "--join LICENSE, invite has written",
+    "restore, needs a FOLDER",
     "-Dparley.run.server=payara, only wildfly",
     "-Dparley.run.dwh=postgresql, no PostgreSQL"
   })
   void aWrongArgumentIsRefused(String arguments, String reason) throws Exception {
     DataFolder data = DataFolder.open(folder, HOME);
-    assertRefused(
-        reason,
-        () ->
-            Server.check(
-                data.settings(Options.parse(List.of(arguments.split(" "))).settings()),
-                Set.of(),
-                data));
+    assertRefused(reason, () -> save((Object[]) arguments.split(" ")));
+    assertEquals(-1, Files.mismatch(HOME.resolve("lib/parley.properties"), data.settingsFile()));
   }
 
   @Test
@@ -103,8 +111,8 @@ class ServerTest {
         data.settingsFile(),
         "parley.link.url=old\nparley.link.token-file = old\nparley.link.margin=1d");
     URI url = URI.create("https://hq.example.org/parley");
-    data.save(new Options.Link(url, Files.writeString(folder.resolve("given"), "new\r\n")));
-    assertRefused("not the token", () -> data.save(new Options.Link(url, Path.of("s3cret"))));
+    save("--link", url, "--token-file", Files.writeString(folder.resolve("given"), "new\r\n"));
+    assertRefused("not the token", () -> save("--link", url, "--token-file", "s3cret"));
 
     assertEquals(
         List.of("parley.link.margin=1d", "parley.link.url=" + url),
