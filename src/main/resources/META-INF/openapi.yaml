@@ -5017,6 +5017,36 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: revokeTokensOfIssuer
+      tags: [users]
+      summary: Revoke a person's sessions, links and API tokens
+      description: It includes those that this node has not heard of, and does not prevent a new login.
+      parameters:
+      - {name: issuer, in: query, required: true, schema: {type: string}, description: 'A user, `sso:NAME` or `token:SUBJECT`'}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Revoked
+          content: {application/json: {schema: {$ref: '#/components/schemas/RevokedTokens'}}}
+          headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}
+        '202': {description: Still replicating to `Parley-Nodes`, content: {application/json: {schema: {$ref: '#/components/schemas/RevokedTokens'}}}, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/tokens/{id}:
     delete:
       operationId: revokeToken
@@ -8221,6 +8251,7 @@ components:
         token: {type: string, description: The bearer token}
         url: {type: string, description: The customer's page. It is under `parley.http.public-url` if that is set. Only a link has it}
         expires: {$ref: '#/components/schemas/Time'}
+    RevokedTokens: {type: object, required: [revoked], properties: {revoked: {type: integer, description: How many items have left the list}}}
     TokenList:
       type: object
       required: [items]

@@ -30,7 +30,7 @@ export function createLinkButton(tab, view, query) {
       hint(`A link shows a customer or a shop’s manager their own totals, entries and statements in ${view}, without a login.`),
       field('Keys', lines('keys', query.get('key')), 'For a customer. One per line.'),
       field('Sites', lines('sites', query.get('site')), 'For a shop’s manager. With keys, it shows only their entries at these sites.'),
-      field('Valid for', select(LIFETIMES, '1d', {name: 'expiresIn'}), 'It ends earlier if your own access does, such as a token or a single sign-on.'),
+      field('Valid for', select(LIFETIMES, '1d', {name: 'expiresIn'}), 'It ends earlier if your own access does, such as a token or a single sign-on that is not allowed lasting links.'),
     ];
     tab.dialog({title: TITLE, verb: 'Create', content}, create);
   });

@@ -84,6 +84,15 @@ export function tokens(view) {
     });
   }
 
+  function revokeAll() {
+    const content = field('Issuer', input('issuer'), 'Such as ann or sso:ann. All of this person’s sessions, links and API tokens will stop working.');
+    view.dialog({title: 'Revoke by issuer', verb: 'Revoke', danger: true, content}, async form => {
+      const issuer = String(form.get('issuer')).trim();
+      const result = await send('DELETE', `tokens?${new URLSearchParams({issuer})}`).finally(refresh);
+      return `Revoked all of ${issuer} (${result.revoked} in the list).`;
+    });
+  }
+
   /** @param {Token[]} items */
   const rows = items =>
     table(items, {
@@ -102,7 +111,8 @@ export function tokens(view) {
     });
 
   const title = () =>
-    heading('Tokens', 'Access for applications and customers', button('Revoke a link', revokeLink), button('Create token', create, {class: 'primary'}));
+    heading('Tokens', 'Access for applications and customers', view.user.may('parley-admin') && button('Revoke by issuer', revokeAll),
+      button('Revoke a link', revokeLink), button('Create token', create, {class: 'primary'}));
 
   view.show(title(), loading());
   const refresh = view.every(5000, async () => {

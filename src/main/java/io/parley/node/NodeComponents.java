@@ -29,6 +29,7 @@ final class NodeComponents {
             node.access.users(),
             clusterUsers,
             node.access.hasUsersFile(),
+            node.monitor.started(),
             node.clock::instant);
     return new TokenTask(parts, node.access, node.clock, executor);
   }

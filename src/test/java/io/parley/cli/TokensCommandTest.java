@@ -58,6 +58,8 @@ class TokensCommandTest extends ScriptedFixture {
     cluster.next("/tokens/t1", recorded(exchange -> exchange.sendResponseHeaders(204, -1)));
     parley("tokens revoke t1").expect(0);
     assertEquals(List.of("DELETE /tokens/t1"), requests);
+    cluster.next("/tokens", json(200, "{'revoked':2}"));
+    parley("tokens revoke-all sso:ann").expect(0, "sso:ann (2 in the list)");
   }
 
   @Test

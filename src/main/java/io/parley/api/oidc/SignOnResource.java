@@ -91,8 +91,11 @@ public class SignOnResource {
       throw new RequestException(ProblemKind.FORBIDDEN, String.valueOf(e.getMessage()));
     }
     Duration lifetime = settings.get().get(SignOnSettings.LIFETIME);
+    var grant = user.grant();
     Issued session =
-        tokens.get().session(user.name(), user.grant().roles(), user.grant().rights(), lifetime);
+        tokens
+            .get()
+            .session(user.name(), grant.roles(), grant.rights(), lifetime, user.lastingLinks());
     String name = session.name();
     // The token is not stored, so only this record tells an administrator which id to revoke.
     audit.get().done(name, from, "POST", path + "#" + session.id(), HttpServletResponse.SC_OK);

@@ -125,7 +125,12 @@ public final class Routes {
           path("events/**", READER).indexed(),
           path("users/**", ADMIN).indexed(),
           // The resource audits a POST, because links would displace all other records.
-          path("tokens", MONITOR).allow(MONITOR, "POST").cells().uncached().indexed(),
+          path("tokens", MONITOR)
+              .allow(MONITOR, "POST")
+              .accepts("DELETE", NODES)
+              .cells()
+              .uncached()
+              .indexed(),
           path("tokens/*", MONITOR).allow(MONITOR, "DELETE").audited("DELETE").accepts(NODES),
           path("audit", ADMIN).indexed(),
           path("metrics", MONITOR).indexed());

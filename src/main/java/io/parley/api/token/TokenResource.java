@@ -2,13 +2,15 @@ package io.parley.api.token;
 
 import static jakarta.servlet.http.HttpServletResponse.SC_CREATED;
 import static jakarta.servlet.http.HttpServletResponse.SC_FORBIDDEN;
+import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import io.parley.access.Caller;
 import io.parley.access.ForbiddenException;
+import io.parley.api.guard.AccessControl;
 import io.parley.api.guard.ApiPlugin;
-import io.parley.api.guard.TrustedProxies;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.RequestBody;
+import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
@@ -23,11 +25,13 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -36,6 +40,7 @@ import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /** API tokens and customers' links. */
@@ -50,6 +55,7 @@ public class TokenResource {
   @Inject private Service<Settings> settings;
   @Inject private Service<AuditTrail> audit;
   @Inject private DataWrites writes;
+  @Inject private AccessControl access;
 
   @GET
   public Response list(@Context HttpServletRequest request) {
@@ -66,7 +72,7 @@ public class TokenResource {
     JsonFields fields = RequestBody.fields(body, headers, TokenRequests.FIELDS, MAX_BODY_BYTES);
     RequestContext call = RequestContext.of(request);
     Caller caller = call.caller();
-    String from = new TrustedProxies(settings.get().get(AccessSettings.PROXIES)).origin(request);
+    String from = access.origin(request);
     UriBuilder application = uri.getBaseUriBuilder().replacePath(request.getContextPath() + "/");
     if (!from.equals(request.getRemoteAddr())) {
       // A trusted proxy has terminated TLS.
@@ -108,6 +114,30 @@ public class TokenResource {
       @Context HttpServletRequest request) {
     RequestBody.none(body, headers);
     writes.respond(requests(request).revoke(id), uri, none -> Response.noContent().build());
+  }
+
+  @DELETE
+  public void revokeAll(
+      @QueryParam("issuer") @DefaultValue("") String issuer,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
+    RequestBody.none(body, headers);
+    RequestContext call = RequestContext.of(request);
+    String from = access.origin(request);
+
+    // The guard's own record leaves out the query.
+    String path = call.path() + "#" + issuer;
+
+    var write = tokens.get().revokingAll(issuer);
+    writes.respond(
+        new DataWrite<>(write, ids -> Json.object().add("revoked", ids.size()), List.of(path)),
+        uri,
+        json -> {
+          audit.get().done(call.caller().name(), from, call.method(), path, SC_OK);
+          return Responses.json(json);
+        });
   }
 
   private TokenRequests requests(HttpServletRequest request) {

@@ -1,6 +1,7 @@
 package io.parley.cli.token;
 
 import io.parley.cli.admin.AccessOptions;
+import io.parley.cli.remote.Api;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Parameters;
       TokensCommand.ListAll.class,
       TokensCommand.Create.class,
       TokensCommand.Link.class,
-      TokensCommand.Revoke.class
+      TokensCommand.Revoke.class,
+      TokensCommand.RevokeAll.class
     })
 public final class TokensCommand extends TokenList {
   @Command(name = "list", description = "Lists API tokens (the default).")
@@ -122,6 +124,19 @@ public final class TokensCommand extends TokenList {
       }
       api().delete("/tokens/" + id);
       print(Fields.of("id", id), "Revoked " + id);
+      return Exit.OK;
+    }
+  }
+
+  @Command(name = "revoke-all", description = "Revokes a person's sessions, links and API tokens.")
+  static final class RevokeAll extends NodeCommand {
+    @Parameters(paramLabel = "ISSUER", description = "As in the list, such as ann or sso:ann.")
+    String issuer = "";
+
+    @Override
+    protected Exit run() {
+      Fields result = api().delete("/tokens?issuer=" + Api.encode(issuer));
+      print(result, "Revoked all of %s (%s in the list)".formatted(issuer, result.text("revoked")));
       return Exit.OK;
     }
   }

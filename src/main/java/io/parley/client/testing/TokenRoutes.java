@@ -71,6 +71,7 @@ final class TokenRoutes {
                 NOBODY,
                 NOBODY,
                 false,
+                0,
                 () -> Instant.EPOCH.plus(node.time(), ChronoUnit.MICROS))),
         CALLER);
   }

@@ -67,6 +67,20 @@ public final class SignOnSettings {
           Duration.ofHours(24),
           "How long a sign-on lasts, even if the user's groups change.");
 
+  public static final Setting<List<String>> LASTING_LINKS =
+      new Setting<>(
+          "parley.oidc.lasting-links",
+          "",
+          "groups, separated by semicolons",
+          "Whose links outlast their session.",
+          text -> text.isBlank() ? List.of() : List.of(text.strip().split("\\s*;\\s*")));
+
+  public static final Setting<Boolean> REQUIRE_AUTH_TIME =
+      Setting.flag(
+          "parley.oidc.require-auth-time",
+          false,
+          "Whether a sign-on after a logout is refused if the provider sends no auth_time.");
+
   static final List<Setting<?>> ALL =
       List.of(
           ISSUER,
@@ -76,7 +90,9 @@ public final class SignOnSettings {
           GROUPS_CLAIM,
           NAME_CLAIM,
           SCOPES,
-          LIFETIME);
+          LIFETIME,
+          LASTING_LINKS,
+          REQUIRE_AUTH_TIME);
 
   private SignOnSettings() {}
 

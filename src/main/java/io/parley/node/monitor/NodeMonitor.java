@@ -236,4 +236,9 @@ public final class NodeMonitor {
   public EventJournal events() {
     return journal;
   }
+
+  /** When this node started, in microseconds since the epoch. */
+  public long started() {
+    return started;
+  }
 }

@@ -4,6 +4,7 @@ import static io.parley.node.config.SignOnSettings.CLIENT_ID;
 import static io.parley.node.config.SignOnSettings.CLIENT_SECRET_FILE;
 import static io.parley.node.config.SignOnSettings.GROUPS;
 import static io.parley.node.config.SignOnSettings.ISSUER;
+import static io.parley.node.config.SignOnSettings.REQUIRE_AUTH_TIME;
 import static io.parley.node.config.SignOnSettings.SCOPES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -35,6 +36,7 @@ import io.parley.outbound.HttpProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class SignOn {
   private static final System.Logger LOG = System.getLogger(SignOn.class.getName());
   private static final int MAX_SECRET_BYTES = 4096;
+  private static final int LEEWAY_SECONDS = 60;
 
   /**
    * A sign-on that has started.
@@ -60,7 +63,7 @@ public final class SignOn {
   public record Started(URI url, String state, String verifier) {}
 
   /** A user for whom the provider has vouched. */
-  public record Identity(String name, Grant grant) {}
+  public record Identity(String name, Grant grant, boolean lastingLinks) {}
 
   private interface Step<T> {
     T run(Provider provider) throws IOException, ParseException;
@@ -71,6 +74,7 @@ public final class SignOn {
   private final Optional<PrivateFile> secretFile;
   private final Scope scope;
   private final UserClaims users;
+  private final boolean requireAuthTime;
   private final ThreadFactory threads;
   private final Counter accepted;
   private final Counter refused;
@@ -87,6 +91,7 @@ public final class SignOn {
     secretFile.ifPresent(SignOn::readSecret);
     this.scope = Scope.parse("openid " + settings.get(SCOPES).replace(',', ' '));
     this.users = new UserClaims(settings);
+    this.requireAuthTime = settings.get(REQUIRE_AUTH_TIME);
     this.threads = threads;
     this.accepted = counter(metrics, "accepted");
     this.refused = counter(metrics, "refused");
@@ -136,7 +141,9 @@ public final class SignOn {
   public Started start(String redirectUri, boolean reauthenticate) {
     URI page = page(redirectUri);
     State state = new State();
-    CodeVerifier verifier = new CodeVerifier();
+    // The nonce binds the verifier, so a demand that it carries cannot be dropped on the way.
+    String demand = reauthenticate ? "~" + Instant.now().getEpochSecond() : "";
+    CodeVerifier verifier = new CodeVerifier(new CodeVerifier().getValue() + demand);
     AuthenticationRequest request =
         new AuthenticationRequest.Builder(ResponseType.CODE, scope, client, page)
             .endpointURI(call(Provider::authorizationEndpoint))
@@ -144,6 +151,7 @@ public final class SignOn {
             .nonce(nonce(verifier))
             .codeChallenge(verifier, CodeChallengeMethod.S256)
             .prompt(reauthenticate ? new Prompt(Prompt.Type.LOGIN) : null)
+            .maxAge(reauthenticate ? 0 : -1)
             .build();
     return new Started(request.toURI(), state.getValue(), verifier.getValue());
   }
@@ -164,8 +172,7 @@ public final class SignOn {
     try {
       Map<String, Object> claims = call(provider -> claims(provider, grant));
       failureLogged.set(false);
-      String name = users.name(claims);
-      Identity identity = new Identity(name, users.grant(name, claims));
+      Identity identity = users.identity(claims);
       accepted.increment();
       return identity;
     } catch (SignOnRefusedException e) {
@@ -178,10 +185,30 @@ public final class SignOn {
       throws IOException, ParseException {
     OIDCTokens tokens = provider.exchange(grant, secret());
     IDTokenClaimsSet user = provider.validate(tokens.getIDToken(), nonce(grant.getCodeVerifier()));
+    String verifier = grant.getCodeVerifier().getValue();
+    if (verifier.matches("[^~]+~[0-9]{1,12}")) {
+      requireLoginSince(Long.parseLong(verifier.substring(verifier.indexOf('~') + 1)), user);
+    }
     Map<String, Object> claims = user.toJSONObject();
     return users.areComplete(claims)
         ? claims
         : UserClaims.merge(claims, provider.userInfo(tokens.getAccessToken(), user));
+  }
+
+  /** It compares only durations, because the provider's clock may differ from the node's. */
+  private void requireLoginSince(long demanded, IDTokenClaimsSet user) {
+    Number login = user.getNumberClaim("auth_time");
+    long maxAge = Instant.now().getEpochSecond() - demanded + LEEWAY_SECONDS;
+    if (login == null) {
+      String problem = "The provider has sent no auth_time, so it may have reused a login.";
+      if (requireAuthTime) {
+        throw new SignOnRefusedException(problem);
+      }
+      LOG.log(System.Logger.Level.WARNING, "{0} See {1}", problem, REQUIRE_AUTH_TIME.name());
+    } else if (user.getIssueTime().toInstant().getEpochSecond() - login.longValue() > maxAge) {
+      throw new SignOnRefusedException(
+          "The provider has ignored max_age: its auth_time shows an earlier login. Log out there.");
+    }
   }
 
   /** Binds the ID token to the browser's secret, even if the provider ignores PKCE. */

@@ -2,16 +2,21 @@ package io.parley.node.oidc;
 
 import static io.parley.node.config.SignOnSettings.GROUPS;
 import static io.parley.node.config.SignOnSettings.GROUPS_CLAIM;
+import static io.parley.node.config.SignOnSettings.LASTING_LINKS;
 import static io.parley.node.config.SignOnSettings.NAME_CLAIM;
+import static io.parley.node.config.SignOnSettings.SCOPES;
 
 import io.parley.access.RolesClaim;
 import io.parley.crdt.InvalidInputException;
+import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Reads a user's name and groups from claims that the provider has proved. */
@@ -25,11 +30,13 @@ final class UserClaims {
   private final List<String> namePath;
   private final List<String> groupsPath;
   private final GroupMapping mapping;
+  private final List<String> lastingLinks;
 
   UserClaims(Settings settings) {
     namePath = settings.get(NAME_CLAIM);
     groupsPath = settings.get(GROUPS_CLAIM);
     mapping = new GroupMapping(settings.get(GROUPS));
+    lastingLinks = settings.get(LASTING_LINKS);
   }
 
   /** The groups with a rule that any Keycloak subgroup of the same name would match. */
@@ -61,13 +68,13 @@ final class UserClaims {
     return String.valueOf(claims.get(VERIFIED)).equals(Boolean.toString(verified));
   }
 
-  String name(Map<String, Object> claims) {
+  private String name(Map<String, Object> claims) {
     if (!(RolesClaim.find(claims, namePath) instanceof String name)
         || name.isBlank()
         || !NAME.matcher(name).matches()) {
       throw new SignOnRefusedException(
-          "The provider's claim \"%s\" holds no name of 1 to %d printable characters. See %s."
-              .formatted(String.join(".", namePath), MAX_NAME_CHARS, NAME_CLAIM.name()));
+          "The provider's claim \"%s\" holds no name of 1 to %d printable characters. %s"
+              .formatted(String.join(".", namePath), MAX_NAME_CHARS, advice(NAME_CLAIM, claims)));
     }
     if (namePath.equals(List.of(EMAIL)) && says(claims, false)) {
       throw new SignOnRefusedException("The provider has not verified the address " + name + ".");
@@ -75,7 +82,8 @@ final class UserClaims {
     return name;
   }
 
-  Grant grant(String name, Map<String, Object> claims) {
+  SignOn.Identity identity(Map<String, Object> claims) {
+    String name = name(claims);
     Object claim = RolesClaim.find(claims, groupsPath);
     List<?> groups =
         claim instanceof List<?> list ? list : claim == null ? List.of() : List.of(claim);
@@ -87,7 +95,8 @@ final class UserClaims {
               .formatted(groups.get(0)));
     }
     try {
-      return mapping.grant(proved).orElseThrow(() -> noAccess(name, proved));
+      Grant grant = mapping.grant(proved).orElseThrow(() -> noAccess(name, proved, claims));
+      return new SignOn.Identity(name, grant, !Collections.disjoint(lastingLinks, proved));
     } catch (InvalidInputException e) {
       throw new SignOnRefusedException(
           name,
@@ -104,12 +113,25 @@ final class UserClaims {
             && address.equalsIgnoreCase(String.valueOf(group));
   }
 
-  private SignOnRefusedException noAccess(String name, List<?> groups) {
+  private SignOnRefusedException noAccess(String name, List<?> groups, Map<String, Object> claims) {
     String cause =
         groups.isEmpty()
-            ? "The provider lists none in the claim \"%s\".".formatted(String.join(".", groupsPath))
+            ? "The provider lists none in the claim \"%s\". %s"
+                .formatted(String.join(".", groupsPath), advice(GROUPS_CLAIM, claims))
             : "%s has no rule for %s.".formatted(GROUPS.name(), Arrays.toString(groups.toArray()));
+    if (RolesClaim.find(claims.get("_claim_names"), groupsPath) != null
+        || (groups.isEmpty() && claims.containsKey("hasgroups"))) {
+      cause = "The provider has left the groups out, as Entra ID does over 200. Use app roles.";
+    }
     return new SignOnRefusedException(
         name, "%s is in no group that may use Parley. %s".formatted(name, cause));
+  }
+
+  private static String advice(Setting<?> setting, Map<String, Object> claims) {
+    return "https://accounts.google.com".equals(claims.get("iss"))
+        ? "Google sends no groups and no preferred_username. Set %s, %s and %s to email."
+            .formatted(SCOPES.name(), NAME_CLAIM.name(), GROUPS_CLAIM.name())
+        : "It has sent the claims %s. See %s and %s."
+            .formatted(new TreeSet<>(claims.keySet()), setting.name(), SCOPES.name());
   }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param issuer the name of the caller who asked for it. Empty in a link, which customers can
  *     decode
  * @param owner null if the chain began with a login at an identity provider
+ * @param binding null in a token of release 1.0.0
  */
 public record Claims(
     List<Step> chain,
@@ -26,7 +27,8 @@ public record Claims(
     @Nullable Owner owner,
     Set<Role> roles,
     Rights rights,
-    @Nullable Scope scope)
+    @Nullable Scope scope,
+    @Nullable Binding binding)
     implements Caller.Credential {
   /** Where and when a token was issued. */
   public record Step(TokenId id, String node, Instant issued) {}
@@ -36,7 +38,32 @@ public record Claims(
    *
    * @param node that has the user; empty for a user of the cluster
    */
-  record Owner(String user, String node) {}
+  record Owner(String user, String node) {
+    /** A node's user keeps its tokens when the cluster's user of that name is removed. */
+    static final String OF_NODE = "node:";
+
+    String account() {
+      return node.isEmpty() ? user : OF_NODE + user;
+    }
+  }
+
+  /**
+   * Ties a token to one of the {@link Generations} and one of the {@link Runs}.
+   *
+   * @param lastingLinks whether a session's links may outlast it
+   */
+  record Binding(TokenId generation, long run, boolean lastingLinks) {}
+
+  TokenId generation() {
+    return binding == null ? Generations.NONE : binding.generation();
+  }
+
+  boolean belongsTo(String account) {
+    return owner != null
+        ? owner.account().equals(account)
+        : callerName().equals(account)
+            || chain.stream().anyMatch(step -> step.id().isIssuedBy(account));
+  }
 
   public Step own() {
     return chain.get(0);
@@ -82,6 +109,6 @@ public record Claims(
         return true;
       }
     }
-    return false;
+    return ids.contains(generation());
   }
 }

@@ -19,8 +19,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON of {@link Claims}. It is signed and stored, so it must stay readable. */
+/**
+ * The JSON of {@link Claims}. It is signed and stored, so it must stay readable. Release 1.0.0
+ * refuses unknown members, so the binding is written as a last step of the chain, with the time 0.
+ * That release takes it for a session: it honours its revocation, and passes it on.
+ */
 final class ClaimsJson {
+  private static final String LASTING = " lasting-links";
+
   private ClaimsJson() {}
 
   static JsonObject write(Claims claims) {
@@ -32,6 +38,11 @@ final class ClaimsJson {
               .add(step.id().text())
               .add(step.node())
               .add(step.issued().getEpochSecond()));
+    }
+    Claims.Binding binding = claims.binding();
+    if (binding != null) {
+      String text = binding.run() + (binding.lastingLinks() ? LASTING : "");
+      chain.add(PROVIDER.createArrayBuilder().add(binding.generation().text()).add(text).add(0));
     }
     JsonObjectBuilder json = PROVIDER.createObjectBuilder().add("chain", chain);
     add(json, "name", claims.name());
@@ -87,6 +98,13 @@ final class ClaimsJson {
 
   private static Claims claims(JsonObject json) {
     List<Claims.Step> chain = json.getJsonArray("chain").getValuesAs(ClaimsJson::step);
+    Claims.Step last = chain.get(chain.size() - 1);
+    Claims.Binding binding = null;
+    if (last.issued().equals(Instant.EPOCH)) {
+      long run = Long.parseLong(last.node().replace(LASTING, ""));
+      binding = new Claims.Binding(last.id(), run, last.node().endsWith(LASTING));
+      chain = chain.subList(0, chain.size() - 1);
+    }
     TokenId id = chain.get(0).id();
     return new Claims(
         chain,
@@ -102,7 +120,8 @@ final class ClaimsJson {
         id.kind() == TokenId.Kind.LINK
             ? new Scope(
                 texts(json, "views"), texts(json, "keys"), texts(json, "sites"), id.expires())
-            : null);
+            : null,
+        binding);
   }
 
   private static Claims.Step step(JsonArray json) {

@@ -32,11 +32,10 @@ final class Issuer {
   private static final Set<Role> READER = Set.of(Role.READER);
 
   /** What a new token depends on, and the time that it cannot outlast. */
-  private record Parent(List<Claims.Step> chain, Claims.@Nullable Owner owner, Instant until) {
-    static final Parent NONE = new Parent(List.of(), null, Instant.MAX);
-
+  private record Parent(
+      List<Claims.Step> chain, Claims.@Nullable Owner owner, Instant until, TokenId generation) {
     static Parent of(Claims claims) {
-      return new Parent(claims.chain(), claims.owner(), claims.id().expires());
+      return new Parent(claims.chain(), claims.owner(), claims.id().expires(), claims.generation());
     }
   }
 
@@ -50,7 +49,7 @@ final class Issuer {
   }
 
   Issued api(Caller caller, String name, Set<Role> roles, Rights rights, Duration lifetime) {
-    Parent parent = parent(caller);
+    Parent parent = parent(caller, Kind.API);
     requireLifetime(lifetime, Tokens.LONGEST);
     if (!NAME.matcher(name).matches()) {
       throw new InvalidInputException(
@@ -73,7 +72,8 @@ final class Issuer {
             parent.owner(),
             Set.copyOf(roles),
             rights.checkedFor(roles),
-            null);
+            null,
+            binding(parent, false));
     Issued issued = SignedToken.sign(claims, parts.keys());
     synchronized (this) {
       requireRoom(caller, claims);
@@ -84,7 +84,7 @@ final class Issuer {
 
   Issued link(
       Caller caller, List<String> views, List<String> keys, List<String> sites, Duration lifetime) {
-    Parent parent = parent(caller);
+    Parent parent = parent(caller, Kind.LINK);
     Rights rights = new Rights(caller.rights().readStreams(), List.of(), List.of(), List.of());
     requireWithin(caller, READER, rights);
     requireLifetime(lifetime, LONGEST_LINK);
@@ -95,22 +95,24 @@ final class Issuer {
       throw new InvalidInputException("keys: got an empty key, want a customer's");
     }
     sites.forEach(site -> GroupCell.requireName("sites", site));
-    if (caller.credential() instanceof Caller.Password) {
+    if (parent.until().equals(Instant.MAX)) {
       parent = Parent.of(linksRecord(caller, parent, rights));
     }
     List<Claims.Step> chain = chain(Kind.LINK, caller.name(), parent, lifetime);
     Scope scope = new Scope(views, keys, sites, chain.get(0).id().expires());
     return SignedToken.sign(
-        new Claims(chain, "", "", parent.owner(), READER, rights, scope), parts.keys());
+        new Claims(chain, "", "", parent.owner(), READER, rights, scope, binding(parent, false)),
+        parts.keys());
   }
 
-  /** A user's links share one record, whose revocation tells all nodes that the user is gone. */
+  /** The links that outlast a caller's login share one record, which stands for them in lists. */
   private synchronized Claims linksRecord(Caller caller, Parent user, Rights rights) {
     Instant needed = parts.clock().instant().plus(LONGEST_LINK);
     for (Claims one : records.now().tokens().values()) {
       if (one.id().kind() == Kind.LINKS
           && one.own().node().equals(parts.node())
           && Objects.equals(one.owner(), user.owner())
+          && one.generation().equals(user.generation())
           && one.rights().equals(rights)
           && one.id().expires().isAfter(needed)) {
         return one;
@@ -124,47 +126,66 @@ final class Issuer {
             user.owner(),
             READER,
             rights,
-            null);
+            null,
+            binding(user, false));
     Tokens.requireRoomToRevoke(caller, records.now());
     records.add(claims, "");
     return claims;
   }
 
-  Issued session(String subject, Set<Role> roles, Rights rights, Duration lifetime) {
+  Issued session(
+      String subject, Set<Role> roles, Rights rights, Duration lifetime, boolean lastingLinks) {
     requireLifetime(lifetime, Tokens.LONGEST);
     if (subject.isBlank()) {
       throw new InvalidInputException("subject: is empty, want the user's name");
     }
+    Parent parent = root("sso:" + subject, null, Instant.MAX);
     return SignedToken.sign(
         new Claims(
-            chain(Kind.SESSION, "", Parent.NONE, lifetime),
+            chain(Kind.SESSION, "", parent, lifetime),
             subject,
             "",
             null,
             roles,
             rights.checkedFor(roles),
-            null),
+            null,
+            binding(parent, lastingLinks)),
         parts.keys());
   }
 
-  private Parent parent(Caller caller) {
+  private Parent parent(Caller caller, Kind kind) {
     Caller.Credential credential = caller.credential();
     if (credential == null || caller.scope() != null) {
       throw new ForbiddenException("This caller cannot issue tokens.");
     }
     if (credential instanceof Caller.Password password) {
       String node = password.user().scope() == User.Scope.NODE ? parts.node() : "";
-      return new Parent(List.of(), new Claims.Owner(password.user().name(), node), Instant.MAX);
+      Claims.Owner owner = new Claims.Owner(password.user().name(), node);
+      return root(owner.account(), owner, Instant.MAX);
     }
     // No provider tells us that its user is gone, so that user's tokens end with the login.
     // An administrator is exempt, who could as well create a user.
     boolean admin = caller.may(Role.ADMIN);
     if (credential instanceof Claims claims) {
-      return admin && claims.id().kind() == Kind.SESSION ? Parent.NONE : Parent.of(claims);
+      Claims.Binding binding = claims.binding();
+      boolean lasts = admin || (kind == Kind.LINK && binding != null && binding.lastingLinks());
+      if (!lasts || claims.id().kind() != Kind.SESSION) {
+        return Parent.of(claims);
+      }
+      return binding == null
+          ? root(caller.name(), null, Instant.MAX)
+          : new Parent(List.of(), null, Instant.MAX, binding.generation());
     }
-    return admin
-        ? Parent.NONE
-        : new Parent(List.of(), null, ((Caller.External) credential).expires());
+    Instant until = admin ? Instant.MAX : ((Caller.External) credential).expires();
+    return root(caller.name(), null, until);
+  }
+
+  private Parent root(String account, Claims.@Nullable Owner owner, Instant until) {
+    return new Parent(List.of(), owner, until, Generations.current(account, records.now()));
+  }
+
+  private Claims.Binding binding(Parent parent, boolean lastingLinks) {
+    return new Claims.Binding(parent.generation(), parts.run(), lastingLinks);
   }
 
   private List<Claims.Step> chain(Kind kind, String issuer, Parent parent, Duration lifetime) {

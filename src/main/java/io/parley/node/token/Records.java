@@ -3,9 +3,11 @@ package io.parley.node.token;
 import io.parley.crdt.InvalidInputException;
 import io.parley.json.JsonLibrary;
 import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.replica.internal.Definition;
 import io.parley.tlog.VerifierKey;
+import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -27,13 +29,26 @@ final class Records {
   /**
    * The records at one moment. The maps leave out what is revoked; only API tokens have hashes and
    * signers.
+   *
+   * @param runs those that any record names, each with the second until which it is sure to stay
    */
   record Snapshot(
       List<Definition> source,
       Map<TokenId, Claims> tokens,
       Map<String, TokenId> hashes,
       Map<TokenId, VerifierKey> signers,
-      Set<TokenId> revoked) {}
+      Set<TokenId> revoked,
+      List<Generations.Ended> ended,
+      Map<Long, Long> runs) {
+    boolean isRevoked(Claims claims) {
+      return claims.dependsOn(revoked) || Generations.predates(claims, ended);
+    }
+
+    /** Revoked generations never expire, so they count towards no limit. */
+    int revokedTokens() {
+      return revoked.size() - ended.size();
+    }
+  }
 
   private final Tokens.Parts parts;
   private volatile Snapshot known = read(List.of());
@@ -65,16 +80,30 @@ final class Records {
             .filter(one -> one.kind().equals(REVOCATION))
             .flatMap(one -> id(one).stream())
             .collect(Collectors.toSet());
+    List<Generations.Ended> ended =
+        all.stream()
+            .filter(one -> one.kind().equals(REVOCATION) && !one.json().equals("{}"))
+            .map(one -> new Generations.Ended(ClaimsJson.parse(one.json()), one.time()))
+            .toList();
+    Map<Long, Long> runs = new HashMap<>();
     Snapshot snapshot =
-        new Snapshot(all, new HashMap<>(), new HashMap<>(), new HashMap<>(), revoked);
+        new Snapshot(all, new HashMap<>(), new HashMap<>(), new HashMap<>(), revoked, ended, runs);
     for (Definition one : all) {
       if (one.kind().equals(TOKEN)) {
         JsonObject json = ClaimsJson.parse(one.json());
+        if (json.get("run") instanceof JsonNumber run) {
+          id(one)
+              .ifPresent(
+                  id -> runs.merge(run.longValue(), id.expires().getEpochSecond(), Math::max));
+        }
         ClaimsJson.read(json.get("claims"))
-            .filter(claims -> !claims.dependsOn(revoked))
+            .filter(claims -> !snapshot.isRevoked(claims))
             .ifPresent(
                 claims -> {
                   snapshot.tokens().put(claims.id(), claims);
+                  if (claims.binding() != null) {
+                    runs.putIfAbsent(claims.binding().run(), 0L);
+                  }
                   if (claims.id().kind() == TokenId.Kind.API) {
                     snapshot.hashes().put(json.getString("sha256", ""), claims.id());
                     signer(json).ifPresent(key -> snapshot.signers().put(claims.id(), key));
@@ -117,6 +146,24 @@ final class Records {
             .build();
     commit(
         parts.definitions().putting(TOKEN, claims.id().text(), json.toString(), Integer.MAX_VALUE));
+  }
+
+  /** Ends the present generation of each account, and gives the ids of their recorded tokens. */
+  Write<Set<TokenId>> revokingAll(List<String> accounts) {
+    Snapshot now = now();
+    var own =
+        now.tokens().values().stream().filter(one -> accounts.stream().anyMatch(one::belongsTo));
+    Write<Set<TokenId>> recorded = revoking(own.map(Claims::id).collect(Collectors.toSet()));
+    Operation<Set<TokenId>> all =
+        batch -> {
+          for (String account : accounts) {
+            String name = Generations.current(account, now).text();
+            var json = JsonLibrary.PROVIDER.createObjectBuilder().add("account", account);
+            DefinitionService.record(batch, REVOCATION, name, json.build().toString());
+          }
+          return recorded.operation().stage(batch);
+        };
+    return parts.cells().removing(all);
   }
 
   /** Also deletes the records of what the tokens have issued. It works at the storage limits. */

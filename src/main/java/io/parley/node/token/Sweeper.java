@@ -1,8 +1,10 @@
 package io.parley.node.token;
 
+import io.parley.replica.UserCell;
 import io.parley.replica.internal.Definition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,14 +22,22 @@ final class Sweeper {
   private final Validity validity;
   private Set<TokenId> suspects = Set.of();
 
+  /** A node's own user can be removed and made again while no revocation can be written. */
+  private final Set<TokenId> owed = new HashSet<>();
+
   Sweeper(Tokens.Parts parts, Records records, Validity validity) {
     this.parts = parts;
     this.records = records;
     this.validity = validity;
   }
 
-  void review(String user) {
-    revoke(orphans(owner -> owner.user().equals(user)));
+  synchronized void review(String user) {
+    owed.addAll(orphans(owner -> owner.user().equals(user)));
+    // This applies again before the name is reused, which covers a removal by an earlier release.
+    if (parts.cells().only(UserCell.KIND, user).filter(cell -> !cell.live()).isPresent()) {
+      records.commit(records.revokingAll(List.of(user)));
+    }
+    revokeOwed();
   }
 
   /** It leaves the cluster's users alone, because one of those may be missing only at this node. */
@@ -38,7 +48,8 @@ final class Sweeper {
       return;
     }
     // A users file can be incomplete for a moment while it is saved.
-    revoke(suspects.stream().filter(before::contains).collect(Collectors.toSet()));
+    suspects.stream().filter(before::contains).forEach(owed::add);
+    revokeOwed();
     Instant limit = surelyPassed.minus(KEPT);
     List<Definition> old =
         records.now().source().stream()
@@ -57,9 +68,11 @@ final class Sweeper {
         .collect(Collectors.toSet());
   }
 
-  private void revoke(Set<TokenId> ids) {
-    if (!ids.isEmpty()) {
-      records.commit(records.revoking(ids));
+  private void revokeOwed() {
+    owed.removeAll(records.now().revoked());
+    if (!owed.isEmpty()) {
+      records.commit(records.revoking(Set.copyOf(owed)));
+      owed.clear();
     }
   }
 }

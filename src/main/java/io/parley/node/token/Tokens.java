@@ -5,6 +5,7 @@ import io.parley.access.Login;
 import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.access.Scope;
+import io.parley.access.User;
 import io.parley.access.Users;
 import io.parley.head.HeadsState;
 import io.parley.head.NodeKeys;
@@ -41,6 +42,7 @@ public final class Tokens {
    *
    * @param users those who can log in at this node
    * @param usersFile whether they come from a file
+   * @param run when the node started, exactly as it reports that to its peers
    */
   public record Parts(
       DefinitionService definitions,
@@ -51,6 +53,7 @@ public final class Tokens {
       Users users,
       Users clusterUsers,
       boolean usersFile,
+      long run,
       InstantSource clock) {
     String node() {
       return writer.state().current().node();
@@ -66,6 +69,7 @@ public final class Tokens {
 
   private final InstantSource clock;
   private final Records records;
+  private final Runs runs;
   private final Validity validity;
   private final ClusterKeys keys;
   private final TokenCheck check;
@@ -77,7 +81,8 @@ public final class Tokens {
   public Tokens(Parts parts) {
     this.clock = parts.clock();
     this.records = new Records(parts);
-    this.validity = new Validity(parts);
+    this.runs = new Runs(parts, records);
+    this.validity = new Validity(parts, runs);
     this.keys = new ClusterKeys(parts, records);
     this.check = new TokenCheck(parts, records, validity, keys);
     this.issuer = new Issuer(parts, records);
@@ -93,12 +98,14 @@ public final class Tokens {
   /** Issues a link. The keys or the sites may be empty, as in a {@link Scope}. */
   public Issued link(
       Caller caller, List<String> views, List<String> keys, List<String> sites, Duration lifetime) {
-    return counted(Kind.LINK, issuer.link(caller, views, keys, sites, lifetime));
+    return counted(Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, lifetime)));
   }
 
   /** Issues a token for a user whom an identity provider has authenticated. It is not stored. */
-  public Issued session(String subject, Set<Role> roles, Rights rights, Duration lifetime) {
-    return counted(Kind.SESSION, issuer.session(subject, roles, rights, lifetime));
+  public Issued session(
+      String subject, Set<Role> roles, Rights rights, Duration lifetime, boolean lastingLinks) {
+    return counted(
+        Kind.SESSION, runs.cover(issuer.session(subject, roles, rights, lifetime, lastingLinks)));
   }
 
   private Issued counted(Kind kind, Issued token) {
@@ -146,6 +153,14 @@ public final class Tokens {
     return records.revoking(Set.of());
   }
 
+  /** Ends a person's sessions, links and API tokens, and gives the ids of the recorded ones. */
+  public Write<Set<TokenId>> revokingAll(String name) {
+    return records.revokingAll(
+        name.matches("(sso|token):\\P{Cc}+")
+            ? List.of(name)
+            : List.of(User.requireName(name), Claims.Owner.OF_NODE + name));
+  }
+
   private static boolean manages(Caller caller, TokenId id, Records.Snapshot now) {
     Claims recorded = now.tokens().get(id);
     return caller.may(Role.ADMIN)
@@ -157,10 +172,10 @@ public final class Tokens {
 
   /** A recorded token can always be revoked, so this limit applies when it is issued. */
   static void requireRoomToRevoke(Caller caller, Records.Snapshot now) {
-    if (now.revoked().size() >= MAX_REVOCATIONS && !caller.may(Role.ADMIN)) {
+    if (now.revokedTokens() >= MAX_REVOCATIONS && !caller.may(Role.ADMIN)) {
       throw new LimitReachedException(
           "The cluster has %d revoked tokens that have not expired, so only an administrator can do this"
-              .formatted(now.revoked().size()));
+              .formatted(now.revokedTokens()));
     }
   }
 
@@ -176,6 +191,7 @@ public final class Tokens {
   public void sweep(Instant surelyPassed) {
     sweeper.sweep(surelyPassed);
     keys.publish();
+    runs.publish();
   }
 
   /** How many this node has issued since it started. */
@@ -201,6 +217,6 @@ public final class Tokens {
 
   /** It does not read the store. */
   public long revocations() {
-    return records.known().revoked().size();
+    return records.known().revokedTokens();
   }
 }

@@ -17,8 +17,10 @@ final class Validity {
   private static final Duration WRITE_DELAY = Duration.ofMinutes(1);
 
   private final Tokens.Parts parts;
+  private final Runs runs;
 
-  Validity(Tokens.Parts parts) {
+  Validity(Tokens.Parts parts, Runs runs) {
+    this.runs = runs;
     this.parts = parts;
   }
 
@@ -28,7 +30,7 @@ final class Validity {
     if (!now.isBefore(claims.id().expires())) {
       return "expired at " + claims.id().expires();
     }
-    if (claims.dependsOn(records.revoked())) {
+    if (records.isRevoked(claims)) {
       return "was revoked, or its issuer has lost access";
     }
     // Each token lies within the next of its chain, so the last one decides for all.
@@ -40,6 +42,9 @@ final class Validity {
       } else if (step.id().kind().isRecorded() && isLost(step, now) && !hasJustArrived(step)) {
         return "its record is missing at this node, for example after a restore";
       }
+    }
+    if (claims.binding() != null && !runs.isKnown(claims.binding().run(), records)) {
+      return "was issued by a copy of this installation, or its record is missing at this node";
     }
     return isOrphan(widest) || isBarredHere(widest)
         ? "its issuer is unknown at this node, or may not do what it allows"

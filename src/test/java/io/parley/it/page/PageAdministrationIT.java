@@ -129,6 +129,10 @@ class PageAdministrationIT extends ApiTest {
     page.press("dialog", "Revoke");
     page.seeMatch(keyed("All tokens"), "(?!.*page-token).*");
     api.get("/tokens", Admin.HEADER, token).is(401);
+    page.press("Revoke by issuer");
+    page.fill("dialog", "Issuer", "sso:leaver");
+    page.press("dialog", "Revoke");
+    page.see("Revoked all of sso:leaver (0 in the list)");
   }
 
   private void administerAs(String name, String password) {

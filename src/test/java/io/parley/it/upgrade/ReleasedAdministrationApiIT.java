@@ -80,6 +80,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
     shapes.let("token", shapes.json("POST", "/tokens", token).is(201).json().getString("id"));
     shapes.getOwn("/tokens", "released");
     shapes.call("DELETE", "/tokens/{token}", null, null).is(204);
+    shapes.call("DELETE", "/tokens?issuer=sso:leaver", null, null).is(200);
   }
 
   private static void sites(ResponseShapes shapes) {

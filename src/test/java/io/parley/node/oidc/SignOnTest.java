@@ -40,11 +40,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SignOnTest {
   private static final String PAGE = "http://127.0.0.1/parley/";
   private static final SignOn.Identity ANN =
-      new SignOn.Identity("ann", new Grant(Set.of(Role.READER), Rights.ALL));
+      new SignOn.Identity("ann", new Grant(Set.of(Role.READER), Rights.ALL), false);
 
   private final Map<String, String> settings = new HashMap<>();
   private final MeterRegistry metrics = new SimpleMeterRegistry();
   private MockProvider provider;
+  private boolean loggedOut;
 
   @BeforeEach
   void start() throws Exception {
@@ -78,7 +79,7 @@ class SignOnTest {
   }
 
   private SignOn.Identity finishAt(SignOn node) throws Exception {
-    SignOn.Started started = node().start(PAGE, false);
+    SignOn.Started started = node().start(PAGE, loggedOut);
     return node.finish(PAGE, provider.authorize(started.url()), started.verifier());
   }
 
@@ -120,6 +121,7 @@ class SignOnTest {
             "state=" + started.state(),
             "method=S256",
             "prompt=login",
+            "max_age=0",
             "scope=openid+email+groups")) {
       assertTrue(url.contains(part), url);
     }
@@ -141,6 +143,32 @@ class SignOnTest {
   void anIdTokenForSomethingElseIsRefused(String claim, String cause) {
     provider.claims.put(claim, "another");
     assertEquals(Optional.empty(), assertRefused(cause).user());
+  }
+
+  @Test
+  void aSignOnAfterALogoutNeedsAFreshLogin() throws Exception {
+    long now = (Long) provider.claims.get("iat");
+    provider.claims.put("auth_time", now - 86_400);
+    assertEquals(ANN, signOn());
+    loggedOut = true;
+    assertRefused("max_age");
+    provider.claims.put("auth_time", now);
+    assertEquals(ANN, signOn());
+    provider.claims.remove("auth_time");
+    assertEquals(ANN, signOn());
+    set("require-auth-time", "true");
+    assertRefused("no auth_time");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"oid, roles", "email, hd", "sub, groups", "sub, https://example.org/roles"})
+  void theClaimsOfEachProviderCanGrantLastingLinks(String name, String groups) throws Exception {
+    set("name-claim", name);
+    set("groups-claim", groups);
+    set("lasting-links", "Domain Users; staff");
+    provider.claims.keySet().removeAll(Set.of("preferred_username", "groups"));
+    provider.claims.putAll(Map.of(name, "ann", groups, "staff"));
+    assertEquals(new SignOn.Identity("ann", ANN.grant(), true), signOn());
   }
 
   @Test
@@ -190,6 +218,9 @@ class SignOnTest {
     assertRefused("no rule for [not it]");
     provider.claims.remove("groups");
     assertRefused("lists none in the claim \"groups\"");
+    assertRefused("preferred_username, sub]. See parley.oidc.groups-claim");
+    provider.claims.put("_claim_names", Map.of("groups", "src1"));
+    assertRefused("over 200");
   }
 
   @Test

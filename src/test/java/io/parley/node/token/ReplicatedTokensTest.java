@@ -3,7 +3,6 @@ package io.parley.node.token;
 import static io.parley.access.Role.ADMIN;
 import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
-import static io.parley.node.token.TokenHost.YEAR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +13,7 @@ import io.parley.access.Rights;
 import io.parley.local.MemoryStore;
 import io.parley.node.error.ReplicationException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,15 +78,19 @@ class ReplicatedTokensTest {
   }
 
   @Test
-  void aRemovalAlsoEndsWhatTheUserIssuedMeanwhile() {
+  void aRemovalAlsoEndsWhatTheUserIssuedMeanwhileEvenIfTheNameIsReused() {
     Caller ann = n1.clusterUser("ann", WRITER, null);
     heal();
     cluster.cutOff.add("n2");
     n2.removeClusterUser("ann");
-    List<Issued> late = List.of(n1.create(ann, WRITER), n1.link(ann));
-    late.forEach(one -> n2.refuses(one, "its issuer"));
+    List<Issued> late = new ArrayList<>(List.of(n1.create(ann, WRITER), n1.link(ann)));
+    Issued fresh = n2.link(n2.clusterUser("ann", WRITER, null));
+    cluster.run(90);
+    late.add(n1.create(ann, READER));
+    late.forEach(one -> n2.refuses(one, "revoked"));
     heal();
-    late.forEach(one -> n1.refuses(one, "its issuer"));
+    late.forEach(one -> n1.refuses(one, "revoked"));
+    n1.accepts(fresh);
   }
 
   @Test
@@ -123,7 +127,7 @@ class ReplicatedTokensTest {
     guarded.accepts(own);
     guarded.accepts(n1.create(admin, WRITER));
     guarded.refuses(foreign, "users-file");
-    guarded.refuses(n1.tokens.session("ann", Set.of(ADMIN), Rights.ALL, YEAR), "users-file");
+    guarded.refuses(n1.session("ann", ADMIN, false), "users-file");
     guarded.refuses(n1.link(n1.ownUser("bob", READER, null)), "its issuer");
   }
 
@@ -210,5 +214,55 @@ class ReplicatedTokensTest {
     String message =
         assertThrows(ReplicationException.class, () -> upgraded.create(admin, WRITER)).getMessage();
     assertTrue(message.contains("older"), message);
+  }
+
+  @Test
+  void whatACopyIssuesWorksOnlyThereAndARestoreKeepsEarlierTokens() {
+    Issued session = n1.session("ann", ADMIN, false);
+    MemoryStore backup = cluster.members.get("n1").store.copy();
+    TokenCluster elsewhere = new TokenCluster(2);
+    elsewhere.pass(Duration.ofSeconds(30));
+    TokenHost copy = elsewhere.start("n1", backup.copy(), 0, false);
+    Caller ann = copy.accepts(session);
+    for (var one :
+        List.of(copy.session("a", ADMIN, false), copy.link(ann), copy.create(ann, ADMIN))) {
+      copy.accepts(one);
+      n1.refuses(one, "record is missing");
+      n2.refuses(one, "a copy");
+    }
+    TokenHost restored = cluster.start("n1", backup, 0, false);
+    n2.accepts(restored.link(restored.accepts(session)));
+  }
+
+  @Test
+  void lastingLinksOutliveALogoutAndEndTogether() {
+    Issued session = n1.session("ann", READER, true);
+    Caller ann = n1.accepts(session);
+    Issued link = n1.link(ann);
+    Issued other = n1.link(n1.accepts(n1.session("bob", ADMIN, false)));
+    assertEquals(2, n1.listed(admin).size());
+    assertEquals(session.expires(), n1.create(ann, READER).expires());
+    assertEquals(session.expires(), n1.link(n1.accepts(n1.session("cy", READER, false))).expires());
+    n1.revoke(ann, session.id());
+    cluster.pass(Duration.ofMinutes(40));
+    heal();
+    n2.accepts(link);
+
+    Issued open = n1.session("ann", READER, true);
+    n2.write(n2.tokens.revokingAll("sso:ann").operation(), 0).join();
+    heal();
+    List.of(link, open).forEach(one -> n1.refuses(one, "revoked"));
+    n1.accepts(other);
+    n1.accepts(n1.link(n1.accepts(n1.session("ann", READER, true))));
+  }
+
+  @Test
+  void anUnboundTokenOfAnEarlierReleaseWorksUntilItsAccountIsRevoked() {
+    var chain = ((Claims) n1.accepts(n1.session("ann", READER, false)).credential()).chain();
+    Claims old = new Claims(chain, "ann", "", null, Set.of(READER), Rights.ALL, null, null);
+    Issued session = SignedToken.sign(old, TokenCluster.keys("n1", 0));
+    Issued link = n2.link(n2.accepts(session));
+    n2.write(n2.tokens.revokingAll("sso:ann").operation(), 0).join();
+    List.of(session, link).forEach(one -> n2.refuses(one, "revoked"));
   }
 }

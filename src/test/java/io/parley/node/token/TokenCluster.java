@@ -6,6 +6,7 @@ import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Heads;
 import io.parley.gossip.Message;
+import io.parley.gossip.NodeReport;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
@@ -13,6 +14,7 @@ import io.parley.head.NodeKeys;
 import io.parley.local.MemoryHeadStore;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
+import io.parley.merkle.Hash;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
@@ -120,6 +122,7 @@ final class TokenCluster {
       this.store = store;
       Replica replica = Replica.open(id, store, random.nextLong(), Replicas.MAX_AHEAD, random);
       gossip = new Gossip(replica, this, random, GossipSettings.DEFAULT);
+      gossip.report(new NodeReport("test", micros(), "", 0, 0, Hash.sha256(new byte[0])));
       committer = new Committer(replica, gossip);
       MemoryTiles tiles = new MemoryTiles(store);
       heads =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.access.Caller;
 import io.parley.access.Login;
 import io.parley.access.PasswordHash;
+import io.parley.access.Rights;
 import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.User;
@@ -90,6 +91,7 @@ public final class TokenHost implements Writes, Users {
                 this,
                 clusterUsers,
                 usersFile,
+                micros.getAsLong(),
                 () -> Instant.EPOCH.plus(micros.getAsLong(), ChronoUnit.MICROS)));
   }
 
@@ -122,6 +124,10 @@ public final class TokenHost implements Writes, Users {
 
   public Issued create(Caller caller, Role role) {
     return tokens.create(caller, "gateway", Set.of(role), caller.rights(), YEAR);
+  }
+
+  Issued session(String name, Role role, boolean lastingLinks) {
+    return tokens.session(name, Set.of(role), Rights.ALL, Duration.ofMinutes(30), lastingLinks);
   }
 
   public Issued link(Caller caller) {

@@ -145,9 +145,9 @@ class TokensTest {
 
   @Test
   void onlyAnAdministratorsTokensOutlastALoginAtAProvider() {
-    Issued staff = tokens.session("ann", Set.of(READER), Rights.ALL, HOUR);
-    Issued boss = tokens.session("bob", Set.of(ADMIN), Rights.ALL, HOUR);
-    assertEquals(List.of(), node.definitions.all());
+    Issued staff = node.session("ann", READER, false);
+    Issued boss = node.session("bob", ADMIN, false);
+    assertEquals(1, node.definitions.all().size(), "only the run is recorded");
     assertEquals("sso:ann", node.accepts(staff).name());
     Issued brief = node.create(node.accepts(staff), READER);
     Issued lasting = node.create(node.accepts(boss), READER);

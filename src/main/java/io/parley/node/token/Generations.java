@@ -1,0 +1,49 @@
+package io.parley.node.token;
+
+import jakarta.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Ends all that one account has issued, including what this node has not heard of.
+ *
+ * <p>An <em>account</em> is a user, or a caller of an identity provider. Its <em>generations</em>
+ * have ids that every node can compute, and that never expire. A new token depends on the first
+ * generation that its node does not know to be revoked. So a revocation also ends what the other
+ * side of a split goes on issuing, whatever the clocks say, and spares what is issued knowing of
+ * it.
+ *
+ * <p>Tokens of release 1.0.0 name no generation, so their time of issue decides.
+ */
+final class Generations {
+  private static final Instant NEVER = Instant.parse("4000-01-01T00:00:00Z");
+
+  /** The generation of a chain that release 1.0.0 has begun. */
+  static final TokenId NONE = id("", 0);
+
+  /** The revocation of a generation. */
+  record Ended(JsonObject json, long micros) {}
+
+  private Generations() {}
+
+  static TokenId current(String account, Records.Snapshot now) {
+    long number = 0;
+    while (now.revoked().contains(id(account, number))) {
+      number++;
+    }
+    return id(account, number);
+  }
+
+  private static TokenId id(String account, long number) {
+    return TokenId.of(TokenId.Kind.SESSION, NEVER, number, "generation of " + account);
+  }
+
+  /** Whether a chain without a generation began before its account's tokens were revoked. */
+  static boolean predates(Claims claims, List<Ended> ended) {
+    long begun = claims.chain().get(claims.chain().size() - 1).issued().toEpochMilli() * 1000;
+    return claims.generation().equals(NONE)
+        && ended.stream()
+            .filter(one -> begun <= one.micros())
+            .anyMatch(one -> claims.belongsTo(one.json().getString("account", "")));
+  }
+}

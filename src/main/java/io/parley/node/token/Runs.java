@@ -1,0 +1,65 @@
+package io.parley.node.token;
+
+import io.parley.node.error.ParleyException;
+import io.parley.node.state.DefinitionService;
+import io.parley.node.writer.Operation;
+import io.parley.replica.StoreException;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Tells this installation's tokens from those of a copy, which has the same node id and key, and
+ * even the same origin if its files were copied unnoticed.
+ *
+ * <p>A <em>run</em> lasts from a node's start to its stop, and is named by the microsecond of that
+ * start. Each token names the run that issued it. A node accepts its own run, those that its peers
+ * report, and those with a replicated record. The reports serve during a split, and the records
+ * after a restart or a restore. A copy's runs reach the original in neither way. Thread-safe.
+ */
+final class Runs {
+  private static final System.Logger LOG = System.getLogger(Runs.class.getName());
+
+  /** A record outlasts the token that needed it, so that later tokens need no write. */
+  private static final Duration SPARE = Duration.ofDays(30);
+
+  private final Tokens.Parts parts;
+  private final Records records;
+  private Instant lastExpiry = Instant.MIN;
+
+  Runs(Tokens.Parts parts, Records records) {
+    this.parts = parts;
+    this.records = records;
+  }
+
+  boolean isKnown(long run, Records.Snapshot now) {
+    return run == parts.run()
+        || now.runs().containsKey(run)
+        || parts.writer().status().peers().stream()
+            .flatMap(peer -> peer.report().stream())
+            .anyMatch(report -> report.started() == run);
+  }
+
+  /** Keeps this run known for as long as a token without a record of its own lasts. */
+  synchronized Issued cover(Issued token) {
+    lastExpiry = token.expires().isAfter(lastExpiry) ? token.expires() : lastExpiry;
+    publish();
+    return token;
+  }
+
+  /** Staff must be able to sign on while the node accepts no writes, so each sweep retries. */
+  synchronized void publish() {
+    try {
+      if (lastExpiry.isAfter(parts.clock().instant())
+          && lastExpiry.getEpochSecond() > records.now().runs().getOrDefault(parts.run(), 0L)
+          && parts.writer().status().writable()) {
+        // Its name is an id, so that every release deletes it when it has expired.
+        TokenId id = TokenId.of(TokenId.Kind.SESSION, lastExpiry.plus(SPARE), parts.run(), "");
+        String json = "{\"run\":" + parts.run() + "}";
+        Operation<?> put = batch -> DefinitionService.record(batch, Records.TOKEN, id.text(), json);
+        records.commit(parts.cells().removing(put));
+      }
+    } catch (ParleyException | StoreException e) {
+      LOG.log(System.Logger.Level.DEBUG, "This run will be recorded later", e);
+    }
+  }
+}
