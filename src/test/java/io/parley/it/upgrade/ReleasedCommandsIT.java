@@ -97,6 +97,7 @@ class ReleasedCommandsIT extends ApiTest {
     String id = json("tokens create released-command --role reader").getString("id");
     json("tokens list", page -> ResponseShapes.only(id, page));
     run("tokens revoke", admin(), id);
+    json("tokens revoke-all sso:leaver");
     seen.assertCover(Released.withCorrections(), "commands-for-billing.txt");
   }
 
