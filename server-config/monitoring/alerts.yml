@@ -304,11 +304,25 @@ groups:
         annotations:
           summary: "Entries expired or were lost before they crossed the link of {{ $labels.instance }}."
 
+      - alert: ParleyCertificate
+        expr: parley_https_certificate_warnings > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The HTTPS certificate of {{ $labels.instance }} needs renewal. GET /status says why."
+
       - alert: ParleyBackupFailed
         expr: parley_backup_failure > 0
         labels: {severity: ticket}
         annotations:
           summary: "Backups fail at {{ $labels.instance }}. GET /status says why."
+
+      - alert: ParleyBackupBehind
+        expr: parley_backup_age_seconds > 300 or parley_backup_missing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The continuous backup of {{ $labels.instance }} is missing or more than five minutes behind."
 
       - alert: ParleyBackupOverdue
         expr: parley_backup_overdue > 0

@@ -29,6 +29,7 @@ final class NodeComponents {
             node.access.users(),
             clusterUsers,
             node.access.hasUsersFile(),
+            node.monitor.started(),
             node.clock::instant);
     return new TokenTask(parts, node.access, node.clock, executor);
   }
@@ -69,6 +70,7 @@ final class NodeComponents {
             .start(node.disk::measureIfDue)
             .tick(node.disk::tick)
             .stop(node.disk::stop),
+        HttpsCertificate.component(node.settings, node.clock::instant, node.platform.executor()),
         new Component("the scrub")
             .metrics(node.integrity::register)
             .tick(node.integrity::tick)
@@ -82,11 +84,7 @@ final class NodeComponents {
             .metrics(all -> NodeGauges.registerTokens(all, node.tokens.tokens()))
             .tick(node.tokens::tick)
             .stop(node.tokens::stop),
-        new Component("the backup")
-            .metrics(all -> NodeGauges.registerBackups(all, node.backups))
-            .tick(node.backups::tick)
-            .warnings(node.backups::warnings)
-            .stop(node.backups::stop));
+        node.backups.component());
   }
 
   private static Components afterApplications(RunningNode node) {
