@@ -130,10 +130,10 @@ final class NodeProcess {
     moveApplications(product.deployments(spec), waitingApplications());
     product.prepare(spec);
     Path war = product.deployments(spec).resolve("parley.war");
-    if (Scratch.hasRoom(spec.server())) {
-      Files.copy(launch.war(), war);
-    } else {
+    if (Scratch.lacks(spec.server(), Scratch.NEEDED_BYTES)) {
       Files.createSymbolicLink(war, launch.war().toAbsolutePath());
+    } else {
+      Files.copy(launch.war(), war);
     }
     Files.createDirectories(spec.data());
     Files.createDirectories(log().getParent());
@@ -173,7 +173,10 @@ final class NodeProcess {
     }
     int api = get(spec.http(), READY_PATH);
     if (api == 200) {
-      return health == 200 ? State.READY : State.JOINING;
+      // H2 takes no writes below 64 MiB, but the node serves reads, and recovers once there is
+      // room.
+      boolean full = Scratch.lacks(spec.data(), 64 << 20);
+      return health == 200 || full ? State.READY : State.JOINING;
     }
     return State.DEPLOYING;
   }

@@ -10,29 +10,31 @@ import java.util.List;
  */
 final class Scratch {
   /** WildFly copies and unpacks the WAR at each start, and the database needs a reserve. */
-  private static final long NEEDED_BYTES = 256 << 20;
+  static final long NEEDED_BYTES = 256 << 20;
 
   private Scratch() {}
 
   /** Takes the server's empty folder. */
   static void linkIfFull(Path server) throws IOException {
-    for (String other : List.of(System.getProperty("java.io.tmpdir"), "/dev/shm")) {
-      if (!hasRoom(server) && hasRoom(Path.of(other)) && Files.isWritable(Path.of(other))) {
-        Path scratch = Files.createTempDirectory(Path.of(other), "parley-server");
+    for (Path other : List.of(Path.of(System.getProperty("java.io.tmpdir")), Path.of("/dev/shm"))) {
+      if (lacks(server, NEEDED_BYTES) && !lacks(other, NEEDED_BYTES) && Files.isWritable(other)) {
+        Path scratch = Files.createTempDirectory(other, "parley-server");
         Files.createSymbolicLink(server.resolve("scratch"), scratch);
         for (String name : List.of("configuration", "data", "tmp")) {
           Files.createSymbolicLink(
               server.resolve(name), Files.createDirectory(scratch.resolve(name)));
         }
         System.out.printf(
-            "The disk of %s is nearly full, so WildFly unpacks in %s%n", server, other);
+            "warning: the disk of %s is nearly full, so writes may fail. WildFly unpacks in %s%n",
+            server, other);
         return;
       }
     }
   }
 
-  static boolean hasRoom(Path folder) {
-    return folder.toFile().getUsableSpace() >= NEEDED_BYTES;
+  static boolean lacks(Path folder, long bytes) {
+    // A file system that does not report its space has a total of 0.
+    return folder.toFile().getUsableSpace() < bytes && folder.toFile().getTotalSpace() > 0;
   }
 
   /** Frees what a server that has ended took on the other file system. */

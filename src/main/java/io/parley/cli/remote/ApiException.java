@@ -78,6 +78,8 @@ public final class ApiException extends CommandException {
     String hint = Http.hint(status, response.headers().firstValue("Location").orElse(null));
     if (problem.text("type").endsWith(":no-such-path")) {
       hint = " (the node's release may be too old for this command)";
+    } else if (problem.text("detail").contains("disk is full")) {
+      hint = " (free some space there, and repeat the command)";
     } else if (problem.text("detail").matches("query parameter \\S+: unknown.*")) {
       hint = " (the node's release is too old for one of these options)";
     }

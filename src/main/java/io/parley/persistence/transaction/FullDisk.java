@@ -26,7 +26,7 @@ public final class FullDisk {
     }
     return root instanceof IOException
             && message.matches(".*(No space left on device|Disk quota exceeded)\\)?")
-        ? Optional.of("The disk of this node's data or temporary files is full")
+        ? Optional.of("This node's disk is full, so it cannot write its data or temporary files")
         : Optional.empty();
   }
 }

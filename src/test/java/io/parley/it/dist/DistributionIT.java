@@ -67,12 +67,14 @@ class DistributionIT {
         rm -rf old
         mkdir old
         git -C "$1" archive "$2" src/run server-config | tar -C old -xf -
-        cp -R "$3" 'read only/wildfly' old
+        cp "$3" old
+        (cd old; "$JAVA_HOME/bin/jar" xf "$4"; mv wildfly-* wildfly; chmod +x wildfly/bin/*.sh)
         chmod -R u+w,go=rX old
         """,
         CHECKOUT,
         release.commit(),
-        ReleasedWar.of(release));
+        ReleasedWar.of(release),
+        System.getProperty("it.wildfly.zip"));
   }
 
   @AfterAll
@@ -163,6 +165,32 @@ class DistributionIT {
             "find 'read only/wildfly/modules' -name system -prune -o -name module.xml -exec cat {} +");
     assertHas("parsson-", modules);
     host.run("ls 'read only/lib/wildfly-lib'").lines().forEach(jar -> assertHas(jar, modules));
+    String bom = Files.readString(folder.resolve("read only/bom.json"));
+    host.run("cd 'read only'; find * -name '*.[jw]ar'").lines().forEach(jar -> assertHas(jar, bom));
+    assertHas("pkg:maven/com.hazelcast/hazelcast@", bom);
+    assertEquals(2, bom.split("/undertow-core@", -1).length, "only the patched Undertow");
+    assertEquals("", host.run("find 'read only' -name 'artemis*.jar' -o -name 'cxf*.jar'"));
+  }
+
+  @Test
+  void aNodeStartsOnAFullDiskAndNamesIt() throws Exception {
+    Machine.assumeRootOnLinux();
+    String script =
+        """
+        mkdir small; mount -t tmpfs -o size=100m none small; mkfifo started
+        export PARLEY_DATA=$PWD/small/data
+        for item in tea cake; do
+          tools/parley-server "$@" > started &
+          grep -q Ctrl-C started
+          printf 'item\\n%s\\n' $item > $item.csv
+          tools/parley append sales $item.csv --retry 0s || tools/parley tail sales
+          kill $!; wait
+          cat /dev/zero >> small/filler || :
+        done
+        """;
+    String output = host.run("unshare -m sh -ec \"$1\" sh " + ports(Ports.reserved(3)), script);
+    assertHas("The database's disk is full", output);
+    assertHas("{\"item\":\"tea\"}", output);
   }
 
   @Test
