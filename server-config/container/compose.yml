@@ -33,7 +33,7 @@ x-environment: &environment
   PARLEY_HAZELCAST_MEMBERS: dns:n1,dns:n2,dns:n3
 
 x-database: &database
-  image: docker.io/library/postgres:17
+  image: docker.io/library/postgres:17.12-trixie
   restart: unless-stopped
   logging: *logging
   # What a node expects of its role, see ../postgresql/parley.sql.

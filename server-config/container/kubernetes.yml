@@ -163,7 +163,7 @@ spec:
       initContainers:
         # As a sidecar, the database starts before its node and stops after it. It listens only on the pod's loopback address.
         - name: postgresql
-          image: docker.io/library/postgres:17
+          image: docker.io/library/postgres:17.12-trixie
           restartPolicy: Always
           env:
             # PostgreSQL must own its folder, and the volume's top folder is root's.
@@ -191,6 +191,21 @@ spec:
             - {name: database, mountPath: /var/lib/postgresql/data}
             - {name: initdb, mountPath: /docker-entrypoint-initdb.d, readOnly: true}
             - {name: postgresql, mountPath: /etc/parley, readOnly: true}
+        # Finishes erasures at night. That locks the node's log, so parley-0 takes 01:00 UTC, parley-1 takes 02:00, and so on.
+        - name: wipe
+          image: docker.io/library/postgres:17.12-trixie
+          restartPolicy: Always
+          command: [bash, /etc/parley/wipe-nightly.sh]
+          env:
+            - name: PGPASSWORD
+              valueFrom:
+                secretKeyRef: {name: parley, key: database}
+          resources:
+            requests: {cpu: 10m, memory: 16Mi}
+            limits: {memory: 64Mi}
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          volumeMounts:
+            - {name: postgresql, mountPath: /etc/parley, readOnly: true}
       containers:
         - name: parley
           image: registry.example.org/parley:1.1.0-SNAPSHOT # CHANGE: built with --build-arg DATABASE=postgresql
@@ -212,6 +227,9 @@ spec:
             - {name: PARLEY_HTTP_PROXIES, value: 10.244.0.0/16} # CHANGE: the range of the controller's pods
             # Customers must not get old totals from a node that has just returned.
             - {name: PARLEY_READY_CAUGHT_UP, value: "true"}
+            - {name: PARLEY_BACKUP_FOLDER, value: /backups}
+            - {name: PARLEY_BACKUP_CONTINUOUS, value: "true"}
+            - {name: PARLEY_ERASURE_DEADLINE, value: 2d}
             - {name: PARLEY_CLUSTER_SECRET_FILE, value: /run/parley/secrets/cluster}
             - {name: PARLEY_ADMIN_PASSWORD_FILE, value: /run/parley/secrets/admin}
             - {name: PARLEY_DB_URL, value: "jdbc:postgresql://127.0.0.1/parley"}
@@ -231,7 +249,7 @@ spec:
           lifecycle:
             preStop:
               exec: {command: [sleep, "5"]}
-          # Only the migration of a large database takes longer. Raise this limit and START for that start.
+          # Only the migration or restore of a large database takes longer. Raise this limit and START for that start.
           startupProbe:
             exec: {command: [/parley/health.sh, started]}
             periodSeconds: 5
@@ -248,6 +266,7 @@ spec:
             failureThreshold: 6
           volumeMounts:
             - {name: scratch, mountPath: /var/lib/parley/data}
+            - {name: backups, mountPath: /backups}
             - {name: secrets, mountPath: /run/parley/secrets, readOnly: true}
             - {name: tls, mountPath: /run/parley/tls, readOnly: true}
       volumes:
@@ -271,3 +290,9 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 10Gi}
+    - metadata: {name: backups}
+      spec:
+        storageClassName: backups # CHANGE: a class on other disks than the databases
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 40Gi}
