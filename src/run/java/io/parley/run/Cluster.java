@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.node.backup.RestoreWarning;
 import io.parley.node.config.Settings;
 import io.parley.run.launch.Launch;
 import io.parley.run.shell.Shell;
@@ -149,8 +150,7 @@ public final class Cluster {
     new Cluster(settings, product, launch).run();
   }
 
-  private static ServerProduct product(RunSettings settings, Path home, Path scripts)
-      throws RunFailure {
+  static ServerProduct product(RunSettings settings, Path home, Path scripts) throws RunFailure {
     String name = settings.server();
     try {
       Installation plain =
@@ -169,7 +169,7 @@ public final class Cluster {
     settings(properties, ports);
   }
 
-  private static RunSettings settings(Properties properties, boolean ports) throws RunFailure {
+  static RunSettings settings(Properties properties, boolean ports) throws RunFailure {
     try {
       RunSettings settings = RunSettings.from(properties);
       Map<String, String> variables = new HashMap<>(System.getenv());
@@ -279,6 +279,9 @@ public final class Cluster {
       text.append(
           "  %-6s %s   (process %d, log %s)%n"
               .formatted(node.id(), node.url(), node.process().pid(), node.log()));
+    }
+    for (NodeProcess node : nodes) {
+      node.logged(RestoreWarning.PREFIX).forEach(one -> text.append("\nWarning: " + one + "\n"));
     }
     if (ownAdmin) {
       text.append("\nSee:   ")

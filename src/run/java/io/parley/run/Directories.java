@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Copying and deleting directories. */
-final class Directories {
+public final class Directories {
   private Directories() {}
 
   /** Deletes {@code directory} and all that is in it; does nothing if it is not there. */
-  static void delete(Path directory) throws IOException {
+  public static void delete(Path directory) throws IOException {
     if (Files.notExists(directory)) {
       return;
     }

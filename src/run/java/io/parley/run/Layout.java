@@ -94,9 +94,13 @@ final class Layout {
     if (shared.keySet().stream().noneMatch(name -> name.startsWith("parley.cluster."))) {
       shared.put("parley.cluster.secret-file", Secrets.file(home.resolve("secret")).toString());
     }
-    if (settings.databaseInUse() == Database.H2 && !shared.containsKey("parley.backup.folder")) {
+    if ((settings.databaseInUse() == Database.H2 || shared.containsKey("parley.backup.continuous"))
+        && !shared.containsKey("parley.backup.folder")) {
       shared.put(
           "parley.backup.folder", Files.createDirectories(home.resolve("backups")).toString());
+    }
+    if (shared.containsKey("parley.backup.continuous")) {
+      shared.put("parley.backup.home", home.toString());
     }
     if (!shared.containsKey("parley.archive.url")) {
       shared.put("parley.archive.url", Files.createDirectories(home.resolve("archive")).toString());

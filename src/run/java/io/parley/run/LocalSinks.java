@@ -1,6 +1,7 @@
 package io.parley.run;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +25,11 @@ final class LocalSinks {
     Path home = directory.toAbsolutePath().normalize();
     if (!run.passedOn().containsKey(SECRETS)) {
       Path folder = home.resolve("sink-secrets");
+      if (Files.notExists(folder.resolve("hook"))
+          && Files.exists(home.resolve("n1/data/parley.mv.db"))) {
+        System.out.println(
+            "Warning: the secret \"hook\" was missing and is new, so give it to the receivers of your webhooks");
+      }
       Directories.createPrivate(folder);
       System.out.println("Secret for webhooks: " + Secrets.webhook(folder.resolve("hook")));
       settings.put(SECRETS, folder.toString());

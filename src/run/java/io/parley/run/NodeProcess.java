@@ -3,6 +3,7 @@ package io.parley.run;
 import io.parley.run.NodeSpec.JvmOptions;
 import io.parley.run.launch.Launch;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -13,10 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,18 +210,25 @@ final class NodeProcess {
 
   /** The causes from the log's stack traces. Long traces push them out of the log's tail. */
   private List<String> causes() {
-    Set<String> causes = new LinkedHashSet<>();
-    try (RandomAccessFile content = new RandomAccessFile(log().toFile(), "r")) {
-      content.seek(Math.min(logStart, content.length()));
-      for (String line = content.readLine(); line != null; line = content.readLine()) {
-        if (line.startsWith("Caused by: ")) {
-          causes.add(line.strip());
-        }
-      }
+    return lines().stream().filter(line -> line.startsWith("Caused by: ")).distinct().toList();
+  }
+
+  /** The rest of each message that the node has logged with this beginning since its start. */
+  List<String> logged(String prefix) {
+    return lines().stream()
+        .map(line -> line.split(Pattern.quote(") " + prefix), 2))
+        .filter(parts -> parts.length == 2)
+        .map(parts -> parts[1])
+        .toList();
+  }
+
+  private List<String> lines() {
+    try (InputStream in = Files.newInputStream(log())) {
+      in.skipNBytes(logStart > Files.size(log()) ? 0 : logStart);
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     } catch (IOException e) {
       return List.of();
     }
-    return List.copyOf(causes);
   }
 
   private static String tail(Path file, long from) {

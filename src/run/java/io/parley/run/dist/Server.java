@@ -65,13 +65,16 @@ public final class Server {
       case START -> start(home, path, options);
       case INSTALL -> install(home, DataFolder.open(path, home), options);
       case INVITE -> Invitation.write(options, DataFolder.open(path, home));
-      default -> throw new RunFailure("unexpected argument; see parley-server --help");
+      case RESTORE -> new Restore(home, path, options).run();
     }
   }
 
   private static void start(Path home, Path path, Options options)
       throws IOException, InterruptedException, RunFailure {
     DataFolder data = DataFolder.open(path, home);
+    if (Files.exists(data.path().resolve(Restore.UNFINISHED))) {
+      throw new RunFailure("the restore of " + data.path() + " has not finished; restore again");
+    }
     FileChannel lock = Cluster.lock(data.path());
     try (lock) {
       SavedOptions.save(options, data);
@@ -129,7 +132,7 @@ public final class Server {
     return jvm;
   }
 
-  private static Properties forLauncher(Properties settings) {
+  static Properties forLauncher(Properties settings) {
     Properties rest = (Properties) settings.clone();
     rest.keySet().removeAll(Set.of(JVM, Address.SETTING, Address.BIND));
     return rest;

@@ -50,7 +50,7 @@ final class Restores {
   void review(Collection<Ledger> ledgers) {
     warnings = describe(ledgers);
     long time = parts.restored().getAsLong();
-    if (!warnings.isEmpty() && time > recorded(RESTORED) && parts.reports().isWritable()) {
+    if (!ledgers.isEmpty() && time > recorded(RESTORED) && parts.reports().isWritable()) {
       record(RESTORED, time);
     }
   }
