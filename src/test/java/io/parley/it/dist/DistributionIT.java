@@ -170,6 +170,8 @@ class DistributionIT {
     assertHas("pkg:maven/com.hazelcast/hazelcast@", bom);
     assertEquals(2, bom.split("/undertow-core@", -1).length, "only the patched Undertow");
     assertEquals("", host.run("find 'read only' -name 'artemis*.jar' -o -name 'cxf*.jar'"));
+    String cli = "'read only/wildfly/bin/jboss-cli.sh' -c --controller=127.0.0.1:" + (hqPort + 1);
+    assertHas("parley.war", user(cli + " deployment-info"));
   }
 
   @Test
@@ -179,6 +181,7 @@ class DistributionIT {
         """
         mkdir small; mount -t tmpfs -o size=100m none small; mkfifo started
         export PARLEY_DATA=$PWD/small/data
+        trap 'kill $! 2> /dev/null || :' EXIT
         for item in tea cake; do
           tools/parley-server "$@" > started &
           grep -q Ctrl-C started
