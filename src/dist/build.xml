@@ -102,7 +102,7 @@
   </target>
 
   <target name="checksums" depends="licenses,repository">
-    <java classname="io.parley.run.dist.Sbom" classpath="${home}/lib/parley-classes.jar:${home}/lib/parley-cli.jar" fork="true" failonerror="true">
+    <java classname="io.parley.run.dist.Sbom" classpath="${home}/lib/parley-classes.jar" fork="true" failonerror="true">
       <arg line="'${home}' ${version}"/>
     </java>
     <!-- {3} is the file's path from the project's folder. -->

@@ -3,9 +3,6 @@ package io.parley.run.dist;
 import static io.parley.run.dist.UnusedModules.matches;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.json.Json;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +35,7 @@ public final class Sbom {
         matches(ARTIFACT, Files.readString(home.resolve("licenses/wildfly/licenses.xml")));
     known.replaceAll(xml -> xml.replaceFirst("<.+\\s+<\\w+>(.+)<.+\\s+<\\w+>", "/$1@"));
     known.add("org.postgresql/postgresql@");
-    Map<String, List<Object>> places = new TreeMap<>();
+    Map<String, List<String>> places = new TreeMap<>();
     for (Path jar : UnusedModules.files(home, ".*\\.[jw]ar")) {
       String name = jar.getFileName().toString();
       Set<String> libraries = inside(jar);
@@ -47,19 +44,18 @@ public final class Sbom {
       } else if (libraries.stream().noneMatch(one -> name.startsWith(parts(one)[1]))) {
         libraries.add(identify(name, known));
       }
-      Object place = Map.of("location", home.relativize(jar).toString());
+      String place =
+          "{\"location\": \"" + home.relativize(jar).toString().replace('\\', '/') + "\"}";
       libraries.forEach(one -> places.computeIfAbsent(one, key -> new ArrayList<>()).add(place));
     }
-    JsonArrayBuilder components = Json.createArrayBuilder();
-    places.forEach(
-        (library, found) ->
-            components.add(
-                component(library)
-                    .add("evidence", Json.createObjectBuilder(Map.of("occurrences", found)))));
-    JsonObjectBuilder bom = Json.createObjectBuilder().add("bomFormat", "CycloneDX");
-    bom.add("specVersion", "1.6").add("components", components);
-    bom.add("metadata", Json.createObjectBuilder().add("component", component(parley)));
-    Files.writeString(home.resolve("bom.json"), bom.build() + "\n");
+    List<String> components = new ArrayList<>();
+    places.forEach((library, found) -> components.add(component(library, found)));
+    String bom =
+        """
+        {"bomFormat": "CycloneDX", "specVersion": "1.6", "metadata": {"component": %s}, "components": %s}
+        """
+            .formatted(component(parley, List.of()), components);
+    Files.writeString(home.resolve("bom.json"), bom);
   }
 
   /** Another version of a known library has the same group. */
@@ -95,10 +91,12 @@ public final class Sbom {
     return library.split("[/@]", -1);
   }
 
-  private static JsonObjectBuilder component(String library) {
+  private static String component(String library, List<String> places) {
     String[] parts = parts(library);
-    JsonObjectBuilder json = Json.createObjectBuilder().add("type", "library");
-    json.add("group", parts[0]).add("name", parts[1]).add("version", parts[2]);
-    return json.add("purl", "pkg:maven/" + library);
+    return """
+        {"type": "library", "group": "%s", "name": "%s", "version": "%s", "purl": "pkg:maven/%s",
+          "evidence": {"occurrences": %s}}
+        """
+        .formatted(parts[0], parts[1], parts[2], library, places);
   }
 }
