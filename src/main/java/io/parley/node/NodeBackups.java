@@ -118,8 +118,13 @@ public final class NodeBackups {
     return continuous;
   }
 
-  public RestoreWarning restoreWarning() {
-    return restore;
+  public Optional<String> restoreWarning() {
+    return restore.get();
+  }
+
+  public void confirmRestore() {
+    restore.confirm();
+    node.database.store().health().confirmRestore();
   }
 
   /** The time up to which a backup has this node's writes. */

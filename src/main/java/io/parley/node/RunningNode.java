@@ -8,6 +8,7 @@ import io.parley.gossip.Imports;
 import io.parley.gossip.internal.ErasureReport;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.head.Evidence;
+import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
@@ -15,8 +16,10 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.archive.NodeArchive;
+import io.parley.node.backup.ContinuousBackup;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.LinkSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
@@ -264,7 +267,7 @@ final class RunningNode implements AutoCloseable {
                 executor.getThreadFactory(),
                 logReader,
                 cellReader,
-                heads::state,
+                settings.get(LinkSettings.URL).isPresent() ? this::sendableHeads : heads::state,
                 this::hasFinishedErasures));
     cleaning.holdFor(applications.holds());
     this.checkpoints =
@@ -348,6 +351,10 @@ final class RunningNode implements AutoCloseable {
   private boolean hasForkEvidence(Origin origin) {
     return heads.state().log(origin).evidence().stream()
         .anyMatch(one -> one.kind() == Evidence.Kind.FORK);
+  }
+
+  private HeadsState sendableHeads() {
+    return backups.continuous().map(ContinuousBackup::sendable).orElseGet(heads::state);
   }
 
   private ErasureReport erasureReport() {

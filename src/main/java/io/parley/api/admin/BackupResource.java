@@ -66,7 +66,7 @@ public class BackupResource {
     all.options().folder().ifPresent(folder -> json.add("folder", folder.path().toString()));
     all.options().interval().ifPresent(interval -> json.add("interval", interval.toString()));
     all.next().ifPresent(next -> json.add("next", time(next)));
-    backups.get().restoreWarning().get().ifPresent(text -> json.add("restore", text));
+    backups.get().restoreWarning().ifPresent(text -> json.add("restore", text));
     JsonArrayBuilder items = Json.array();
     listing.items().forEach(one -> items.add(json(one)));
     return Responses.json(
@@ -92,7 +92,7 @@ public class BackupResource {
   @Path("restore/confirm")
   public Response confirmRestore(InputStream body, @Context HttpHeaders headers) {
     RequestBody.none(body, headers);
-    backups.get().restoreWarning().confirm();
+    backups.get().confirmRestore();
     return Response.noContent().build();
   }
 

@@ -3,6 +3,7 @@ package io.parley.node.backup;
 import io.parley.concurrent.SerialTask;
 import io.parley.crdt.VersionVector;
 import io.parley.export.ExportHost;
+import io.parley.head.HeadsState;
 import io.parley.node.admin.Backups;
 import io.parley.node.config.BackupSettings;
 import io.parley.node.config.MemberSettings;
@@ -106,6 +107,8 @@ public final class ContinuousBackup implements Backups.Source {
   private volatile @Nullable Instant upTo;
   private volatile @Nullable String problem;
   private volatile VersionVector covered = VersionVector.EMPTY;
+  private volatile @Nullable HeadsState coveredHeads;
+  private volatile boolean hasCopies;
   private volatile boolean needsFull;
   private volatile boolean shared;
 
@@ -157,6 +160,7 @@ public final class ContinuousBackup implements Backups.Source {
   private synchronized void increment() {
     try {
       requireFolder();
+      hasCopies = !new BackupFolder(folder.path(), opened.current().node()).list().isEmpty();
       ChainWriter writer = current;
       Position stored = Position.read(latest).orElse(null);
       Position own = saved;
@@ -213,6 +217,7 @@ public final class ContinuousBackup implements Backups.Source {
   private void append(ChainWriter writer, boolean moved) throws IOException {
     Instant now = node.clock().get();
     current = writer;
+    HeadsState signed = node.host().heads();
     boolean changed = writer.hasChanges();
     if (changed) {
       Path file = writer.chain.file(writer.position().part() + 1);
@@ -224,6 +229,7 @@ public final class ContinuousBackup implements Backups.Source {
       saved = writer.position();
       writer.position().write(latest);
     }
+    coveredHeads = signed;
     upTo = now;
     covered = writer.position().version();
   }
@@ -316,6 +322,12 @@ public final class ContinuousBackup implements Backups.Source {
               .map(time -> "it lacks the writes since " + time.truncatedTo(ChronoUnit.SECONDS))
               .orElse("none has been completed since the start"));
     }
+    if (hasCopies) {
+      all.add(
+          "no schedule deletes the *.mv.db files in "
+              + folder.path()
+              + " any more, and no erasure reaches them; delete them");
+    }
     if (shared) {
       all.add(
           "a restored copy of this node writes to "
@@ -323,6 +335,18 @@ public final class ContinuousBackup implements Backups.Source {
               + " too. Stop one of them, and restart the other");
     }
     return all;
+  }
+
+  /**
+   * The heads of the entries that a site may send. If headquarters had an entry that a restore
+   * loses, a till's retry without an id would count twice there. A backup that fails holds nothing
+   * back.
+   */
+  public HeadsState sendable() {
+    HeadsState heads = coveredHeads;
+    return heads == null || current == null || age().compareTo(OVERDUE) > 0
+        ? node.host().heads()
+        : heads;
   }
 
   /** Until an erasure is in the backup, a restore would undo it. */

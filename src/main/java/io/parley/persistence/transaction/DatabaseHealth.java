@@ -38,6 +38,11 @@ public final class DatabaseHealth {
     warn("loss", text);
   }
 
+  /** Ends the warning of a loss that was a restore. */
+  public void confirmRestore() {
+    warnings.computeIfPresent("loss", (subject, text) -> text.contains("restore") ? null : text);
+  }
+
   private static void report(Map<String, String> all, Level level, String subject, String text) {
     String finding = "database: " + text;
     if (!finding.equals(all.put(subject, finding))) {

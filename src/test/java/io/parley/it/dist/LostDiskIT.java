@@ -61,7 +61,14 @@ shop() { PARLEY_DATA=shop parley "$@"; }
       host.run(
           "mkdir parley hq shop; tar -C parley --strip-components=1 -xf \"$1\"; echo sesame > phrase",
           DistributionIT.archive(host));
-      configure("hq", DistributionIT.ports(hqPort) + emptyDatabase());
+      configure(
+          "hq",
+          DistributionIT.ports(hqPort)
+              + emptyDatabase()
+              + " -Dparley.db.user="
+              + SharedPostgres.server().user()
+              + " -Dparley.db.password="
+              + SharedPostgres.server().password());
       configure(
           "shop",
           DistributionIT.ports(shopPort) + " -Dparley.sinks.urls=http://127.0.0.1:" + hqPort);
@@ -102,14 +109,10 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
   private void trade(String day, List<String> lost) throws Exception {
     sell(day, "person", 1_000_000);
     eventually("the person at hq", () -> assertHas(day, run("hq search sales --key person")));
-    run(
-        "for at in hq shop; do $at tokens create t"
-            + day
-            + " --role reader -o $at"
-            + day
-            + "; $at tokens revoke t"
-            + day
-            + "; done");
+    for (String name : running.keySet()) {
+      String issued = run(name + " tokens create leaver --role reader -o " + name + day);
+      run(name + " tokens revoke " + issued.split("[ ,]", -1)[1]);
+    }
     run("shop erase --key person --reason asked --wait; hq erase --key person --reason asked");
     // Without wipe.sql, PostgreSQL holds the erasure, so only the backup is awaited.
     Instant erased = Instant.now();
@@ -126,7 +129,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
     for (long files = files(); files() == files; ) {
       sell(day, "guest", ++sales);
     }
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < 200; i++) {
       sell(day, "guest", ++sales);
     }
     for (String name : lost) {
@@ -142,7 +145,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
               + name
               + "; "
               + restore(name, name)
-              + (name.equals("hq") ? emptyDatabase() : ""));
+              + (name.equals("hq") ? " '" + emptyDatabase() + "'" : ""));
       start(name, "");
     }
     for (String name : lost) {
@@ -194,7 +197,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
                 "application/json",
                 "Parley-Key",
                 key,
-                "Parley-Id",
+                amount % 2 == 0 ? "Parley-Id" : "Idempotency-Key",
                 day + "-" + amount)
             .POST(BodyPublishers.ofString("{\"day\":\"%s\",\"n\":%s}".formatted(day, amount)));
     var response = http.send(request.build(), BodyHandlers.ofString());
@@ -203,8 +206,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
 
   private static String emptyDatabase() throws SQLException {
     PostgresServer server = SharedPostgres.server();
-    return " -Dparley.db.url=%s -Dparley.db.user=%s -Dparley.db.password=%s"
-        .formatted(server.url(server.createDatabase()), server.user(), server.password());
+    return "-Dparley.db.url=" + server.url(server.createDatabase());
   }
 
   private void configure(String name, String options) throws IOException {
