@@ -40,7 +40,7 @@ record Address(String host, int port) {
 
   /** Adds the node's settings, and returns the address to listen on. */
   InetAddress apply(Properties settings, DataFolder data) throws IOException, RunFailure {
-    if (!settings.getProperty("parley.run.nodes").equals("1")
+    if (!settings.getProperty("parley.run.nodes", "1").equals("1")
         || !settings.getProperty("parley.run.sites", "0").equals("0")) {
       throw new RunFailure("--address: the data folder must have a single node");
     }
@@ -48,7 +48,8 @@ record Address(String host, int port) {
     settings.putIfAbsent("parley.http.advertised", url);
     settings.putIfAbsent("parley.http.public-url", url);
     settings.put("parley.https.key-store", data.path().resolve("tls/https.p12").toString());
-    if (settings.containsKey(MEMBERS) && !settings.containsKey("parley.hazelcast.bind")) {
+    boolean clustered = !settings.getProperty(MEMBERS, "").isEmpty();
+    if (clustered && !settings.containsKey("parley.hazelcast.bind")) {
       InetAddress own = InetAddress.getByName(host);
       if (isName() && (own.isLoopbackAddress() || NetworkInterface.getByInetAddress(own) == null)) {
         throw new RunFailure(
@@ -56,7 +57,7 @@ record Address(String host, int port) {
       }
       settings.put("parley.hazelcast.bind", own.getHostAddress());
     }
-    if (settings.containsKey(MEMBERS) && !data.hasArchivedEntries()) {
+    if (clustered && !data.hasArchivedEntries()) {
       // Peers could not read an archive in this data folder.
       settings.putIfAbsent("parley.archive.url", "");
     }

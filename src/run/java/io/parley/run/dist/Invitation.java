@@ -31,6 +31,10 @@ final class Invitation {
     if (!own.containsKey(Address.SETTING) || Files.notExists(data.path().resolve("n1"))) {
       throw new RunFailure("first start or install the node in " + data.path() + " with --address");
     }
+    String owner = Files.getOwner(data.settingsFile()).getName();
+    if (!owner.equals(System.getProperty("user.name"))) {
+      throw new RunFailure("run invite as " + owner + ", who must keep owning the settings");
+    }
     if (!name.matches("\\p{Alnum}[\\w.-]{0,63}") || name.equals(own.getProperty(NODE, "n1"))) {
       throw new RunFailure("invite: want a node id that the cluster does not have, such as n2");
     }
