@@ -35,7 +35,12 @@ import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.Views;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
+import io.parley.node.backup.NodeFiles;
+import io.parley.node.backup.RestorePlan;
+import io.parley.node.config.RestoreSettings;
+import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
+import io.parley.persistence.h2.BackupFolder;
 import io.parley.replica.NamedCell;
 import io.parley.tlog.SigningKey;
 import java.io.File;
@@ -413,8 +418,15 @@ class ArchitectureTest {
                       NULLNESS,
                       RUN,
                       TEXT)
-                  // DistributionIT runs the check of the settings without libraries.
-                  .or(belongToAnyOf(Settings.class)))
+                  // DistributionIT and LostDiskIT run these without libraries.
+                  .or(
+                      belongToAnyOf(
+                          Settings.class,
+                          Setting.class,
+                          RestoreSettings.class,
+                          RestorePlan.class,
+                          NodeFiles.class,
+                          BackupFolder.class)))
           .allowEmptyShould(true);
 
   @ArchTest

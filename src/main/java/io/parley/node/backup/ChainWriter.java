@@ -7,6 +7,7 @@ import io.parley.archive.store.FolderStore;
 import io.parley.archive.store.S3Options;
 import io.parley.export.Exporter;
 import io.parley.node.config.ArchiveSettings;
+import io.parley.node.config.BackupSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.ReplicaState;
@@ -134,7 +135,12 @@ final class ChainWriter {
     rows.flush();
     Optional<Path> archive = archiveFolder(node.settings());
     // A node does not learn what its peers write to a shared archive.
-    if (archive.isPresent() && node.settings().hazelcast().isAlone()) {
+    if (archive.isPresent()
+        && (node.settings().hazelcast().isAlone()
+            || node.settings()
+                .get(BackupSettings.HOME)
+                .filter(archive.get()::startsWith)
+                .isPresent())) {
       writeObjects(archive.get(), before.time(), zip);
     } else {
       objects.clear();

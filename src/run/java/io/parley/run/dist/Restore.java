@@ -199,8 +199,10 @@ final class Restore {
           .filter(name -> name.matches(OF_THE_ORIGINAL))
           .forEach(name -> changes.put(name, ""));
       System.out.println("The copy goes without the settings " + changes.keySet());
-      // With a new secret, the original's peers refuse it.
-      Files.deleteIfExists(path.resolve("secret"));
+      // With new secrets, the original's peers and clients refuse it.
+      for (String secret : List.of("secret", "tls/secret", "tls/https.p12")) {
+        Files.deleteIfExists(path.resolve(secret));
+      }
     }
     if (!plan.node().equals("n1")) {
       changes.put("parley.node-id", plan.node());

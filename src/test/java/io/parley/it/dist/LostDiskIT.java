@@ -158,7 +158,12 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
     for (int n = 1; n <= sales; n++) {
       sell(day, "guest", n);
     }
-    String closing = run("hq close sales " + day + " --retry 5m");
+    // The link may still be in its backoff.
+    String closing =
+        eventually(
+            "the closing",
+            () -> run("hq close sales " + day + " || :"),
+            text -> !text.contains("waits for site"));
     assertHas("sum " + sales * (sales + 1L) / 2, closing.replace(",", ""));
     assertEquals(lost.contains("hq"), closing.contains("follows a restore"), closing);
     for (String name : running.keySet()) {
