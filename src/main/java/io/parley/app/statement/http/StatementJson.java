@@ -74,6 +74,8 @@ enum StatementJson {
     Set<String> warnings = new LinkedHashSet<>(notes.warnings(closed.statement()));
     if (!closed.created()) {
       warnings.addAll(notes.warnings(closed.statement().period()));
+    } else {
+      warnings.addAll(notes.afterRestore(closed.statement()));
     }
     JsonObjectBuilder json = WHOLE.statement(closed.statement());
     if (!closed.supplements().isEmpty()) {

@@ -110,7 +110,9 @@ public final class ClosingNotes {
 
   /** For a period's next statement. It does not wait for the view. */
   public List<String> warnings(Period period) {
-    return warnings(period, Long.MAX_VALUE);
+    return Stream.concat(
+            warnings(period, Long.MAX_VALUE).stream(), afterRestore(period, Long.MAX_VALUE))
+        .toList();
   }
 
   /** For a statement, which may be later than these books. */
@@ -123,10 +125,14 @@ public final class ClosingNotes {
             dropped.stream()
                 .filter(one -> isDue(one, period.name(), opened))
                 .flatMap(one -> one.warning(ledger.definition()).stream()),
-            Stream.concat(
-                skipped(period).stream().map(ClosingNotes::warning), afterRestore(period, opened)))
+            skipped(period).stream().map(ClosingNotes::warning))
         .distinct()
         .toList();
+  }
+
+  /** Only for the closing that has made a statement, because the next restore would change it. */
+  public List<String> afterRestore(Statement made) {
+    return afterRestore(made.period(), made.summary().place().opened()).toList();
   }
 
   /** For the view's first closing after a restore, and the first of each period that had ended. */
