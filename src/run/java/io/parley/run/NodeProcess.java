@@ -77,6 +77,10 @@ final class NodeProcess {
     return process != null && process.isAlive();
   }
 
+  void deleteScratch() {
+    Scratch.delete(spec.server());
+  }
+
   Path log() {
     return spec.log();
   }
@@ -125,7 +129,12 @@ final class NodeProcess {
     Directories.createPrivate(spec.directory());
     moveApplications(product.deployments(spec), waitingApplications());
     product.prepare(spec);
-    Files.copy(launch.war(), product.deployments(spec).resolve("parley.war"));
+    Path war = product.deployments(spec).resolve("parley.war");
+    if (Scratch.lacks(spec.server(), Scratch.NEEDED_BYTES)) {
+      Files.createSymbolicLink(war, launch.war().toAbsolutePath());
+    } else {
+      Files.copy(launch.war(), war);
+    }
     Files.createDirectories(spec.data());
     Files.createDirectories(log().getParent());
     logStart = Files.exists(log()) ? Files.size(log()) : 0;
@@ -164,7 +173,10 @@ final class NodeProcess {
     }
     int api = get(spec.http(), READY_PATH);
     if (api == 200) {
-      return health == 200 ? State.READY : State.JOINING;
+      // H2 takes no writes below 64 MiB, but the node serves reads, and recovers once there is
+      // room.
+      boolean full = Scratch.lacks(spec.data(), 64 << 20);
+      return health == 200 || full ? State.READY : State.JOINING;
     }
     return State.DEPLOYING;
   }
