@@ -37,7 +37,8 @@ class AppendCommandTest extends CommandFixture {
     parley("append s --source s:input", file("4\n5\n6\n")).expect(2, "differs", "--source");
     parley("append s --source s:input", file("1\n2\n")).expect(2, "shorter");
     parley("append s --key k", file("1\n2\n3\n")).expect(2, "differs");
-    parley("append t --source s:input", file("1\n2\n3\n")).expect(6, "only 0 can be compared");
+    parley("append t --source", lastSource(), file("1\n2\n3\n"))
+        .expect(6, "only 0 can be compared");
     parley("append s --source other", file("7\n")).expect(0);
     assertEquals("1\n2\n3\n7\n", payloads());
   }

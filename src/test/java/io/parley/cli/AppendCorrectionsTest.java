@@ -246,13 +246,14 @@ class AppendCorrectionsTest extends ExportsFixture {
   void theLoadsOfAGrowingFileWithoutIdsAreUndoneLatestFirst() throws Exception {
     parley("append s", write("t.csv", HEADER + rows(1, 2))).expect(0);
     parley("append s", extend("t.csv", rows(3, 5))).expect(0, "Appended 3");
-    parley("append s --undo s:t.csv@1").expect(6, "s:t.csv@2 continues it");
+    String source = lastSource();
+    parley("append s --undo s:t.csv@1").expect(6, source + "@2 continues it");
     parley("append s --undo t.csv").expect(0, "Voided 3 entries");
     Path file = write("t.csv", HEADER + rows(1, 2) + rows(7, 8));
     parley("append s", file).expect(0, "Appended 2 entries to s; skipped 2");
     assertEquals("4 for 4.00", totals());
 
-    correct("'source':'s:t.csv','sourceSequence':7");
+    correct("'source':'%s','sourceSequence':7".formatted(source));
     parley("append s", file)
         .expect(0, "line 5: its entry was voided", "skipped 3", "left out 1 voided");
     parley("append s --removed-rows restore", file).expect(0, "Appended 1 entry");

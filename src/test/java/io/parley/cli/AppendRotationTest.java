@@ -2,6 +2,7 @@ package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -52,7 +53,7 @@ class AppendRotationTest extends FilesFixture {
     }
     parley("append s", packed, rotated(), write("app.log", "104\n")).expect(0);
     parley("append s --json", extend("app.log", "105\n"), "--url", cluster.url("n2"))
-        .expect(0, "\"appended\":1,\"skipped\":1,\"source\":\"s:app.log#3\"");
+        .expect(0, "\"appended\":1,\"skipped\":1,\"source\":\"" + lastSource());
     assertEquals(numbers(1, 105), payloads());
   }
 
@@ -116,8 +117,29 @@ class AppendRotationTest extends FilesFixture {
   void aFileWhoseRegisterWasDeletedIsNotAppendedAgain() throws IOException {
     Path log = write("log", "1\n2\n");
     parley("append s", log).expect(0);
-    cluster.batch("{'op':'delete','name':'%s'}".formatted(register("log")));
+    cluster.batch("{'op':'delete','name':'%s'}".formatted(register(lastSource())));
     parley("append s", log).expect(6, "only 0 can be compared");
     assertEquals("1\n2\n", payloads());
+  }
+
+  /** Headquarters and sinks keep what a restore takes, and tell rows apart by their identities. */
+  @ParameterizedTest
+  @CsvSource({"0, renamed", "1, sales", "40, sales"})
+  void aRestoreChangesNoRowsIdentity(int headerLines, String laterName) throws IOException {
+    String day = numbers(1, headerLines) + "{\"day\":\"2027-01-0%s\"}\n";
+    String first = load("sales", day.formatted(1));
+    String second = load("sales", day.formatted(2));
+    stop();
+    start();
+    assertEquals(first, load("sales", day.formatted(1)), "the state of the backup");
+    assertNotEquals(second, load("sales", day.formatted(3)));
+    assertEquals(second, load(laterName, day.formatted(2) + "7\n"));
+    parley("append s --unchecked", write("sales", day.formatted(1))).expect(0, "Appended 0");
+    piped(day.formatted(3), "append s --source s:sales#2").expect(0, "Appended 0");
+  }
+
+  private String load(String name, String text) throws IOException {
+    parley("append s", write(name, text)).expect(0);
+    return lastSource();
   }
 }

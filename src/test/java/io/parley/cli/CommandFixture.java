@@ -2,6 +2,7 @@ package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.cli.remote.Fields;
 import io.parley.client.testing.LoopbackCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -67,5 +68,9 @@ abstract class CommandFixture {
 
   static String numbers(int first, int last) {
     return IntStream.rangeClosed(first, last).mapToObj(n -> n + "\n").collect(Collectors.joining());
+  }
+
+  String lastSource() {
+    return Fields.parse(parley("tail -n 1 --json").expect(0).out()).orElseThrow().text("source");
   }
 }

@@ -39,12 +39,12 @@ abstract class FilesFixture extends CommandFixture {
     }
     batch.append(
         "{'op':'put','name':'%s','json':{'source':'%s','entries':%s,'hash':'%s'}}\n"
-            .formatted(register(name), source, members.length, hash));
+            .formatted(register(source), source, members.length, hash));
     cluster.batch(batch.toString());
   }
 
-  static String register(String name) {
-    return "append/s/" + sha256("s:" + name).substring(0, 32);
+  static String register(String source) {
+    return "append/s/" + sha256(source).substring(0, 32);
   }
 
   private static String sha256(String text) {

@@ -221,6 +221,9 @@ final class BatchSender {
       if (!e.isCausedByALine()) {
         throw e.saying(e.reason());
       }
+      if (e.status == 409 && resumption != null) {
+        resumption.requireUnclaimed();
+      }
       if (batch.size() == 1
           && e.status == 409
           && batch.get(0).differsFromOriginal

@@ -2,12 +2,16 @@ package io.parley.app.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import io.parley.app.load.read.LineFormat;
 import io.parley.merkle.Hash;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -52,6 +56,20 @@ record Bookmark(
   /** A position whose content is not known. */
   static Bookmark at(long lines) {
     return new Bookmark(lines, 0, "", 0, "", "", 0, 0);
+  }
+
+  /** Reads from the beginning, and stops at a bad line, which the load itself will report. */
+  static Bookmark readWhile(Input input, Predicate<Bookmark> more) throws IOException {
+    input.rewind();
+    Bookmark read = START;
+    try {
+      for (Line line; more.test(read) && (line = input.next()) != null; ) {
+        read = read.after(line);
+      }
+      return read;
+    } catch (BadLineException e) {
+      return read;
+    }
   }
 
   static Bookmark of(JsonObject value) {

@@ -14,13 +14,16 @@ import java.util.function.Supplier;
  * The registers that say what a stream has of each input. {@code append/STREAM/ID} holds the {@link
  * Bookmark} of the source with that id. A file also has {@code append/STREAM/ID.fFINGERPRINT}, so
  * that the list of names shows which few bookmarks it needs to be compared with.
+ *
+ * <p>A file's <b>alias</b> finds it by its name. If that is not its source, the alias has the same
+ * registers without the loads, by which the command of 1.0.0 still notices a changed file.
  */
 final class Bookmarks {
   private static final int ID_CHARS = 32;
   private static final String RECENT = "recent";
 
   /** A register's value. */
-  record Stored(String source, Bookmark bookmark, History history) {}
+  record Stored(String source, String alias, Bookmark bookmark, History history) {}
 
   private final Target target;
   private final String prefix;
@@ -56,24 +59,38 @@ final class Bookmarks {
     return cache.computeIfAbsent(id, this::read);
   }
 
+  /** The id may be that of an alias. */
   Optional<Stored> read(String id) {
-    return permitted(() -> target.register(prefix + id))
-        .map(
-            value ->
-                new Stored(value.getString("source", ""), Bookmark.of(value), History.of(value)));
+    JsonObject value = permitted(() -> target.register(prefix + id)).orElse(null);
+    if (value == null) {
+      return Optional.empty();
+    }
+    String source = value.getString("source", "");
+    String alias = value.getString("alias", source);
+    return !alias.equals(source) && id(alias).equals(id)
+        ? read(id(source))
+        : Optional.of(new Stored(source, alias, Bookmark.of(value), History.of(value)));
   }
 
-  /** The line of a batch that saves a bookmark. */
+  /** The source of an alias. Any other name is its own source. */
+  String resolve(String name) {
+    return read(id(name)).map(Stored::source).orElse(name);
+  }
+
+  /** The lines of a batch that save a bookmark. */
   String save(Stored stored, boolean recognisable) {
-    cache.remove(id(stored.source));
+    cache.values().removeIf(one -> one.isEmpty() || one.get().source.equals(stored.source));
     JsonObjectBuilder value = stored.bookmark.json(stored.source, recognisable);
     History history = stored.history;
     if (history.ids() != null) {
       value.add("ids", history.ids());
     }
-    value.add("path", history.path());
-    value.add("loads", JsonText.array(history.loads().stream().map(Load::json).toList()));
-    return put(id(stored.source), value.build());
+    JsonObject common = value.add("path", history.path()).add("alias", stored.alias).build();
+    JsonObjectBuilder whole = JsonText.builder();
+    common.forEach(whole::add);
+    whole.add("loads", JsonText.array(history.loads().stream().map(Load::json).toList()));
+    return put(id(stored.source), whole.build())
+        + (stored.alias.equals(stored.source) ? "" : put(id(stored.alias), common));
   }
 
   /** The line of a batch that saves a file's fingerprint. */

@@ -77,14 +77,17 @@ public final class Loader {
     if (source == null && input.isFile() && !unchecked) {
       return new Recognition(target, bookmarks, stream, input).recognise(report);
     }
-    if (source == null && input.isFile()) {
-      source = Recognition.source(stream, input.fileName(), 1);
+    if (source == null && input.isFile() && !options.hasIds()) {
+      String alias = Recognition.source(stream, input.fileName(), 1);
+      source = new SourceNames(target, bookmarks, stream, input).unchecked(alias);
+    } else if (source != null && source.startsWith(stream + ":") && !unchecked) {
+      source = bookmarks.resolve(source);
     }
     if (source == null || (unchecked && options.hasIds())) {
       return null;
     }
     Resumption.Kind kind = unchecked ? Resumption.Kind.UNCHECKED : Resumption.Kind.NAMED;
-    Resumption resumption = new Resumption(target, bookmarks, source, kind, input);
+    Resumption resumption = new Resumption(target, bookmarks, source, source, kind, input);
     Recognition.requireNoneComesBack(resumption.history(), options);
     if (options.restores() && !options.hasIds()) {
       resumption.requireSameBeforehand();
@@ -146,11 +149,7 @@ public final class Loader {
     return recent;
   }
 
-  private record Found(Stored stored, Load load) {
-    String name() {
-      return load.name(stored.source());
-    }
-  }
+  private record Found(Stored stored, Load load) {}
 
   /** The loads that are remembered, newest first. */
   public List<JsonObject> loads() {
@@ -159,7 +158,8 @@ public final class Loader {
 
   private List<Found> all() {
     return bookmarks.list().keySet().stream()
-        .flatMap(id -> bookmarks.read(id).stream())
+        .flatMap(
+            id -> bookmarks.read(id).filter(one -> Bookmarks.id(one.source()).equals(id)).stream())
         .flatMap(Loader::loadsOf)
         .sorted(Comparator.comparing((Found found) -> Instant.parse(found.load.time)).reversed())
         .toList();
@@ -182,7 +182,7 @@ public final class Loader {
     Found found =
         bookmarks.read(Bookmarks.id(name.replaceFirst("@[0-9]+$", ""))).stream()
             .flatMap(Loader::loadsOf)
-            .filter(one -> one.name().equals(name))
+            .filter(one -> name.endsWith("@" + one.load.number))
             .findFirst()
             .or(() -> all().stream().filter(one -> isCalled(one, name)).findFirst())
             .orElseThrow(
@@ -203,6 +203,7 @@ public final class Loader {
 
   private static boolean isCalled(Found found, String name) {
     return found.stored.source().equals(name)
+        || found.stored.alias().equals(name)
         || ("/" + found.load.file).replace('\\', '/').endsWith("/" + name.replace('\\', '/'));
   }
 }

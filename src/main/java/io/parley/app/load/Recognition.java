@@ -1,14 +1,12 @@
 package io.parley.app.load;
 
 import io.parley.app.load.Bookmarks.Stored;
-import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
-import io.parley.app.load.read.Line;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -19,8 +17,9 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the source of one file by its content, so that renaming, copying and truncating double or
- * lose no line. A new file gets the source {@code STREAM:NAME}, and later ones with that name get
- * {@code STREAM:NAME#2} and so on.
+ * lose no line. A new file gets the alias {@code STREAM:NAME}, and later ones with that name get
+ * {@code STREAM:NAME#2} and so on. That is also its source if its rows have ids; otherwise see
+ * {@link SourceNames}.
  */
 final class Recognition {
   /**
@@ -34,6 +33,7 @@ final class Recognition {
   private final Input input;
   private final LoadOptions options;
   private final Bookmarks bookmarks;
+  private final SourceNames names;
   private final String stream;
   private final String name;
   private final boolean newFile;
@@ -43,6 +43,7 @@ final class Recognition {
   Recognition(Target target, Bookmarks bookmarks, String stream, Input input) {
     this.target = target;
     this.bookmarks = bookmarks;
+    this.names = new SourceNames(target, bookmarks, stream, input);
     this.stream = stream;
     this.input = input;
     this.options = input.options();
@@ -75,8 +76,9 @@ final class Recognition {
       warnOfOtherFile(including.get(), comparison.lines(), report);
       report.note(
           "is a copy of the beginning of source \"%s\"; if it is a new file that will not grow, add --new-file"
-              .formatted(including.get().source()));
-      return new Result(resumption(including.get().source()), comparison.lines());
+              .formatted(including.get().alias()));
+      return new Result(
+          resumption(including.get().source(), including.get().alias()), comparison.lines());
     }
     if (continued.filter(stored -> stored.bookmark().lines() >= Bookmark.HEAD).isEmpty()) {
       comparison.requireComplete();
@@ -85,20 +87,20 @@ final class Recognition {
           .ifPresent(stored -> refuse(stored, "it is shorter", false, report));
     }
     if (continued.isPresent()) {
-      String source = continued.get().source();
-      if (!source.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1))) {
-        report.note("begins with the lines of source \"%s\", and continues it".formatted(source));
+      String alias = continued.get().alias();
+      if (!alias.replaceFirst("#[0-9]+$", "").equals(source(stream, name, 1))) {
+        report.note("begins with the lines of source \"%s\", and continues it".formatted(alias));
       }
       warnOfOtherFile(continued.get(), continued.get().bookmark().lines(), report);
       requireNoneComesBack(continued.get().history(), options);
-      return new Result(resumption(source), 0);
+      return new Result(resumption(continued.get().source(), alias), 0);
     }
     for (Stored undone : candidates) {
       if (undone.bookmark().lines() == 0 && !newFile) {
         requireNoneComesBack(undone.history(), options);
       }
     }
-    String source = source(stream, name, generation);
+    String alias = source(stream, name, generation);
     if (namesake.isPresent() && comparison.lines() > 0) {
       Stored earlier = namesake.get();
       boolean longer = comparison.lines() > earlier.bookmark().lines();
@@ -108,10 +110,12 @@ final class Recognition {
       if (!sharesIds(earlier)) {
         report.note(
             "differs from the earlier file with this name, so all of it is new, as source \"%s\""
-                .formatted(source));
+                .formatted(alias));
       }
     }
-    return new Result(resumption(source), 0);
+    String source =
+        options.hasIds() || hasEntries(generation) ? alias : names.unused(fingerprints.keySet());
+    return new Result(resumption(source, alias), 0);
   }
 
   /** Files of one name in two folders may be those of two shops, which begin alike by chance. */
@@ -142,7 +146,8 @@ final class Recognition {
 
   /** Adds to the candidates the files that begin alike. */
   private Comparison compare(Set<Stored> candidates) throws IOException {
-    String own = fingerprint(input);
+    String own =
+        Bookmark.readWhile(input, read -> read.lines() < Bookmark.FINGERPRINT_LINES).fingerprint();
     addFiles(
         candidates,
         other -> other.filter(text -> text.startsWith(own) || own.startsWith(text)).isPresent());
@@ -170,21 +175,6 @@ final class Recognition {
             .toList());
   }
 
-  private static String fingerprint(Input input) throws IOException {
-    input.rewind();
-    Bookmark read = Bookmark.START;
-    try {
-      Line line;
-      while (read.lines() < Bookmark.FINGERPRINT_LINES && (line = input.next()) != null) {
-        read = read.after(line);
-      }
-      return read.fingerprint();
-    } catch (BadLineException e) {
-      // It is reported once the lines before it are appended.
-      return read.fingerprint();
-    }
-  }
-
   private int freeGeneration() {
     for (int generation = 1; ; generation++) {
       if (fingerprints.containsKey(id(generation))) {
@@ -192,8 +182,7 @@ final class Recognition {
       }
       boolean used = hasEntries(generation);
       if (bookmarks.read(id(generation)).isPresent()) {
-        throw LoadException.refusal(
-            Problem.of("another run is appending a file with this name; try again"));
+        throw Resumption.raced();
       }
       // Only --unchecked, or a deleted register, leaves entries without a bookmark. If they are
       // the only ones under this name, they are probably this file's, and Resumption refuses it.
@@ -204,19 +193,20 @@ final class Recognition {
   }
 
   private boolean hasEntries(int generation) {
-    return JsonText.number(target.source(source(stream, name, generation)), "highest") > 0;
+    return names.hasEntries(source(stream, name, generation));
   }
 
   private String id(int generation) {
     return Bookmarks.id(source(stream, name, generation));
   }
 
-  private Resumption resumption(String source) {
+  private Resumption resumption(String source, String alias) {
     boolean listed = fingerprints.getOrDefault(Bookmarks.id(source), Optional.empty()).isPresent();
     return new Resumption(
         target,
         bookmarks,
         source,
+        alias,
         listed ? Resumption.Kind.FILE : Resumption.Kind.UNLISTED_FILE,
         input);
   }
@@ -241,7 +231,7 @@ final class Recognition {
     }
     String start =
         "the file looks like the %s already appended as source \"%s\", but %s. "
-            .formatted(Plural.entries(similar.bookmark().lines()), similar.source(), difference);
+            .formatted(Plural.entries(similar.bookmark().lines()), similar.alias(), difference);
     String undo = "If it corrects that file, first take that back with --undo";
     if (shared && longer) {
       report.warning(Problem.of(start + "A changed row counts beside its old entry. " + undo));

@@ -39,6 +39,7 @@ final class Resumption {
   private final Target target;
   private final Bookmarks bookmarks;
   private final String source;
+  private final String alias;
   private final Input input;
   private final Bookmark start;
   private final History history;
@@ -51,7 +52,8 @@ final class Resumption {
   private JsonObject written;
   private boolean wrote;
 
-  Resumption(Target target, Bookmarks bookmarks, String source, Kind kind, Input input) {
+  Resumption(
+      Target target, Bookmarks bookmarks, String source, String alias, Kind kind, Input input) {
     this.target = target;
     this.bookmarks = bookmarks;
     this.source = source;
@@ -60,6 +62,7 @@ final class Resumption {
     // Read first, so that a batch that arrives in between is covered by the bookmark.
     JsonObject numbers = target.source(source);
     Optional<Stored> stored = kind == Kind.UNCHECKED ? Optional.empty() : stored();
+    this.alias = stored.map(Stored::alias).orElse(alias);
     this.history = stored.map(Stored::history).orElse(History.NONE);
     this.start = startOf(numbers, stored.map(Stored::bookmark).orElse(Bookmark.START));
     this.reached = start;
@@ -100,6 +103,18 @@ final class Resumption {
     // A corrected input need not begin as before, and its ids tell what is known.
     boolean corrected = input.options().has(Option.REPLACE) && history.sharesIds(input.options());
     return kind == Kind.NAMED && corrected ? Bookmark.START : stored;
+  }
+
+  static LoadException raced() {
+    return LoadException.refusal(
+        Problem.of("another run is appending a file with this name or beginning; try again"));
+  }
+
+  /** Refuses a new file whose source another run has taken meanwhile. */
+  void requireUnclaimed() {
+    if (kind == Kind.UNLISTED_FILE && !alias.equals(source) && stored().isPresent()) {
+      throw raced();
+    }
   }
 
   String source() {
@@ -202,12 +217,15 @@ final class Resumption {
 
   private String lines(Bookmark end, Load next) {
     History now = new History(History.idRule(input.options()), input.path(), history.loads());
-    Stored stored = new Stored(source, end, next.isEmpty() ? now : now.with(next));
+    Stored stored = new Stored(source, alias, end, next.isEmpty() ? now : now.with(next));
     return switch (kind) {
       case UNCHECKED -> "";
       case NAMED -> bookmarks.save(stored, false);
       case FILE -> bookmarks.save(stored, true);
-      case UNLISTED_FILE -> bookmarks.save(stored, true) + bookmarks.index(source, end);
+      case UNLISTED_FILE ->
+          bookmarks.save(stored, true)
+              + bookmarks.index(source, end)
+              + (alias.equals(source) ? "" : bookmarks.index(alias, end));
     };
   }
 

@@ -64,6 +64,7 @@ final class Undo {
           bookmarks.save(
               new Stored(
                   stored.source(),
+                  stored.alias(),
                   isNumbered() ? now.rewoundTo(load.start) : Bookmark.START,
                   stored.history()),
               !now.marks().isEmpty());

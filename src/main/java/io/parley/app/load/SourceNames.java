@@ -1,0 +1,82 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import java.io.IOException;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Names the source of a file whose rows have no ids. A row's identity is that name and its number.
+ * Headquarters and sinks remember identities that a restore takes from this cluster, so the name
+ * comes from the content, and these rules must never change.
+ *
+ * <p>A file may grow, so its name is a hash of its first row alone. If another file has that name,
+ * the rows up to their first difference decide. A first row without a date or time is often equal
+ * by chance, so the file's name then counts too.
+ */
+record SourceNames(Target target, Bookmarks bookmarks, String stream, Input input) {
+  private static final Pattern DATED =
+      Pattern.compile("\\d[-./]\\d\\d?[-./]\\d|\\d:\\d\\d|\\d{10}");
+  private static final int HASH_CHARS = 16;
+
+  /** {@code compared} has the ids of the sources that the file is known not to continue. */
+  String unused(Set<String> compared) throws IOException {
+    String source = first();
+    while (true) {
+      boolean used = hasEntries(source);
+      Stored holder = bookmarks.read(Bookmarks.id(source)).orElse(null);
+      // Entries without a bookmark are probably this file's, and Resumption refuses it.
+      if (holder == null && !(used && input.options().has(Option.NEW_FILE))) {
+        return source;
+      }
+      if (holder != null && !compared.contains(Bookmarks.id(source))) {
+        throw Resumption.raced();
+      }
+      Bookmark other = holder == null ? Bookmark.START : holder.bookmark();
+      source = name(source + Bookmark.readWhile(input, other::mayInclude).hash());
+    }
+  }
+
+  /** For {@code --unchecked}: the alias itself, unless a checked load has begun the file. */
+  String unchecked(String alias) throws IOException {
+    if (hasEntries(alias)) {
+      return alias;
+    }
+    String first = first();
+    try {
+      if (bookmarks.read(Bookmarks.id(first)).isPresent() || !hasEntries(first)) {
+        return bookmarks.resolve(alias);
+      }
+    } catch (Target.Failure e) {
+      if (e.status != 403) {
+        throw e;
+      }
+    }
+    return hasEntries(first) ? first : alias;
+  }
+
+  boolean hasEntries(String source) {
+    return JsonText.number(target.source(source), "highest") > 0;
+  }
+
+  private String first() throws IOException {
+    input.rewind();
+    try {
+      Line line = input.next();
+      String row = line == null ? "" : line.hashed();
+      return name(DATED.matcher(row).find() ? row : input.fileName() + "\n" + row);
+    } catch (BadLineException e) {
+      // The load reports it, and stores nothing.
+      return name("");
+    }
+  }
+
+  private String name(String content) {
+    return stream + ":#" + Bookmark.sha256(content).substring(0, HASH_CHARS);
+  }
+}
