@@ -66,7 +66,7 @@ class ErasedEventsTest {
     "berlin, hq,     mention, ann, '[[bob], [bob], [bob]]'",
     "hq,     hq,     key,     bob, '[[], [], []]'",
     "berlin, berlin, key,     bob, '[[], [], []]'",
-    "hq,     berlin, key,     bob, '[[], [ann], []]'",
+    "hq,     berlin, key,     bob, '[[], [], []]'",
     "berlin, hq,     mention, bob, '[[], [], []]'",
     "hq,     hq,     entry,   bob, '[[], [], []]'",
     "berlin, berlin, entry,   bob, '[[], [], []]'"

@@ -28,6 +28,7 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
+import io.parley.retention.internal.Originals;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the other end's erasures. This node may lack entries that they concern, so it applies
  * them again once all nodes have reported, and only then counts them as done. Thread-safe.
+ *
+ * <p>The other end also returns this cluster's own erasures. A restore turns the mark back, so they
+ * come again, and those that it has undone are applied as the sender's. So they reach nothing that
+ * the sender could not erase itself.
  */
 public record ErasureReceiver(ExchangeHost host) {
   /**
@@ -53,15 +58,18 @@ public record ErasureReceiver(ExchangeHost host) {
    *
    * @param keepsCopies whether the entries are only counted as spared
    */
-  public void receive(Source source, ErasureBatch erasures, boolean keepsCopies) {
+  public void receive(Source source, ErasureBatch sent, boolean keepsCopies) {
     Progress before = Received.from(host.records(), source.name()).progress();
-    ErasureMark mark = erasures.getMark();
+    ErasureMark mark = sent.getMark();
     boolean begun = before.hasBarrier() && before.getErasing().equals(mark);
     if (before.getErased().equals(mark) || (begun && !isStable(before.getBarrier()))) {
       return;
     }
-    int spared =
-        apply(source, erasures, Position.of(before.getLanesList()).patterns(), keepsCopies);
+    Set<String> patterns = Position.of(before.getLanesList()).patterns();
+    ErasureBatch erasures =
+        sent.toBuilder().mergeFrom(undone(source, sent.getReturned(), patterns)).build();
+    // Until all nodes have reported, an erasure that seems undone may be on its way from a peer.
+    int spared = apply(source, begun ? erasures : sent, patterns, keepsCopies);
     String by = Original.writer(source.name());
     // The sender keeps the hashes that find the rows until the batch counts as done.
     if (begun
@@ -87,6 +95,41 @@ public record ErasureReceiver(ExchangeHost host) {
           }
           return Received.store(batch, source.name(), next.build());
         });
+  }
+
+  private ErasureBatch undone(Source source, ErasureBatch returned, Set<String> patterns) {
+    ErasureBatch.Builder undone = ErasureBatch.newBuilder();
+    for (KeyErasure key : returned.getKeysList()) {
+      long time = key.getTime() + (source.isSite() ? 0 : source.skew());
+      if (!hasErased(source, key, time)) {
+        undone.addKeys(key.toBuilder().setTime(time));
+      }
+    }
+    Search search = new Search(host);
+    Set<Hash> copies = new HashSet<>();
+    copiesOf(sentBy(source.name()), returned.getEntriesList(), patterns, search)
+        .forEach(copy -> copies.add(Originals.subject(copy.entry())));
+    returned.getEntriesList().stream()
+        .filter(
+            one ->
+                source.isSite()
+                    ? copies.contains(Wire.hash(one.getSubject()))
+                    : original(one, search).isPresent())
+        .forEach(undone::addEntries);
+    return undone.build();
+  }
+
+  /** {@code time} is by the sender's clock. */
+  private boolean hasErased(Source source, KeyErasure key, long time) {
+    ErasureCell wanted = probe(key, time);
+    return host.store().named(ErasureCell.KIND, wanted.name()).stream()
+        .filter(one -> one.target().equals(wanted.target()))
+        .filter(one -> Objects.equals(one.stream(), wanted.stream()))
+        .anyMatch(
+            one ->
+                one.scope() == null
+                    ? one.absence().time() >= time - source.skew()
+                    : one.scope().site().equals(source.name()) && one.scope().time() >= time);
   }
 
   private boolean isStable(Ref barrier) {

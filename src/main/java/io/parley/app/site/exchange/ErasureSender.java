@@ -187,13 +187,14 @@ public final class ErasureSender {
       if (sender.equals(Provenance.HQ)) {
         new RelaySender(host).forward(one, receiver, received).ifPresent(batch::addRelayed);
       }
-      if (one.scope() != null
-          || isKnownTo(receiver, one)
+      Provenance.Scope scope = one.scope();
+      if ((scope != null && (scope.ofEntry() || !scope.site().equals(receiver)))
           || (stream != null && !Patterns.anyCovers(shared, stream))) {
         continue;
       }
+      ErasureBatch.Builder part = isKnownTo(receiver, one) ? batch.getReturnedBuilder() : batch;
       if (entry == null) {
-        batch.addKeys(ofKey(one, shared, one.absence().time()));
+        part.addKeys(ofKey(one, shared, scope == null ? one.absence().time() : scope.time()));
       } else {
         host.records()
             .read(record(entry), EntryErasure.parser())
@@ -203,14 +204,14 @@ public final class ErasureSender {
                     !notice.getSite().equals(Provenance.HQ)
                         && Patterns.anyCovers(shared, notice.getStream()))
             .map(notice -> forReceiver(entry, notice, sender, receiver, received))
-            .ifPresent(batch::addEntries);
+            .ifPresent(part::addEntries);
       }
     }
     return Optional.of(batch.build());
   }
 
   /**
-   * An erasure does not return to where it came from. A late one does, because it takes a
+   * Whether an erasure came from the receiver. A late one is news all the same, because it takes a
    * correction that headquarters did not have yet, and may have received since.
    */
   private static boolean isKnownTo(String receiver, ErasureCell erasure) {

@@ -72,11 +72,14 @@ class SiteAccountTest {
 
   /** Removes what the first release with sites did not send. */
   static UpRequest released(UpRequest request) {
-    return request.hasPage()
-        ? request.toBuilder()
-            .setPage(request.getPage().toBuilder().clearMissed().clearListsMissed())
-            .build()
-        : request;
+    UpRequest.Builder older = request.toBuilder();
+    if (older.hasErasures()) {
+      older.getErasuresBuilder().clearReturned();
+    }
+    if (older.hasPage()) {
+      older.getPageBuilder().clearMissed().clearListsMissed();
+    }
+    return older.build();
   }
 
   @ParameterizedTest

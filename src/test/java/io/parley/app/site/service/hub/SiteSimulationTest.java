@@ -116,6 +116,9 @@ class SiteSimulationTest {
     /** Whether berlin erases entries that paris has, and that have expired at headquarters. */
     private final boolean relays;
 
+    /** Whether the restored end begins without erasures that only the other end still has. */
+    private final boolean forgets;
+
     private boolean faulty = true;
     private boolean widened;
     private int count;
@@ -126,6 +129,7 @@ class SiteSimulationTest {
       restoresShop = seed % 3 == 1;
       restoresHq = seed % 3 == 2;
       relays = seed % 6 == 3;
+      forgets = seed % 6 > 3;
       hq = new LinkedCluster("hq", LinkedCluster.START, seed).with(restoresHq ? 1 : 2);
       hq.members.forEach(one -> one.observer = changes -> requireWholeBatches(one, changes));
       hq.first().node.write(hq.first().sites().puttingTemplate("shop", NARROW.replace('\'', '"')));
@@ -224,6 +228,8 @@ class SiteSimulationTest {
       int erasesAt = relays ? 1 + random.nextInt(300) : -1;
       if (relays) {
         shareBriefly();
+      } else if (forgets) {
+        forgetErasures(restoresHq ? hq.first() : shops.get(0).first());
       }
       for (int i = 0; i < 350; i++) {
         if (i == erasesAt) {
@@ -257,6 +263,25 @@ class SiteSimulationTest {
                   ::write);
       runAll(10);
       assertEquals(List.of(), hq.first().payloads("brief"));
+      faulty = true;
+    }
+
+    private void forgetErasures(Member at) {
+      faulty = false;
+      shops.get(0).first().node.append("shared", null, "gone", "\"gone\"");
+      shops.get(0).first().node.append("shared", "gone", null, "\"gone\"");
+      shops.get(1).first().node.append("stock.paris", "gone", null, "\"paris\"");
+      widen();
+      runAll(20);
+      dumps.put(at, at.dump());
+      at.erase(at.feed("shared").get(0));
+      at.node.erase("gone");
+      runAll(20);
+      at.restore(dumps.get(at));
+      // An older shop returns nothing, and what berlin returns must not reach that shop's entry.
+      if (restoresShop || olderShop) {
+        due.add("\"paris\"");
+      }
       faulty = true;
     }
 
@@ -636,6 +661,7 @@ class SiteSimulationTest {
     }
 
     private void check(LinkedCluster shop, Member one) {
+      assertFalse(one.payloads("**").contains("\"gone\""), "an erasure stays undone");
       assertEquals(hq.first().registers("price/"), one.registers("price/"));
       assertEquals(
           List.of(LinkStatus.State.CONNECTED, 0L),
