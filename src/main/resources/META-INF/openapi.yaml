@@ -10714,6 +10714,7 @@ components:
         forked: {type: array, items: {type: string}, description: The origins of the logs that contradict what it has sent}
         gap: {$ref: '#/components/schemas/LinkGap'}
         downGap: {$ref: '#/components/schemas/LinkGap'}
+        lostAtSite: {$ref: '#/components/schemas/LinkGap'}
     SiteReceived:
       type: object
       required: [entries, conflicts, unverified, bytesToday]
@@ -10791,6 +10792,7 @@ components:
         error: {$ref: '#/components/schemas/LinkFailure'}
         sent: {$ref: '#/components/schemas/LinkProgress'}
         received: {$ref: '#/components/schemas/LinkProgress'}
+        lostAtSite: {$ref: '#/components/schemas/LinkGap'}
     LinkProgress:
       type: object
       required: [entries]
@@ -10822,7 +10824,7 @@ components:
         sequence: {type: integer, format: int64, minimum: 0}
     LinkGap:
       type: object
-      description: Entries that were gone before they could be sent
+      description: Entries that were gone before they could be sent. As `lostAtSite`, those that a site has sent and then lost
       properties:
         time: {type: string, format: date-time, description: When the last were reported}
         latest: {type: string, format: date-time, description: The latest timestamp that they can have}

@@ -67,11 +67,11 @@ export function detail(view, name) {
 }
 
 /** @type {(site: Site, self: string) => unknown[]} */
-const notices = ({state, error, problem, gap, downGap, skewSeconds}, self) => [
+const notices = ({state, error, problem, gap, downGap, lostAtSite, skewSeconds}, self) => [
   EXPLANATIONS[state] && note('/explanation', state === 'offline' ? 'warning' : 'info', ...EXPLANATIONS[state]),
   error && failureNote(error),
   problem && note('/problem', 'bad', `Node ${self} cannot serve this site`, problem),
-  gapNotes(gap, downGap),
+  gapNotes(gap, downGap, lostAtSite),
   skewNote(skewSeconds),
 ];
 

@@ -20,6 +20,7 @@ import {contactStat, contactText, entryStat, failureNote, gapNotes, isRefusal, l
  * @property {Lag} lag
  * @property {number} [skewSeconds]
  * @property {Failure} [error]
+ * @property {Gap} [lostAtSite]
  * @property {{entries: number, conflicts: number, gap?: Gap}} sent
  * @property {{entries: number, gap?: Gap}} received
  */
@@ -78,7 +79,7 @@ export function linkPage(view, link) {
       isPaused
         ? note('/paused', 'info', 'The link is paused', 'The site keeps working. New entries wait in its log until an administrator presses Go online.')
         : error && failureNote(error),
-      gapNotes(sent.gap, received.gap),
+      gapNotes(sent.gap, received.gap, link.lostAtSite),
       skewNote(link.skewSeconds),
       el(
         'div',

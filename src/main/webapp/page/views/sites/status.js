@@ -34,6 +34,7 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
  * @property {string} [problem]
  * @property {Gap} [gap]
  * @property {Gap} [downGap]
+ * @property {Gap} [lostAtSite]
  * @property {string} [token] only in the response that issues it
  * @property {string} [url] the public URL of headquarters, beside a token
  */
@@ -111,8 +112,10 @@ const gapNote = (key, title, {time, latest}) =>
     '.',
   ]);
 
-/** @type {(up?: Gap, down?: Gap) => unknown[]} */
-export const gapNotes = (up, down) => [
+/** @type {(up?: Gap, down?: Gap, lost?: Gap) => unknown[]} */
+export const gapNotes = (up, down, lost) => [
+  lost?.latest &&
+    note('/lost', 'warning', 'Headquarters has entries or corrections that the site has lost', ['Their figures may differ until ', timestamp(lost.latest), '.']),
   up && gapNote('/gap', 'Headquarters is missing entries of the site', up),
   down && gapNote('/down-gap', 'The site is missing entries of headquarters', down),
 ];

@@ -76,6 +76,9 @@ public final class StatusCommand extends NodeCommand {
     if (status.has("link")) {
       facts.row("link", LinkCommand.summary(status.object("link")));
     }
+    if (status.object("link").has("lostAtSite")) {
+      facts.row("link", LinkCommand.loss(status.object("link")));
+    }
     status.texts("problems").forEach(problem -> facts.row("problem", problem));
     Stream.of(status, cluster)
         .flatMap(source -> source.texts("warnings").stream())

@@ -7,6 +7,7 @@ import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.site.LinkCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -210,6 +211,10 @@ public final class CorrectCommand extends NodeCommand {
     List<Assignment> changes = assignments.stream().map(Assignment::parse).toList();
     // The dry run of a void finds the event's current entry.
     CurrentPayload current = CurrentPayload.read(api(), trial(voidRequest()));
+    LinkCommand.find(api())
+        .map(LinkCommand::loss)
+        .filter(loss -> !loss.isEmpty())
+        .ifPresent(loss -> terminal().warn(loss + ". This replaces the whole event there"));
     byte[] payload = keepsPayload ? current.bytes() : current.changed(changes, key == null);
     request.addProperty("mediaType", current.mediaType());
     request.addProperty("base64", Base64.getEncoder().encodeToString(payload));

@@ -27,6 +27,14 @@ public final class LinkCommand extends ShowLink {
     }
   }
 
+  /** Describes what a site has sent and then lost, from the status at either end; or is empty. */
+  public static String loss(Fields end) {
+    return end.has("lostAtSite")
+        ? "headquarters has entries or corrections until %s that the site has lost, so their figures may differ"
+            .formatted(Units.time(end.object("lostAtSite").text("latest")))
+        : "";
+  }
+
   /** Describes the link in one line. */
   public static String summary(Fields link) {
     return "%s, %s waiting for %s%s"

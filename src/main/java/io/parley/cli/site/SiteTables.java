@@ -73,6 +73,7 @@ final class SiteTables {
     }
     addIfAny(facts, "problem", site.text("problem"));
     addIfAny(facts, "forked logs", String.join(", ", site.texts("forked")));
+    addIfAny(facts, "lost", LinkCommand.loss(site));
     addGaps(facts, site.object("gap"), site.object("downGap"));
     addIfAny(facts, "template", site.object("definition").text("template"));
     addRules(facts, site.object("rules"));
@@ -86,6 +87,7 @@ final class SiteTables {
     addContact(facts, link);
     facts.row("sent", counts(link.object("sent")));
     facts.row("received", counts(link.object("received")));
+    addIfAny(facts, "lost", LinkCommand.loss(link));
     addGaps(facts, link.object("sent").object("gap"), link.object("received").object("gap"));
     addRules(facts, link.object("rules"));
     return facts;
@@ -163,6 +165,7 @@ final class SiteTables {
                 site.text("problem"),
                 gap("up", site.object("gap")),
                 gap("down", site.object("downGap")),
+                LinkCommand.loss(site),
                 unconfirmed(site.object("erasures"))));
     problems.removeIf(String::isEmpty);
     return String.join("; ", problems);

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
@@ -41,6 +42,7 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private final EventLog log;
   private final String siteKind;
   private volatile Consumer<Entry> guard = event -> {};
+  private volatile ToLongFunction<String> forgotten = stream -> 0;
   private volatile GoneEvents.Check goneEvents = (stream, entries) -> Map.of();
 
   /** {@code siteKind} is the kind of the definitions of sites. */
@@ -56,8 +58,11 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   /**
    * Sets what throws an {@link ForbiddenException} for an event that this cluster may not correct.
    * It gets the event's entry, or a correction if that is gone.
+   *
+   * @param forgottenUntil gives {@link Plan#forgotten} for a stream
    */
-  public void guardWith(Consumer<Entry> check) {
+  public void guardWith(Consumer<Entry> check, ToLongFunction<String> forgottenUntil) {
+    forgotten = forgottenUntil;
     guard = check;
   }
 
@@ -139,8 +144,10 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
     List<List<Event>> events =
         finder.find(changes.stream().map(Change::event).toList(), sites(definitions), thorough);
     long billed = lastStatement(stream, definitions);
+    // A load would take every known row for a changed one if its dry run doubted them.
+    long doubted = thorough ? forgotten.applyAsLong(stream) : 0;
     return new Plan(
-        stream, by, changes, events, known, finder.isComplete(), time -> time <= billed);
+        stream, by, changes, events, known, finder.isComplete(), doubted, time -> time <= billed);
   }
 
   /** Includes deleted sites, whose entries stay. */

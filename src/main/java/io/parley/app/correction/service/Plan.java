@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param events those that fit each change's name
  * @param complete whether all earlier corrections were found
+ * @param forgotten a version from before this time may have a correction that only headquarters has
  * @param mayBeBilled tests the timestamp of an entry
  */
 record Plan(
@@ -46,6 +47,7 @@ record Plan(
     List<List<Event>> events,
     KnownEntries known,
     boolean complete,
+    long forgotten,
     LongPredicate mayBeBilled) {
   private static final Origin NOWHERE = new Origin("dry-run", 0);
   private static final int MAX_NAMED = 10;
@@ -179,7 +181,7 @@ record Plan(
         value == null
             ? current.state() == State.VOIDED
             : current.hasContent(key, value.mediaType(), Hash.sha256(value.bytes()));
-    if (same && complete && !event.isInConflict()) {
+    if (same && complete && current.header().timestamp() >= forgotten && !event.isInConflict()) {
       return null;
     }
     return event

@@ -10,8 +10,10 @@ import io.parley.head.PrunedException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,6 +82,21 @@ final class Marks {
                   .build();
             });
     return new Checked(checked, forked, !restarted.isEmpty(), !undecided.isEmpty());
+  }
+
+  /** Whether the last entry that a mark has passed is in no log of this cluster any more. */
+  boolean isLost(Mark mark) {
+    Origin origin = Origin.parse(mark.getOrigin());
+    ReplicaState state = host.state();
+    long time = mark.getLatest();
+    if (time <= host.store().start(origin).map(LogStart::timestamp).orElse(0L)
+        || !(origin.equals(state.current())
+            || host.hasAll(VersionVector.EMPTY.with(origin, mark.getVersion())))) {
+      return false;
+    }
+    EntryFilter at = new EntryFilter(List.of(), null, time, time + 1);
+    long end = host.state().version(origin);
+    return host.localIndex().headers(at, origin, state.cuts().get(origin), end, 1).isEmpty();
   }
 
   private Optional<Mark> matching(Mark mark, OriginState log) {

@@ -82,6 +82,16 @@ public final class Sender {
     this.marks = new Marks(host);
   }
 
+  /** The time of the last entry that the receiver has had and this cluster has lost; or 0. */
+  public long lastLost(Progress progress) {
+    return progress.getLanesList().stream()
+        .flatMap(lane -> lane.getMarksList().stream())
+        .filter(marks::isLost)
+        .mapToLong(Mark::getLatest)
+        .max()
+        .orElse(0);
+  }
+
   public Reading read(Progress progress, Order order) {
     if (order.patterns().isEmpty()) {
       return new Reading(null, VersionVector.EMPTY, false);

@@ -22,6 +22,7 @@ final class LinkJson {
     Optional.ofNullable(link.failure())
         .ifPresent(failure -> json.add("error", LinkParts.failure(failure)));
     return json.add("sent", progress(link.sent()).add("conflicts", link.sent().getConflicts()))
+        .addAll(LinkParts.gap("lostAtSite", link.lost()))
         .add("received", progress(link.received()));
   }
 

@@ -48,6 +48,7 @@ record SiteJson(SiteStatus site, long now) implements DefinitionType.Visible {
         .add("erasures", erasures())
         .addAll(undelivered())
         .addAll(error())
+        .addAll(LinkParts.gap("lostAtSite", site.report().getLost()))
         .addAll(LinkParts.gap("gap", site.received().getGap()))
         .addAll(LinkParts.gap("downGap", site.report().getGap()));
   }

@@ -91,6 +91,7 @@ public final class SiteMetrics {
         "When entries from or for a site were last found to be gone; 0 if never",
         tags,
         later(site.received().getGap(), site.report().getGap()));
+    addLoss("site", tags, site.report().getLost());
     if (!site.missed().all().isEmpty() || site.takenBack() > 0) {
       Map.of(
               "erased",
@@ -115,6 +116,7 @@ public final class SiteMetrics {
   }
 
   void addLink(LinkStatus link, long now) {
+    addLoss("link", Tags.empty(), link.lost());
     LinkStatus.State state = link.state();
     linkGauge(
         "connected",
@@ -141,6 +143,13 @@ public final class SiteMetrics {
         "gap.timestamp.seconds",
         "When entries were last found to be gone before they could cross; 0 if never",
         later(link.sent().getGap(), link.received().getGap()));
+  }
+
+  private void addLoss(String end, Tags tags, Gap lost) {
+    if (lost.getTime() > 0) {
+      String description = "When a site last found that it has lost entries which it had sent";
+      gauge(end + ".loss.timestamp.seconds", description, tags, lost.getTime() / 1e6);
+    }
   }
 
   private static double later(Gap up, Gap down) {

@@ -62,7 +62,10 @@ public final class Transfers {
                     : erasures.describing(entry, isSent(entry.stream())));
     if (link != null) {
       host.data().registers().guardWith(link::requireOwn);
-      corrections.guardWith(link::requireCorrectable);
+      Link own = link;
+      corrections.guardWith(
+          link::requireCorrectable,
+          stream -> own.forgottenUntil(stream, node.storage().restored()));
     }
   }
 

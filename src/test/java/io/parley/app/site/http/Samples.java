@@ -105,6 +105,7 @@ final class Samples {
         new LinkStatus.Lag(7, 48_500_000),
         FAILURE,
         UP,
-        Progress.newBuilder().setEntries(5).build());
+        Progress.newBuilder().setEntries(5).build(),
+        Gap.getDefaultInstance());
   }
 }

@@ -289,6 +289,9 @@ public final class Link {
     Progress received = Received.from(host.records(), Provenance.HQ).progress();
     Report.Builder report =
         Report.newBuilder().setPaused(records.isPaused()).setSpared(received.getSpared());
+    if (records.lost().getLatest() > 0) {
+      report.setLost(records.lost());
+    }
     if (received.hasGap()) {
       report.setGap(received.getGap());
     }
@@ -323,7 +326,8 @@ public final class Link {
         lag(state.getProgress().getLanesList()),
         failure,
         state.getProgress(),
-        Received.from(host.records(), Provenance.HQ).progress());
+        Received.from(host.records(), Provenance.HQ).progress(),
+        records.lost());
   }
 
   private LinkStatus.State stateOf(LinkState state, @Nullable Failure failure) {
@@ -384,6 +388,12 @@ public final class Link {
       throw new ForbiddenException(
           "stream \"%s\": the correction is refused, because %s".formatted(stream, cause));
     }
+  }
+
+  /** Until when this site may have corrected a stream at headquarters and forgotten it; or 0. */
+  public long forgottenUntil(String stream, long restored) {
+    boolean corrects = records.rules().filter(Rules::getCorrections).isPresent();
+    return corrects && sends(host, stream) ? Math.max(restored, records.lost().getTime()) : 0;
   }
 
   /** Whether this cluster has ever been a site, whatever this node's settings are. */

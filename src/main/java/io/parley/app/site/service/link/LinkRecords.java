@@ -2,6 +2,7 @@ package io.parley.app.site.service.link;
 
 import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.Flag;
+import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.LinkState;
 import io.parley.app.site.proto.Prefixes;
 import io.parley.app.site.proto.Rules;
@@ -17,6 +18,7 @@ record LinkRecords(Host host) {
   private static final String STATE = "link/state";
   private static final String PAUSED = "link/paused";
   private static final String CORRECTION_LOCKS = "link/correction-locks";
+  private static final String LOST = "link/lost";
   private static final String BARRIER = "link/barrier";
 
   /** Empty until headquarters has given any. */
@@ -60,6 +62,18 @@ record LinkRecords(Host host) {
 
   Write<Stamp> storing(LinkState state) {
     return Host.atomic(batch -> SharedRecords.write(batch, STATE, state), 0);
+  }
+
+  /** The entries that this site has sent and then lost. */
+  Gap lost() {
+    return host.records().get(LOST, Gap.parser()).latest().orElse(Gap.getDefaultInstance());
+  }
+
+  void noteLost(long latest) {
+    if (latest > lost().getLatest()) {
+      Gap lost = Gap.newBuilder().setTime(host.now()).setLatest(latest).build();
+      host.commit(batch -> SharedRecords.write(batch, LOST, lost));
+    }
   }
 
   boolean isPaused() {

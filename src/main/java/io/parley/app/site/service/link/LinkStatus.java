@@ -1,6 +1,7 @@
 package io.parley.app.site.service.link;
 
 import io.parley.app.site.proto.Failure;
+import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Rules;
 import java.net.URI;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param skew how far the site's clock is ahead of that of headquarters
  * @param sent what headquarters has of this site
  * @param received what this site has of headquarters
+ * @param lost the entries that this site has sent and no longer has
  */
 public record LinkStatus(
     URI url,
@@ -28,7 +30,8 @@ public record LinkStatus(
     Lag lag,
     @Nullable Failure failure,
     Progress sent,
-    Progress received) {
+    Progress received,
+    Gap lost) {
 
   /** The type of a failure whose cause is at the site. */
   public static final String LOCAL = "local";

@@ -57,6 +57,7 @@ final class Uplink {
   private boolean announced;
   private Report reported = Report.getDefaultInstance();
   private long erasuresSent;
+  private long lossChecked;
   private @Nullable Stamp barrier;
 
   /** The time for which the barrier was written. */
@@ -121,6 +122,10 @@ final class Uplink {
                 link.up.pageBytes()));
     Page page = reading.page();
     boolean forked = page == null ? progress.getForkedCount() > 0 : page.getForkedCount() > 0;
+    if (Math.abs(now - lossChecked) >= HEARTBEAT || (page != null && page.getRestarted())) {
+      link.records.noteLost(sender.lastLost(progress));
+      lossChecked = now;
+    }
     if (!forked && (page == null || !page.getRestarted())) {
       link.outbox.release(known, reading.cursor());
       state = state.toBuilder().setProgress(progress).build();
@@ -180,6 +185,7 @@ final class Uplink {
     Report.Builder now = link.report();
     return !now.getFailure().getType().equals(reported.getFailure().getType())
         || (now.hasErased() && !now.getErased().equals(reported.getErased()))
+        || !now.getLost().equals(reported.getLost())
         || !now.getGap().equals(reported.getGap());
   }
 

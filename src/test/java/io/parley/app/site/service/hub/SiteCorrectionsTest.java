@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How corrections cross a link. */
 class SiteCorrectionsTest {
@@ -107,6 +109,28 @@ class SiteCorrectionsTest {
     }
     assertEquals(0, company.status("berlin").received().getConflicts());
     assertEquals(6, company.status("berlin").received().getEntries());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {910, 20})
+  void aRestoredShopReportsItsLossAndCanStillCorrect(int amount) {
+    Entry sale = sell(berlin, "shared", "a", 910);
+    company.run(8);
+    var backup = berlin.dump();
+    correct(berlin, sale, "ann", 19);
+    sell(berlin, "shared", "b", 300);
+    company.run(8);
+    berlin.restore(backup);
+    company.run(8);
+    hq.node.write(hq.sites().resyncing("berlin"));
+    correct(berlin, sell(berlin, "shared", "b", 300), "ann", null);
+    correct(berlin, sale, "ann", amount);
+    company.run(8);
+    berlin.restart();
+    company.run(8);
+    assertTrue(berlin.link().lost().getLatest() > sale.timestamp());
+    assertEquals(berlin.link().lost(), company.status("berlin").report().getLost());
+    assertEquals(List.of("" + amount), amounts(hq));
   }
 
   @Test

@@ -662,6 +662,7 @@ class SiteSimulationTest {
 
     private void check(LinkedCluster shop, Member one) {
       assertFalse(one.payloads("**").contains("\"gone\""), "an erasure stays undone");
+      assertTrue(restoresShop || one.link().lost().getLatest() == 0, "lost without a restore");
       assertEquals(hq.first().registers("price/"), one.registers("price/"));
       assertEquals(
           List.of(LinkStatus.State.CONNECTED, 0L),
