@@ -7810,6 +7810,8 @@ components:
         release:
           type: string
           description: The version of Parley that this node runs. Absent before 1.0.0
+        platform: {type: string, description: Only for administrators}
+        settings: {type: object, additionalProperties: {type: string}, description: Only for administrators. Those that differ from their defaults. A text shows as `set`}
         address:
           type: string
           description: This node's parley.http.advertised, if set

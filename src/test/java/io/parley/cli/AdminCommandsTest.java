@@ -2,17 +2,25 @@ package io.parley.cli;
 
 import static io.parley.client.testing.LoopbackCluster.json;
 import static io.parley.client.testing.LoopbackCluster.problem;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.support.Json;
+import io.parley.client.testing.LoopbackCluster;
+import io.parley.node.config.Settings;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -176,5 +184,33 @@ class AdminCommandsTest extends CommandFixture {
     parley("export --force", file).expect(1, "not saved");
     assertEquals("old", Files.readString(file));
     assertArrayEquals(new String[] {"input"}, folder.toFile().list());
+  }
+
+  @Test
+  void aBundleHasNoSecretAndNamesWhatIsMissing() throws IOException {
+    Map<String, String> given =
+        Map.of("parley.db.sync", "true", "parley.sinks.urls", "https://hq.test/PLANTED");
+    Settings settings = Settings.read(name -> Optional.ofNullable(given.get(name)), "n1");
+    assertEquals(3, settings.changed().size(), "those two and the node's id");
+    String body =
+        """
+    {'ready':false,'settings':%s,'problems':['disk full at PLANTED'],'items':[{'name':'crm',
+     'definition':{'PLANTED':1,'name':'PLANTED'},'url':'https://a:PLANTED@b/?PLANTED',
+     'error':{'message':'HTTP 503: {PLANTED}'},'reason':'PLANTED','new':['PLANTED']}]}""";
+    cluster.otherwise(LoopbackCluster.json(200, body.formatted(Json.write(settings.changed()))));
+    cluster.next("/status", LoopbackCluster.problem(503, "not-running", "database PLANTED"));
+    cluster.next("/backups", LoopbackCluster.problem(403, "forbidden", "PLANTED"));
+    Path file = folder.resolve("support.zip");
+    parley("status --bundle", file).expect(0, "without status, backups");
+    StringBuilder all = new StringBuilder();
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+      while (zip.getNextEntry() != null) {
+        all.append(new String(zip.readAllBytes(), UTF_8));
+      }
+    }
+    assertFalse(all.toString().contains("PLANTED"), all::toString);
+    for (String kept : List.of("crm", "disk full", "HTTP 503", "not-running", "sync\": \"true")) {
+      assertTrue(all.toString().contains(kept), kept);
+    }
   }
 }

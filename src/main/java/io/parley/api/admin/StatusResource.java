@@ -1,6 +1,7 @@
 package io.parley.api.admin;
 
 import io.parley.access.Rights;
+import io.parley.access.Role;
 import io.parley.api.guard.ApiPlugin;
 import io.parley.api.log.RetentionJson;
 import io.parley.api.response.Responses;
@@ -9,6 +10,7 @@ import io.parley.api.text.Json;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.archive.NodeArchive;
+import io.parley.node.config.Settings;
 import io.parley.node.erasure.NodeErasures;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
@@ -35,6 +37,7 @@ public class StatusResource {
   @Inject private Service<NodeArchive> archive;
   @Inject private Service<NodeErasures> erasures;
   @Inject private Service<DiskUsage> disk;
+  @Inject private Service<Settings> settings;
   @Inject private ApiPlugin plugin;
 
   /** Returns the facts that decide readiness. */
@@ -55,9 +58,17 @@ public class StatusResource {
             .add("damaged", monitor.get().damaged())
             .addAll(ArchiveJson.status(archive.get().view(), rights))
             .addAll(disk.get().latest().map(StatusResource::disk).orElseGet(Json::object))
+            .addAll(RequestContext.of(request).caller().may(Role.ADMIN) ? setup() : Json.object())
             .add("erasures", progress)
             .add("problems", Json.strings(problems))
             .add("warnings", Json.strings(ArchiveJson.visible(monitor.get().warnings(), rights))));
+  }
+
+  private JsonObjectBuilder setup() {
+    JsonObjectBuilder changed = Json.object();
+    settings.get().changed().forEach(changed::add);
+    String platform = "Java %s on %s".formatted(Runtime.version(), System.getProperty("os.name"));
+    return Json.object().add("platform", platform).add("settings", changed);
   }
 
   private static JsonObjectBuilder disk(DiskUsage.Sizes sizes) {

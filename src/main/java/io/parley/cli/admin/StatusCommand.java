@@ -5,18 +5,38 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.site.LinkCommand;
 import io.parley.cli.support.Exit;
+import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Shows a node and its view of the cluster. */
 @Command(
     name = "status",
     description = "Shows whether the node is ready, its peers and its warnings.")
 public final class StatusCommand extends NodeCommand {
+  @Option(
+      names = "--bundle",
+      paramLabel = "FILE",
+      description = "Write a zip file for support, without secrets, keys or payloads.")
+  @Nullable Path bundle;
+
+  @Option(names = "--force", description = "With --bundle: replace an existing file.")
+  boolean force;
+
   @Override
   protected Exit run() {
+    if (bundle != null) {
+      List<String> missing = new OutputFile(bundle, force).save(new SupportBundle(api())::write);
+      String without = missing.isEmpty() ? "" : ", without " + String.join(", ", missing);
+      print(Fields.of("file", bundle.toString(), "missing", missing), "Wrote " + bundle + without);
+      return Exit.OK;
+    }
     Fields status = api().get("/status");
     try {
       status.json().add("cluster", api().send(api().request("/cluster")).body().json());

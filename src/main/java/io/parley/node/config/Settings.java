@@ -7,10 +7,13 @@ import io.parley.hazelcast.HazelcastSettings;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -136,6 +139,22 @@ public final class Settings {
   @SuppressWarnings("unchecked")
   public <T> T get(Setting<T> setting) {
     return (T) Objects.requireNonNull(values.get(setting), setting.name());
+  }
+
+  /**
+   * Those that differ from their defaults. A text or a URL may hold a secret, and shows as "set".
+   */
+  public Map<String, String> changed() {
+    Map<String, String> changed = new TreeMap<>();
+    for (Setting<?> setting : ALL) {
+      Object value = get(setting);
+      boolean plain =
+          value instanceof Number || value instanceof Boolean || value instanceof Duration;
+      if (!value.equals(setting.value(setting.defaultValue()))) {
+        changed.put(setting.name(), plain && !setting.secret() ? value.toString() : "set");
+      }
+    }
+    return changed;
   }
 
   /** The initial gossip settings, without an administrator's changes. */
