@@ -7868,6 +7868,8 @@ components:
         release:
           type: string
           description: The version of Parley that this node runs. Absent before 1.0.0
+        platform: {type: string, description: Only for administrators}
+        settings: {type: object, additionalProperties: {type: string}, description: Only for administrators. Those that differ from their defaults. A text shows as `set`}
         address:
           type: string
           description: This node's parley.http.advertised, if set
@@ -10784,6 +10786,7 @@ components:
         forked: {type: array, items: {type: string}, description: The origins of the logs that contradict what it has sent}
         gap: {$ref: '#/components/schemas/LinkGap'}
         downGap: {$ref: '#/components/schemas/LinkGap'}
+        lostAtSite: {$ref: '#/components/schemas/LinkGap'}
     SiteReceived:
       type: object
       required: [entries, conflicts, unverified, bytesToday]
@@ -10861,6 +10864,7 @@ components:
         error: {$ref: '#/components/schemas/LinkFailure'}
         sent: {$ref: '#/components/schemas/LinkProgress'}
         received: {$ref: '#/components/schemas/LinkProgress'}
+        lostAtSite: {$ref: '#/components/schemas/LinkGap'}
     LinkProgress:
       type: object
       required: [entries]
@@ -10892,7 +10896,7 @@ components:
         sequence: {type: integer, format: int64, minimum: 0}
     LinkGap:
       type: object
-      description: Entries that were gone before they could be sent
+      description: Entries that were gone before they could be sent. As `lostAtSite`, those that a site has sent and then lost
       properties:
         time: {type: string, format: date-time, description: When the last were reported}
         latest: {type: string, format: date-time, description: The latest timestamp that they can have}

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.Collections;
+import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -165,6 +166,22 @@ public final class Settings {
   @SuppressWarnings("unchecked")
   public <T> T get(Setting<T> setting) {
     return (T) Objects.requireNonNull(values.get(setting), setting.name());
+  }
+
+  /**
+   * Those that differ from their defaults. A text or a URL may hold a secret, and shows as "set".
+   */
+  public Map<String, String> changed() {
+    Map<String, String> changed = new TreeMap<>();
+    for (Setting<?> setting : ALL) {
+      Object value = get(setting);
+      boolean plain =
+          value instanceof Number || value instanceof Boolean || value instanceof Duration;
+      if (!value.equals(setting.value(setting.defaultValue()))) {
+        changed.put(setting.name(), plain && !setting.secret() ? value.toString() : "set");
+      }
+    }
+    return changed;
   }
 
   /** The initial gossip settings, without an administrator's changes. */
