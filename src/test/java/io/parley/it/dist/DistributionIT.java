@@ -186,7 +186,7 @@ class DistributionIT {
           tools/parley-server "$@" > started &
           grep -q Ctrl-C started
           printf 'item\\n%s\\n' $item > $item.csv
-          tools/parley append sales $item.csv --retry 0s || tools/parley tail sales
+          tools/parley append sales $item.csv --separator comma --retry 0s || tools/parley tail sales
           kill $!; wait
           cat /dev/zero >> small/filler || :
         done
