@@ -1925,6 +1925,7 @@
         <parley.bench.other/>
         <parley.bench.close>false</parley.bench.close>
         <parley.bench.kill>false</parley.bench.kill>
+        <parley.bench.backup>false</parley.bench.backup>
       </properties>
       <build>
         <plugins>
@@ -1960,6 +1961,7 @@
                     <argument>-Dparley.bench.other=${parley.bench.other}</argument>
                     <argument>-Dparley.bench.close=${parley.bench.close}</argument>
                     <argument>-Dparley.bench.kill=${parley.bench.kill}</argument>
+                    <argument>-Dparley.bench.backup=${parley.bench.backup}</argument>
                     <argument>-Dit.maven.home=${maven.home}</argument>
                     <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>
