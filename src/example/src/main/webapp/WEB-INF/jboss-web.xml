@@ -3,7 +3,7 @@
   <data-source>
     <name>java:app/jdbc/shop</name>
     <class-name>org.h2.jdbcx.JdbcDataSource</class-name>
-    <url>jdbc:h2:file:${jboss.server.data.dir}/shop;WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE</url>
+    <url>jdbc:h2:file:${application.data.dir,jboss.server.data.dir}/shop;WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE</url>
     <user>shop</user>
     <password>shop</password>
   </data-source>

@@ -58,6 +58,8 @@ final class WildFlyCommand {
     command.add("-Dorg.wildfly.unsupported.skip.jakarta.transformer=true");
     command.add("-Djboss.home.dir=" + wildFly.home());
     command.add("-Djboss.server.base.dir=" + node.server());
+    // Each start empties the server's own data folder.
+    command.add("-Dapplication.data.dir=" + node.data());
     command.add("-Djboss.server.log.dir=" + node.log().getParent());
     command.add("-Dorg.jboss.boot.log.file=" + node.log());
     command.add("-Dlogging.configuration=" + bootLogging(node).toUri());

@@ -51,10 +51,19 @@ record MissedCredits(
         && Objects.requireNonNull(row.revision()).corrected().contains(billed.event());
   }
 
+  /** A replacement of the event's rival gives way to the correction too. */
+  private static boolean hasVoidedOriginalOf(ViewRow row, Sighting replacement) {
+    return Objects.requireNonNull(row.revision())
+        .corrected()
+        .contains((long) replacement.content());
+  }
+
   private boolean owesReplacement(Statement statement, ViewRow row) {
     return IdentityBlock.sightings(lists.apply(statement), Kind.REPLACEMENTS, row.event())
         .filter(
-            billed -> correction(row).covers(billed) && billed.event() < row.stamp().timestamp())
+            billed ->
+                (correction(row).covers(billed) || hasVoidedOriginalOf(row, billed))
+                    && billed.event() < row.stamp().timestamp())
         .filter(billed -> listed(Kind.VOIDED_REPLACEMENTS, row).noneMatch(billed::equals))
         .anyMatch(
             billed ->
