@@ -32,8 +32,8 @@ export function backups(view, {available, reason, folder, next, keep, overdue, i
   const confirm = view.action(() => change(() => send('POST', 'backups/restore/confirm')).then(() => 'Restore confirmed.'));
   const age = upTo ? `Backed up to ${time(upTo)}, ${count(ageSeconds, 'second')} ago` : 'The first backup is not complete yet';
   const notes = [
-    continuous && el('p', {}, upTo && ageSeconds <= 60 ? badge('good', 'Continuous') : badge('warning', 'Behind'), ' ', age),
-    restore && el('p', {}, badge('warning', 'Restored'), ' ', restore, ' ', button('Confirm restore', confirm)),
+    continuous && el('p', {class: 'panel-foot'}, upTo && ageSeconds <= 60 ? badge('good', 'Continuous') : badge('warning', 'Behind'), ' ', age),
+    restore && el('p', {class: 'panel-foot'}, badge('warning', 'Restored'), ' ', restore, ' ', button('Confirm restore', confirm)),
   ];
   const rows = table(items, {
     label: 'Backups',

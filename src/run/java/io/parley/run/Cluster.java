@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.node.backup.ContinuousBackup;
 import io.parley.node.backup.RestoreWarning;
 import io.parley.node.config.Settings;
 import io.parley.run.launch.Launch;
@@ -281,6 +282,7 @@ public final class Cluster {
               .formatted(node.id(), node.url(), node.process().pid(), node.log()));
     }
     for (NodeProcess node : nodes) {
+      node.logged(ContinuousBackup.FAILING).forEach(one -> text.append("\nWarning: " + one + "\n"));
       node.logged(RestoreWarning.PREFIX).forEach(one -> text.append("\nWarning: " + one + "\n"));
     }
     if (ownAdmin) {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.Flag;
 import io.parley.archive.store.FolderStore;
 import io.parley.checkpoint.ChunkStore;
 import io.parley.merkle.Hash;
@@ -241,6 +243,7 @@ class ContinuousBackupTest {
 
   @Test
   void aRestoreStopsAtItsTimeOrBeforeADamagedFile() throws Exception {
+    settings.put("parley.backup.keep", "1");
     startBackup();
     List<Instant> times = List.of(sell(), sell(), sell());
     List<Path> parts = files("/\\d{6}");
@@ -269,6 +272,7 @@ class ContinuousBackupTest {
   void aChainOutlastsIdlenessARestartAndAnAbsentFolder() throws Exception {
     startBackup();
     sell();
+    node.turn(batch -> SharedRecords.write(batch, "link/state", Flag.getDefaultInstance()));
     tick();
     assertEquals(1, files("/\\d{6}").size());
     node.restart();
@@ -301,7 +305,20 @@ class ContinuousBackupTest {
     database = h2();
     node = world.site("a", database.store());
     startBackup();
+    tick();
+    full.start();
     assertEquals(2, files("full").size());
     assertHas("(10 writes up to", assertThrows(IOException.class, () -> plan(null, "")));
+  }
+
+  @Test
+  void eachChainNeedsOnlyItsOwnPassphrase() throws Exception {
+    startBackup();
+    Instant before = sell();
+    Files.writeString(set("parley.backup.passphrase-file", "passphrase"), "grün");
+    startBackup();
+    assertEquals(sell(), plan(null, "gru\u0308n").time());
+    assertEquals(before, plan(before, "").time());
+    assertHas("without a passphrase", full.warnings());
   }
 }

@@ -30,7 +30,7 @@ public final class LinkCommand extends ShowLink {
   /** Describes what a site has sent and then lost, from the status at either end; or is empty. */
   public static String loss(Fields end) {
     return end.has("lostAtSite")
-        ? "headquarters has entries or corrections until %s that the site has lost, so their figures may differ"
+        ? "headquarters has entries or corrections until %s that the site has lost, so their figures may differ. Those that are sent again without an id count twice"
             .formatted(Units.time(end.object("lostAtSite").text("latest")))
         : "";
   }

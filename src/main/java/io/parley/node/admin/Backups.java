@@ -321,6 +321,8 @@ public final class Backups {
     Source database = source.orElseThrow();
     Instant taken = begun.started();
     Instant first = database.first(taken);
+    // The backup that follows a restore must not take away an earlier time to go back to.
+    int keep = options.keep() * (database.needsFull() ? 2 : 1);
     folder().write(taken, file -> database.write(file, taken, done -> step(begun, file, done)));
     database.completed();
     Path file = folder().path().resolve(begun.name());
@@ -329,7 +331,7 @@ public final class Backups {
     problem =
         database.hasDamagedRows()
             ? begun.name() + " has damaged rows, so older backups are kept"
-            : prune(first, taken);
+            : prune(keep, first, taken);
     listTimes();
     // Erased data is wiped only between backups, so slow ones must not follow each other at once.
     notBefore = after(AFTER_START);
@@ -346,10 +348,10 @@ public final class Backups {
   }
 
   /** Returns the problem, if there is one. */
-  private @Nullable String prune(Instant first, Instant latest) {
+  private @Nullable String prune(int keep, Instant first, Instant latest) {
     try {
       folder()
-          .prune(options.keep(), first, latest)
+          .prune(keep, first, latest)
           .ifPresent(
               file ->
                   LOG.log(

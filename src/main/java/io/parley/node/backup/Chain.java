@@ -18,9 +18,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -74,7 +76,12 @@ final class Chain {
           !encrypted
               ? salt
               : SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                  .generateSecret(new PBEKeySpec(passphrase.toCharArray(), salt, ITERATIONS, 256))
+                  .generateSecret(
+                      new PBEKeySpec(
+                          Normalizer.normalize(passphrase, Normalizer.Form.NFC).toCharArray(),
+                          salt,
+                          ITERATIONS,
+                          256))
                   .getEncoded();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
@@ -105,12 +112,16 @@ final class Chain {
     return encrypted ? Arrays.copyOf(key("id"), BLOCK) : new byte[BLOCK];
   }
 
-  /** False only if the full backup has a header, and that is for another passphrase or none. */
-  boolean fitsPassphrase() throws IOException {
-    try (InputStream in = Files.newInputStream(full)) {
-      return Files.size(full) < HEADER
-          || !Arrays.equals(in.readNBytes(FORMAT.length), FORMAT)
-          || Arrays.equals(in.readNBytes(BLOCK), keyId());
+  /** Whether a part's header is for this passphrase; empty if it has no header. */
+  Optional<Boolean> fitsPassphrase(long part) {
+    try (InputStream in = Files.newInputStream(file(part))) {
+      boolean hasHeader =
+          Files.size(file(part)) >= HEADER && Arrays.equals(in.readNBytes(FORMAT.length), FORMAT);
+      return hasHeader
+          ? Optional.of(Arrays.equals(in.readNBytes(BLOCK), keyId()))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 

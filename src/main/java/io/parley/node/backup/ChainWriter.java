@@ -10,6 +10,12 @@ import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.BackupSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
+import io.parley.replica.Cell;
+import io.parley.replica.CellKinds;
+import io.parley.replica.MemberCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Page;
+import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -71,10 +77,29 @@ final class ChainWriter {
   }
 
   boolean hasChanges() throws IOException {
-    return !position.version().covers(node.state().get().version())
+    return node.host().read(this::hasWrites)
         || !objects.isEmpty()
         || position.audit() != node.rows().lastAuditEvent()
         || !Arrays.equals(savedLocal, local());
+  }
+
+  /** An idle sink or link keeps renewing its lease and its last contact, which no restore needs. */
+  private boolean hasWrites() {
+    Replica replica = node.host().replica();
+    Page page = Page.read(replica.store(), replica.state(), position.version(), Set.of(), 1 << 16);
+    return page.more()
+        || !page.deltas().stream()
+            .allMatch(
+                one ->
+                    one.purged() == null
+                        && one.cells().stream().allMatch(ChainWriter::isHeartbeat));
+  }
+
+  private static boolean isHeartbeat(Cell cell) {
+    return cell instanceof MemberCell
+        || (cell instanceof NamedCell named
+            && named.kind().equals(CellKinds.records().kind())
+            && named.name().matches("link/state|contacts/.*"));
   }
 
   private byte[] local() throws IOException {

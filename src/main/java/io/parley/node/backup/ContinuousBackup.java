@@ -56,6 +56,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The folder's mount may hang, so only the backup's own threads touch it.
  */
 public final class ContinuousBackup implements Backups.Source {
+  /** Begins the message in the log that the launcher shows. */
+  public static final String FAILING = "Cannot continue the backup: ";
+
   static final String ID = "backup.id";
   private static final System.Logger LOG = System.getLogger(ContinuousBackup.class.getName());
   private static final int PERIOD_TICKS = 5;
@@ -109,6 +112,7 @@ public final class ContinuousBackup implements Backups.Source {
   private volatile VersionVector covered = VersionVector.EMPTY;
   private volatile @Nullable HeadsState coveredHeads;
   private volatile boolean hasCopies;
+  private volatile boolean hasPlainChains;
   private volatile boolean needsFull;
   private volatile boolean shared;
 
@@ -161,6 +165,14 @@ public final class ContinuousBackup implements Backups.Source {
     try {
       requireFolder();
       hasCopies = !new BackupFolder(folder.path(), opened.current().node()).list().isEmpty();
+      hasPlainChains =
+          !passphrase.isEmpty()
+              && folder.list().stream()
+                  .anyMatch(
+                      one ->
+                          new Chain(folder.path().resolve(one.name()), "")
+                              .fitsPassphrase(0)
+                              .orElse(false));
       ChainWriter writer = current;
       Position stored = Position.read(latest).orElse(null);
       Position own = saved;
@@ -183,7 +195,7 @@ public final class ContinuousBackup implements Backups.Source {
       current = null;
       String cause = Backups.describe(e);
       if (problem == null) {
-        LOG.log(System.Logger.Level.WARNING, "Cannot continue the backup: {0}", cause);
+        LOG.log(System.Logger.Level.WARNING, "{0}", FAILING + cause);
       }
       problem = cause;
     }
@@ -197,7 +209,7 @@ public final class ContinuousBackup implements Backups.Source {
     Chain chain = new Chain(folder.path().resolve(stored.chain()), passphrase);
     boolean whole =
         LongStream.rangeClosed(0, stored.part()).allMatch(part -> Files.exists(chain.file(part)));
-    if (!whole || !chain.fitsPassphrase()) {
+    if (!whole || !chain.fitsPassphrase(0).orElse(false)) {
       return null;
     }
     if (upTo == null) {
@@ -327,6 +339,10 @@ public final class ContinuousBackup implements Backups.Source {
           "no schedule deletes the *.mv.db files in "
               + folder.path()
               + " any more, and no erasure reaches them; delete them");
+    }
+    if (hasPlainChains) {
+      all.add(
+          "older backups have the keys without a passphrase; repeat parley backup until they are gone");
     }
     if (shared) {
       all.add(

@@ -1,6 +1,7 @@
 package io.parley.node.backup;
 
 import io.parley.crdt.VersionVector;
+import io.parley.persistence.h2.BackupFolder;
 import io.parley.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -107,6 +108,14 @@ public final class RestorePlan {
       fulls.add(0, folder.resolve(end.chain()));
     }
     for (Path full : fulls) {
+      // A later chain may have another passphrase.
+      if (until.isPresent()
+          && BackupFolder.of(folder, series, Chain.FULL)
+                  .name(until.get())
+                  .compareTo(String.valueOf(full.getFileName()))
+              < 0) {
+        continue;
+      }
       Chain chain = open(full, passphrase);
       long known = end != null && end.chain().equals(chain.name) ? end.part() : 0;
       RestorePlan plan = new RestorePlan(series, chain, faults);
@@ -152,7 +161,7 @@ public final class RestorePlan {
   private static Chain open(Path full, String passphrase) throws IOException {
     // With a passphrase, a chain without one is refused too, because anybody could have written it.
     Chain chain = new Chain(full, passphrase);
-    if (Files.exists(full) && !chain.fitsPassphrase()) {
+    if (!chain.fitsPassphrase(0).orElse(true) && !chain.fitsPassphrase(1).orElse(false)) {
       throw new IOException(
           full
               + (passphrase.isEmpty()

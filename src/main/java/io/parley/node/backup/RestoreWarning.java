@@ -37,7 +37,7 @@ public final class RestoreWarning {
         + how
         + ". "
         + all.substring(0, Math.min(all.length(), MAX_DETAIL_CHARS))
-        + "Unless a peer has them, later entries, corrections, prices, statements and erasures are lost, and tokens, sites and users that were removed later are back. Repeat those changes, and then run parley backup --confirm-restore";
+        + "Unless a peer has them, later entries, corrections, prices, statements and erasures are lost, and tokens, sites, users and passwords that were removed later are back. Repeat those changes, and then run parley backup --confirm-restore";
   }
 
   public Optional<String> get() {

@@ -11,6 +11,7 @@ import io.parley.head.HeadsState;
 import io.parley.head.SignedLog;
 import io.parley.node.checkpoint.StateWriter;
 import io.parley.node.config.BackupSettings;
+import io.parley.node.config.LinkSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.RestoreSettings;
 import io.parley.node.config.Settings;
@@ -163,6 +164,11 @@ public final class Restorer {
     List<String> faults = new ArrayList<>(plan.faults());
     if (!replica.digest().stateDigest().hex().equals(state.get(0))) {
       faults.add("The restored state has another digest than the node had");
+    }
+    if (settings.get(LinkSettings.URL).isPresent()
+        && (!plan.faults().isEmpty() || settings.get(RestoreSettings.UNTIL).isPresent())) {
+      faults.add(
+          "Headquarters may have later entries, so send again only those with an id, or they count twice");
     }
     if (!differences.isEmpty()) {
       faults.add(

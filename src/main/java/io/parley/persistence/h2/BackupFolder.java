@@ -196,16 +196,28 @@ public final class BackupFolder {
         items.stream().filter(item -> item.taken().isBefore(first)).findFirst();
     inherited.ifPresent(items::remove);
     delete(items.stream().skip(keep).toList());
+    deleteOrphanedIncrements();
     return inherited;
+  }
+
+  /** They have erased bodies, so they also go if somebody else has deleted their backup. */
+  private void deleteOrphanedIncrements() throws IOException {
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(path, prefix + "????????T*Z.increments")) {
+      for (Path folder : all) {
+        if (Files.notExists(Path.of(folder.toString().replaceFirst("[.]increments$", suffix)))) {
+          for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+            Files.delete(folder.resolve(name));
+          }
+          Files.delete(folder);
+        }
+      }
+    }
   }
 
   private void delete(List<Item> items) throws IOException {
     for (Item item : items) {
-      Path increments = increments(path.resolve(item.name()));
-      for (String name : Objects.requireNonNullElse(increments.toFile().list(), new String[0])) {
-        Files.deleteIfExists(increments.resolve(name));
-      }
-      Files.deleteIfExists(increments);
+
       Files.deleteIfExists(path.resolve(item.name()));
     }
   }

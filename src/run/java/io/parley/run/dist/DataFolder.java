@@ -58,7 +58,7 @@ record DataFolder(Path path) {
 
   /** Replaces these settings in the file, and keeps its other lines. An empty value removes one. */
   void save(Map<String, String> settings) throws IOException {
-    String text = settingsText();
+    String text = settingsText().stripTrailing() + "\n";
     for (Map.Entry<String, String> setting : new TreeMap<>(settings).entrySet()) {
       text =
           text.replaceAll("(?m)^\\h*" + Pattern.quote(setting.getKey()) + "[\\h=:].*\\R?", "")

@@ -81,7 +81,9 @@ final class Restore {
           Files.createDirectories(path.resolve("n1/data"));
           Files.copy(source, path.resolve(DATABASE));
           System.out.println(
-              "Copied " + source + ". Unless a peer has them, all later changes are lost");
+              "Copied "
+                  + source
+                  + ", which the start will check. Unless a peer has them, all later changes are lost");
         }
         Files.delete(path.resolve(UNFINISHED));
       } catch (IOException | RunFailure | RuntimeException e) {
@@ -199,10 +201,6 @@ final class Restore {
           .filter(name -> name.matches(OF_THE_ORIGINAL))
           .forEach(name -> changes.put(name, ""));
       System.out.println("The copy goes without the settings " + changes.keySet());
-      // With new secrets, the original's peers and clients refuse it.
-      for (String secret : List.of("secret", "tls/secret", "tls/https.p12")) {
-        Files.deleteIfExists(path.resolve(secret));
-      }
     }
     if (!plan.node().equals("n1")) {
       changes.put("parley.node-id", plan.node());
@@ -228,5 +226,18 @@ final class Restore {
     settings.remove(Address.SETTING);
     List<String> jvm = Server.prepare(settings, data, false);
     RestoreRun.run(Launch.ofDistribution(home, path, jvm, ""), Server.forLauncher(settings));
+    if (asked.copy()) {
+      // With new secrets, the original's peers and clients refuse it.
+      for (String secret : List.of("secret", "tls/secret", "tls/https.p12")) {
+        Files.deleteIfExists(path.resolve(secret));
+      }
+    }
+    String backups = settings.getProperty("parley.backup.folder");
+    if (backups != null && !Files.isDirectory(path.resolve(backups))) {
+      System.err.println(
+          "warning: the node backs up to "
+              + backups
+              + "; mount that, or start it with another --backup");
+    }
   }
 }

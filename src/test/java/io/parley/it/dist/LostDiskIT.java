@@ -165,6 +165,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
             () -> run("hq close sales " + day + " || :"),
             text -> !text.contains("waits for site"));
     assertHas("sum " + sales * (sales + 1L) / 2, closing.replace(",", ""));
+    assertFalse(run("shop link --json").contains("lostAtSite"));
     assertEquals(lost.contains("hq"), closing.contains("follows a restore"), closing);
     for (String name : running.keySet()) {
       assertFalse(run(name + " tail sales --from-beginning --raw").contains("1000000"));
