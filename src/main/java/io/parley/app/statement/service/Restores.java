@@ -50,7 +50,10 @@ final class Restores {
   void review(Collection<Ledger> ledgers) {
     warnings = describe(ledgers);
     long time = parts.restored().getAsLong();
-    if (!ledgers.isEmpty() && time > recorded(RESTORED) && parts.reports().isWritable()) {
+    // Peers need the record to warn at a closing too.
+    boolean needed =
+        !warnings.isEmpty() || (!ledgers.isEmpty() && !parts.writer().status().peers().isEmpty());
+    if (needed && time > recorded(RESTORED) && parts.reports().isWritable()) {
       record(RESTORED, time);
     }
   }
