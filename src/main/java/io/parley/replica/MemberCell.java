@@ -48,6 +48,11 @@ public record MemberCell(
         public InSnapshot inSnapshot() {
           return InSnapshot.READ_FIRST;
         }
+
+        @Override
+        public boolean isHeartbeat(MemberCell cell) {
+          return true;
+        }
       };
 
   private static final Comparator<MemberCell> ORDER =

@@ -29,7 +29,14 @@ record RecordCell(Stamp stamp, String name, VersionVector seen, byte[] value) im
                   Records.readVector(in),
                   Objects.requireNonNullElse(in.bytes(), new byte[0])));
 
-  static final KindBehavior<RecordCell> BEHAVIOR = new KindBehavior<>(KIND, "record");
+  static final KindBehavior<RecordCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "record") {
+        /** Both ends of an idle link keep recording their last contact. */
+        @Override
+        public boolean isHeartbeat(RecordCell cell) {
+          return cell.name().matches("link/state|contacts/.*");
+        }
+      };
 
   static final RecordKind<CellKind<?>, NamedCell, Stamp> ACCESS =
       new RecordKind<>() {

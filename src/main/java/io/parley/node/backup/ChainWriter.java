@@ -12,7 +12,6 @@ import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
-import io.parley.replica.MemberCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
 import io.parley.replica.Replica;
@@ -96,10 +95,7 @@ final class ChainWriter {
   }
 
   private static boolean isHeartbeat(Cell cell) {
-    return cell instanceof MemberCell
-        || (cell instanceof NamedCell named
-            && named.kind().equals(CellKinds.records().kind())
-            && named.name().matches("link/state|contacts/.*"));
+    return cell instanceof NamedCell named && CellKinds.traits(named.kind()).isHeartbeat(named);
   }
 
   private byte[] local() throws IOException {

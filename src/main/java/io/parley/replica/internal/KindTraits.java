@@ -53,6 +53,11 @@ public interface KindTraits<C> {
     return false;
   }
 
+  /** Whether a cell only shows that something is alive, so that it alone needs no backup. */
+  default boolean isHeartbeat(C cell) {
+    return false;
+  }
+
   /** Whether a cell competes only with those of its kind and name. */
   default boolean mergesByName() {
     return true;
