@@ -1455,6 +1455,8 @@
                   <zipfileset src="${org.codehaus.woodstox:stax2-api:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${org.apache.commons:commons-compress:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${org.apache.commons:commons-lang3:jar}" includes="org/**,META-INF/maven/**"/>
+                  <zipfileset src="${org.apache.lucene:lucene-core:jar}" includes="org/**"/>
+                  <zipfileset src="${org.apache.lucene:lucene-core:jar}" includes="META-INF/*.txt" prefix="META-INF/lucene"/>
                   <zipfileset src="${awssdk.jar}" excludes="META-INF/jandex.idx,META-INF/LICENSE"/>
                   <zipfileset src="${org.reactivestreams:reactive-streams:jar}" includes="org/**"/>
                   <zipfileset src="${org.slf4j:slf4j-api:jar}" includes="org/**,META-INF/maven/**"/>

@@ -16,11 +16,19 @@ import io.parley.replica.EntryBody;
 import io.parley.replica.StreamPattern;
 import io.parley.tlog.Tile;
 import io.parley.tlog.VerificationException;
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.util.ArrayDeque;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the bodies of one bundle, and checks each against its header. Thread-safe. */
@@ -30,7 +38,7 @@ interface Bodies {
    *
    * @param headers all those of the bundle that are in the streams
    */
-  List<Item> of(Tile bundle, List<StreamPattern> streams, List<Entry> headers);
+  void of(Tile bundle, List<StreamPattern> streams, List<Entry> headers, Consumer<Item> action);
 
   private static VerificationException mismatch(Entry header, String where) {
     return new VerificationException(
@@ -49,7 +57,8 @@ interface Bodies {
         @Nullable String absent) {}
 
     @Override
-    public List<Item> of(Tile bundle, List<StreamPattern> streams, List<Entry> headers) {
+    public void of(
+        Tile bundle, List<StreamPattern> streams, List<Entry> headers, Consumer<Item> action) {
       String path = bundle.bundlePath().replace("/entries/", "/bodies/");
       String url = source.location() + "/" + path;
       String query =
@@ -61,35 +70,38 @@ interface Bodies {
           () -> {
             throw new GoneException(bundle, url + ": HTTP 410, but the log is not cut there");
           };
-      byte[] response =
-          source
-              .fetch()
-              .read(path + query, limit, gone)
-              .orElseThrow(
-                  () ->
-                      new CommandException(
-                          Exit.UNAVAILABLE,
-                          url + ": not found; the node may be of a release without statements"));
-      try {
-        Map<Long, Line> lines = new HashMap<>();
-        new String(response, UTF_8)
-            .lines()
-            .map(text -> Json.read(text, Line.class))
-            .forEach(line -> lines.put(line.sequence(), line));
-        return headers.stream()
-            .map(
-                one ->
-                    item(
-                        one,
-                        Json.required(lines.get(one.sequence()), "entry " + one.sequence()),
-                        url))
-            .toList();
-      } catch (IllegalArgumentException e) {
+      // A response can have hundreds of megabytes. A retry skips the lines that are done.
+      Deque<Entry> left = new ArrayDeque<>(headers);
+      IOFunction<InputStream, Boolean> reader =
+          in -> {
+            BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8));
+            for (String text = lines.readLine(); text != null; text = lines.readLine()) {
+              next(text, left, url).ifPresent(action);
+            }
+            return true;
+          };
+      if (source.fetch().stream(path + query, limit, gone, reader).isEmpty()) {
         throw new CommandException(
-            Exit.UNAVAILABLE,
-            url + ": the response is incomplete or damaged: " + e.getMessage(),
-            e);
+            Exit.UNAVAILABLE, url + ": not found; the node may be of a release without statements");
       }
+      if (!left.isEmpty()) {
+        throw damaged(url, "entry " + left.element().sequence() + " is missing");
+      }
+    }
+
+    private static Optional<Item> next(String text, Deque<Entry> left, String url) {
+      try {
+        Line line = Json.read(text, Line.class);
+        boolean isNext = !left.isEmpty() && left.element().sequence() == line.sequence();
+        return isNext ? Optional.of(item(left.remove(), line, url)) : Optional.empty();
+      } catch (IllegalArgumentException e) {
+        throw damaged(url, e.getMessage());
+      }
+    }
+
+    private static CommandException damaged(String url, @Nullable String reason) {
+      return new CommandException(
+          Exit.UNAVAILABLE, url + ": the response is incomplete or damaged: " + reason);
     }
 
     private static Item item(Entry header, Line line, String url) {
@@ -117,17 +129,13 @@ interface Bodies {
   /** Any log in an archive. */
   record InArchive(ArchiveSource archive) implements Bodies {
     @Override
-    public List<Item> of(Tile bundle, List<StreamPattern> streams, List<Entry> headers) {
+    public void of(
+        Tile bundle, List<StreamPattern> streams, List<Entry> headers, Consumer<Item> action) {
       Map<String, Map<Long, BodyObject.Item>> objects = new HashMap<>();
-      return headers.stream()
-          .map(
-              header ->
-                  item(
-                      header,
-                      objects
-                          .computeIfAbsent(Layout.body(header), archive::bodies)
-                          .get(header.sequence())))
-          .toList();
+      for (Entry header : headers) {
+        var stored = objects.computeIfAbsent(Layout.body(header), archive::bodies);
+        action.accept(item(header, stored.get(header.sequence())));
+      }
     }
 
     private static Item item(Entry header, BodyObject.@Nullable Item stored) {

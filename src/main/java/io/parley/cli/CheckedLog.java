@@ -3,20 +3,27 @@ package io.parley.cli;
 import io.parley.cli.statement.Gap;
 import io.parley.cli.statement.SignedLog;
 import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Workspace;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
+import io.parley.tlog.Bundle;
 import io.parley.tlog.Tile;
 import io.parley.tlog.TreeHead;
 import io.parley.tlog.VerificationException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** Reads one log of a node or an archive under a head that is already verified. */
@@ -24,21 +31,22 @@ final class CheckedLog implements SignedLog {
   /** Larger bodies are not fetched ahead, because many bundles wait at once. */
   private static final int PREFETCHED_BYTES = 1 << 20;
 
+  /** A shorter log is fetched again for each pass, and so needs no temporary files. */
+  private static final int CACHED_ENTRIES = 4096;
+
   private final LogSource source;
   private final TreeHead head;
   private final CheckedTree tree;
   private final Bodies bodies;
-  private final LongFunction<ProgressBar> progress;
+  private final Workspace workspace;
+  private final UUID cacheName = UUID.randomUUID();
 
-  /**
-   * @param progress makes a bar for so many entries
-   */
-  CheckedLog(LogSource source, TreeHead head, Bodies bodies, LongFunction<ProgressBar> progress) {
+  CheckedLog(LogSource source, TreeHead head, Bodies bodies, Workspace workspace) {
     this.source = source;
     this.head = head;
     this.tree = new CheckedTree(source, head);
     this.bodies = bodies;
-    this.progress = progress;
+    this.workspace = workspace;
   }
 
   @Override
@@ -64,6 +72,7 @@ final class CheckedLog implements SignedLog {
   @Override
   public long headers(Consumer<Entry> action) {
     return walk(
+        "headers",
         0,
         size(),
         leaves -> {
@@ -89,6 +98,7 @@ final class CheckedLog implements SignedLog {
           }
         };
     return walk(
+        streams.get(0).text(),
         from,
         to,
         leaves -> {
@@ -97,21 +107,43 @@ final class CheckedLog implements SignedLog {
           List<Entry> headers =
               all.stream().filter(header -> filter.matchesStream(header.stream())).toList();
           if (headers.stream().mapToLong(one -> one.header().size()).sum() > PREFETCHED_BYTES) {
-            return () -> bodies.of(bundle, streams, headers).forEach(inOrder);
+            return () -> bodies.of(bundle, streams, headers, inOrder);
           }
-          List<Item> items = headers.isEmpty() ? List.of() : bodies.of(bundle, streams, headers);
+          List<Item> items = new ArrayList<>();
+          if (!headers.isEmpty()) {
+            bodies.of(bundle, streams, headers, items::add);
+          }
           return () -> items.forEach(inOrder);
         });
   }
 
-  private long walk(long from, long to, EntryWalk.Visitor visitor) {
+  private long walk(String subject, long from, long to, EntryWalk.Visitor visitor) {
     EntryWalk walk = new EntryWalk(source, head.name(), tree, from, to, visitor);
-    try (ProgressBar bar = progress.apply(to - from)) {
+    if (size() > CACHED_ENTRIES) {
+      walk.cacheIn(this::cached);
+    }
+    try (ProgressBar bar = workspace.progress(subject + " in " + head.name(), to - from)) {
       return named(
           () -> {
             walk.check(bar);
             return walk.firstKept();
           });
+    }
+  }
+
+  private List<byte[]> cached(Tile bundle, Supplier<List<byte[]>> verified) {
+    try {
+      Path file = workspace.folder().resolve(cacheName + "-" + bundle.index());
+      if (Files.exists(file)) {
+        return Bundle.decode(Files.readAllBytes(file));
+      }
+      List<byte[]> leaves = verified.get();
+      // A walk that meets a cut interrupts its threads, which must leave no half of a bundle.
+      Path part = file.resolveSibling(Thread.currentThread().getName());
+      Files.move(Files.write(part, Bundle.encode(leaves)), file, StandardCopyOption.ATOMIC_MOVE);
+      return leaves;
+    } catch (IOException e) {
+      throw workspace.failure(e);
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -50,6 +51,7 @@ final class EntryWalk {
   private final Map<Long, Long> cut = new TreeMap<>();
 
   private long done;
+  private BiFunction<Tile, Supplier<List<byte[]>>, List<byte[]>> cache = (tile, read) -> read.get();
 
   /** For the entries from index {@code from} on. */
   EntryWalk(LogSource source, TreeHead head, CheckedTree tree, long from, Visitor visitor) {
@@ -65,6 +67,11 @@ final class EntryWalk {
     this.to = to;
     this.visitor = visitor;
     this.done = from;
+  }
+
+  /** Lets several walks share their verified bundles. Any thread calls the cache. */
+  void cacheIn(BiFunction<Tile, Supplier<List<byte[]>>, List<byte[]>> shared) {
+    cache = shared;
   }
 
   /** Skips what is cut, also meanwhile, and reports the first fault in the log's order. */
@@ -128,14 +135,15 @@ final class EntryWalk {
   private CompletableFuture<Checked> start(Tile tile, long end, ExecutorService threads) {
     try {
       Supplier<List<Hash>> hashes = tree.reader(tile);
-      return CompletableFuture.supplyAsync(
+      Supplier<List<byte[]>> verified =
           () -> {
             List<Hash> signed = hashes.get();
             List<byte[]> leaves = source.entries(tile);
             checkBundle(name, tile, signed, leaves);
-            return new Checked(end, visitor.visit(leaves));
-          },
-          threads);
+            return leaves;
+          };
+      return CompletableFuture.supplyAsync(
+          () -> new Checked(end, visitor.visit(cache.apply(tile, verified))), threads);
     } catch (GoneException e) {
       // The bundles before it come first.
       return CompletableFuture.failedFuture(e);

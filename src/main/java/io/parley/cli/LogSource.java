@@ -9,6 +9,7 @@ import io.parley.merkle.Hash;
 import io.parley.tlog.Bundle;
 import io.parley.tlog.Tile;
 import io.parley.tlog.VerificationException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,12 @@ record LogSource(String location, @Nullable String name, boolean reportsCuts, Fe
      * @param gone runs if the source says that it has removed the file
      */
     Optional<byte[]> read(String path, int limit, Runnable gone);
+
+    /** The same without holding the file. After a broken connection, the reader starts again. */
+    default <T> Optional<T> stream(
+        String path, int limit, Runnable gone, IOFunction<InputStream, T> reader) {
+      return read(path, limit, gone).map(ByteArrayInputStream::new).map(reader.asFunction());
+    }
   }
 
   static LogSource at(Http http, String prefix, @Nullable String name) {
@@ -47,7 +55,18 @@ record LogSource(String location, @Nullable String name, boolean reportsCuts, Fe
         prefix,
         name,
         name != null,
-        (path, limit, gone) -> http.get(URI.create(prefix + "/" + path), limit, gone));
+        new Fetch() {
+          @Override
+          public Optional<byte[]> read(String path, int limit, Runnable gone) {
+            return stream(path, limit, gone, InputStream::readAllBytes);
+          }
+
+          @Override
+          public <T> Optional<T> stream(
+              String path, int limit, Runnable gone, IOFunction<InputStream, T> reader) {
+            return http.get(URI.create(prefix + "/" + path), limit, gone, reader);
+          }
+        });
   }
 
   static LogSource in(Path folder) {

@@ -10,13 +10,14 @@ import io.parley.cli.support.CommandException;
 import io.parley.cli.support.ConnectionOptions;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Http;
-import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Workspace;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.tlog.Policy;
 import io.parley.tlog.TreeHead;
 import io.parley.tlog.VerificationException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,8 @@ import picocli.CommandLine.ParentCommand;
       "At a node, it needs the role parley-reader and the right to read all streams.%n"
     })
 final class RecomputeCommand implements Callable<Integer> {
+  private static final int SORT_BYTES = 32 << 20;
+
   @ParentCommand @Nullable Main main;
 
   @Parameters(
@@ -51,7 +54,10 @@ final class RecomputeCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "VIEW", description = "The view's name.")
   String view = "";
 
-  @Parameters(index = "2", paramLabel = "PERIOD", description = "Such as 2027-01 or 2027-01-05.")
+  @Parameters(
+      index = "2",
+      paramLabel = "PERIOD",
+      description = "Such as 2027-01 or 2027-01-05, several with commas, or all.")
   String period = "";
 
   @Parameters(
@@ -71,6 +77,12 @@ final class RecomputeCommand implements Callable<Integer> {
       description = "Show a progress bar (default: on a terminal).")
   @Nullable Boolean progress;
 
+  @Option(
+      names = "--temp-dir",
+      paramLabel = "FOLDER",
+      description = "Where to keep temporary files (default: the system's folder).")
+  Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+
   @Mixin ConnectionOptions connection = new ConnectionOptions();
 
   @Mixin BucketOptions bucket = new BucketOptions();
@@ -78,16 +90,19 @@ final class RecomputeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Terminal terminal = Objects.requireNonNull(main).terminal;
-    checkArguments();
+    List<String> periods = period.equals("all") ? List.of() : List.of(period.split(",", -1));
+    checkArguments(periods);
     Policy policy = trust.policy();
     SiteProofs proofs = sites.proofs(policy);
-    try (S3Store store = bucket.open(url, connection, terminal)) {
+    boolean visible = Objects.requireNonNullElse(progress, terminal.interactive());
+    try (Workspace workspace = new Workspace(temporary, SORT_BYTES, terminal, visible);
+        S3Store store = bucket.open(url, connection, terminal)) {
       AuditTarget target =
           store == null
               ? AuditTarget.of(url, () -> connection.connect(terminal, url))
               : AuditTarget.of(store);
-      return new Recomputation(logs(target, policy, terminal), view, proofs, terminal)
-          .run(period, number)
+      return new Recomputation(logs(target, policy, workspace), view, proofs, workspace, terminal)
+          .run(periods, number)
           .code;
     } catch (Http.ForbiddenException e) {
       throw new CommandException(
@@ -98,41 +113,39 @@ final class RecomputeCommand implements Callable<Integer> {
     }
   }
 
-  private void checkArguments() {
+  private void checkArguments(List<String> periods) {
     try {
       StreamPattern.requireName(StatementStreams.of(view));
     } catch (IllegalArgumentException e) {
       throw new CommandException(
           Exit.USAGE, "VIEW: got \"%s\", want the name of a view".formatted(view), e);
     }
-    if (!period.matches("[0-9]{4}-(Q[1-4]|W[0-9]{2}|[0-9]{2}(-[0-9]{2})?)")) {
+    String form = "[0-9]{4}-(Q[1-4]|W[0-9]{2}|[0-9]{2}(-[0-9]{2})?)";
+    if (!periods.stream().allMatch(name -> name.matches(form))) {
       throw CommandException.usage(
-          "PERIOD: got \"%s\", want a period such as 2027-01-05, 2027-W01, 2027-01 or 2027-Q1"
+          "PERIOD: got \"%s\", want a period such as 2027-01-05, 2027-W01, 2027-01 or 2027-Q1, several with commas, or all"
               .formatted(period));
+    }
+    if (number != null && periods.size() != 1) {
+      throw CommandException.usage("NUMBER needs exactly one PERIOD");
     }
     if (number != null && number < 1) {
       throw CommandException.usage("NUMBER: got %s, want 1 or more".formatted(number));
     }
   }
 
-  private List<SignedLog> logs(AuditTarget target, Policy policy, Terminal terminal) {
+  private List<SignedLog> logs(AuditTarget target, Policy policy, Workspace workspace) {
     if (!target.whole()) {
       throw CommandException.usage(
           url + ": found neither a node nor an archive; a statement needs all their logs");
     }
-    boolean visible = Objects.requireNonNullElse(progress, terminal.interactive());
+
     ArchiveSource archive = target.archive();
     List<SignedLog> logs = new ArrayList<>();
     for (LogSource source : target.logs()) {
       Bodies bodies = archive == null ? new Bodies.AtNode(source) : new Bodies.InArchive(archive);
       trustedHead(source, policy)
-          .map(
-              head ->
-                  new CheckedLog(
-                      source,
-                      head,
-                      bodies,
-                      total -> new ProgressBar(terminal.err(), visible, head.name(), total)))
+          .map(head -> new CheckedLog(source, head, bodies, workspace))
           .ifPresent(logs::add);
     }
     return logs;

@@ -167,7 +167,7 @@ public final class IdentityBlock {
             .toList());
   }
 
-  private Listed get(int at) {
+  public Listed get(int at) {
     return new Listed(
         hashes[at],
         sightings.length == 0

@@ -12,7 +12,7 @@ public final class IdentitySet {
   private int size;
 
   /** See {@link io.parley.app.view.index.ViewRow#identity}. */
-  static long hash(Key identity) {
+  public static long hash(Key identity) {
     long bits = ByteBuffer.wrap(identity.bytes()).getLong();
     return bits == 0 ? 1 : bits;
   }

@@ -8,6 +8,9 @@ import io.parley.app.view.rows.Key;
  * its key under two names, which give its copies different ids.
  */
 public final class SeenOriginals {
+  public static final Signer REPEATED =
+      new Signer.Refuted("has the same original as another entry");
+
   private final IdentitySet seen = new IdentitySet();
 
   /** Returns the same signer, or refutes it. */
@@ -15,7 +18,7 @@ public final class SeenOriginals {
     if (signer instanceof Signer.Site site) {
       Key original = new Key(site.original().bytes());
       if (seen.has(original)) {
-        return new Signer.Refuted("has the same original as another entry");
+        return REPEATED;
       }
       seen.add(original);
     }

@@ -1,5 +1,6 @@
 package io.parley.cli.signer;
 
+import io.parley.app.view.rows.Bytes;
 import io.parley.merkle.Hash;
 
 /** Who has signed an entry, besides the cluster that has made the statement. */
@@ -19,4 +20,22 @@ public sealed interface Signer {
    * @param fault continues a sentence that begins with the entry
    */
   record Refuted(String fault) implements Signer {}
+
+  default Bytes.Writer write(Bytes.Writer out) {
+    if (this instanceof Site site) {
+      return out.natural(1).text(site.name()).bytes(site.original().bytes());
+    } else if (this instanceof Unknown unknown) {
+      return out.natural(2).text(unknown.site());
+    }
+    return this instanceof Refuted wrong ? out.natural(3).text(wrong.fault()) : out.natural(0);
+  }
+
+  static Signer read(Bytes.Reader in) {
+    return switch (in.count()) {
+      case 1 -> new Site(in.name(), Hash.of(in.key().bytes()));
+      case 2 -> new Unknown(in.name());
+      case 3 -> new Refuted(in.name());
+      default -> new Headquarters();
+    };
+  }
 }

@@ -28,7 +28,11 @@ public final class SignerCounts {
 
   /** Returns the entry's {@link Signer.Refuted#fault}, if it has one. */
   public Optional<String> add(Signer entry) {
-    Signer signer = originals.add(entry);
+    return addDistinct(originals.add(entry));
+  }
+
+  /** The same for a caller that finds repeated originals itself. */
+  public Optional<String> addDistinct(Signer signer) {
     absent--;
     if (signer instanceof Signer.Refuted wrong) {
       refuted++;

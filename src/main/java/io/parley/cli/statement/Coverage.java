@@ -30,7 +30,10 @@ final class Coverage {
   private final VersionVector upTo;
   private final Set<Origin> misplaced = new TreeSet<>();
   private final Map<Gap, Long> gaps = new EnumMap<>(Gap.class);
+
+  /** Only the latest is kept, because the rows of an identity come together. */
   private final Map<Key, Integer> goneIdentities = new HashMap<>();
+
   private long billable;
   private long billableUnseen;
   private long creditable;
@@ -96,6 +99,7 @@ final class Coverage {
             || stored.listed(identity) > goneIdentities.getOrDefault(identity, 0))) {
       billable++;
       if (identity != null) {
+        goneIdentities.keySet().retainAll(Set.of(identity));
         goneIdentities.merge(identity, 1, Integer::sum);
       }
     }

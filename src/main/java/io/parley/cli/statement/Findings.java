@@ -1,5 +1,6 @@
 package io.parley.cli.statement;
 
+import io.parley.app.view.rows.Bytes;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
 import java.util.ArrayList;
@@ -8,15 +9,44 @@ import java.util.stream.Stream;
 
 /** What recomputing has shown about one statement, in sentences. */
 final class Findings {
-  private final List<String> differences = new ArrayList<>();
+  /** Sentences that are printed together. There may be one for each key. */
+  final class Differences {
+    private final ExternalSort.Section sentences = sort.new Section();
+
+    void add(String sentence) {
+      sentences.add(new byte[0], size(), new Bytes.Writer().text(sentence));
+    }
+
+    long size() {
+      return sentences.size();
+    }
+
+    void withdraw() {
+      differences.remove(this);
+    }
+  }
+
+  private final ExternalSort sort;
+  private final List<Differences> differences = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private boolean lags;
   private boolean unsigned;
 
+  Findings(ExternalSort sort) {
+    this.sort = sort;
+  }
+
+  /** Reserves the next place in the output. */
+  Differences reserve() {
+    Differences next = new Differences();
+    differences.add(next);
+    return next;
+  }
+
   /** The statement contradicts the logs or itself. */
   void differs(String sentence) {
-    differences.add(sentence);
+    reserve().add(sentence);
   }
 
   /** Something can be neither confirmed nor refuted. */
@@ -44,7 +74,7 @@ final class Findings {
   }
 
   boolean hasDifferences() {
-    return !differences.isEmpty();
+    return differences.stream().anyMatch(some -> some.size() > 0);
   }
 
   /**
@@ -67,7 +97,10 @@ final class Findings {
           "%s %s: %s; nothing contradicts it, but it is not fully proved"
               .formatted(lags ? "INCOMPLETE" : "PARTLY CHECKED", statement, extent));
     }
-    Stream.of(differences, unchecked, notes)
+    for (Differences some : differences) {
+      some.sentences.forEachGroup("", all -> all.forEach(in -> terminal.print("  " + in.name())));
+    }
+    Stream.of(unchecked, notes)
         .flatMap(List::stream)
         .forEach(sentence -> terminal.print("  " + sentence));
     return exit;

@@ -3,6 +3,7 @@ package io.parley.cli.statement;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Summary;
+import io.parley.app.statement.Tally;
 import io.parley.app.view.Measure;
 import io.parley.app.view.index.Sums;
 import io.parley.cli.support.Units;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,49 @@ final class LineComparison {
   private final boolean hasAllEarlier;
   private final Findings findings;
   private final TreeSet<String> uncheckedValues = new TreeSet<>();
+  private final Totals billed;
+  private final Totals credited;
+  private final Findings.Differences unequal;
+  private final Findings.Differences missing;
+  private boolean lacksDetail;
+
+  /** What the keys so far have on one side. */
+  private final class Totals {
+    final Side side;
+    final Sums found = new Sums(measures);
+    final Sums signed = new Sums(measures);
+    final Findings.Differences excesses = findings.reserve();
+    final Findings.Differences shortfalls = findings.reserve();
+    long inLines;
+
+    /** How many entries of the remaining lines were not found. */
+    long lacking;
+
+    Totals(Side side) {
+      this.side = side;
+    }
+
+    void add(Line line, @Nullable Line recomputed) {
+      inLines += side.count(line);
+      signed.add(side.sum(line, measures));
+      long count = recomputed == null ? 0 : side.count(recomputed);
+      if (count < side.count(line)) {
+        lacking += side.count(line) - count;
+        shortfalls.add(counts(side, line, count));
+      } else if (count > side.count(line)) {
+        excesses.add(counts(side, line, count));
+      }
+    }
+
+    void excuseShortfalls() {
+      if (lacking > 0 && lacking <= unchecked(side)) {
+        shortfalls.withdraw();
+        findings.unchecked(
+            "the %s of %s of its keys were not added up again"
+                .formatted(side == Side.BILLED ? "totals" : "credits", shortfalls.size()));
+      }
+    }
+  }
 
   /**
    * @param hasAllEarlier whether the entries of the period's earlier statements were all found
@@ -41,35 +84,46 @@ final class LineComparison {
     this.measures = heading.definition().values();
     this.hasAllEarlier = hasAllEarlier;
     this.findings = findings;
+    this.billed = new Totals(Side.BILLED);
+    this.credited = new Totals(Side.CREDITED);
+    this.unequal = findings.reserve();
+    this.missing = findings.reserve();
   }
 
-  void compare(SortedMap<String, Line> found, Sums billed, Sums credited) {
-    long lacking = compareCounts(Side.BILLED, found);
-    long lackingCredits = compareCounts(Side.CREDITED, found);
-    stored.lines.forEach(
-        (key, signed) -> {
-          Line line = found.get(key);
-          if (line != null) {
-            compare(signed, line);
-          } else if (signed.entries() <= 0 && signed.credited() <= 0) {
-            findings.differs(counts(Side.BILLED, signed, 0));
-          }
-        });
-    List<Line> missing =
-        found.entrySet().stream()
-            .filter(one -> !stored.lines.containsKey(one.getKey()))
-            .map(Map.Entry::getValue)
-            .toList();
-    if (missing.size() > stored.goneLines()) {
-      missing.forEach(
-          line ->
-              findings.differs(
-                  "%s is missing: it has no line, but the log has %s"
-                      .formatted(name(line), Side.contents(line))));
+  /** Takes the keys in their order. */
+  void add(@Nullable Line signed, Tally tally) {
+    Line line = tally.lines(key -> 0).findFirst().orElse(null);
+    tally.addTo(billed.found, credited.found);
+    if (signed != null) {
+      lacksDetail |= signed.detail() == Line.Detail.NONE;
+      billed.add(signed, line);
+      credited.add(signed, line);
+      if (line != null) {
+        compare(signed, line);
+      } else if (signed.entries() <= 0 && signed.credited() <= 0) {
+        unequal.add(counts(Side.BILLED, signed, 0));
+      }
+    } else if (line != null) {
+      missing.add(
+          "%s is missing: it has no line, but the log has %s"
+              .formatted(name(line), Side.contents(line)));
     }
-    boolean fits = compareSummary(Side.BILLED, billed.count(), lacking);
-    if (compareSummary(Side.CREDITED, credited.count(), lackingCredits) && fits) {
-      compareSummaryValues(billed, credited);
+  }
+
+  long found(Side side) {
+    return (side == Side.BILLED ? billed : credited).found.count();
+  }
+
+  /** Call it once, after all keys. */
+  void finish() {
+    billed.excuseShortfalls();
+    credited.excuseShortfalls();
+    if (missing.size() <= stored.goneLines()) {
+      missing.withdraw();
+    }
+    boolean fits = compareSummary(billed);
+    if (compareSummary(credited) && fits) {
+      compareSummaryValues();
     }
     if (!uncheckedValues.isEmpty()) {
       findings.unchecked(
@@ -89,31 +143,6 @@ final class LineComparison {
             found == 0 && side == Side.BILLED ? "is extra" : "differs",
             side.text(side.count(signed)),
             found == 0 ? "none" : Units.number(found));
-  }
-
-  /** Returns how many entries of the remaining lines were not found. */
-  private long compareCounts(Side side, SortedMap<String, Line> found) {
-    List<String> shortfalls = new ArrayList<>();
-    long lacking = 0;
-    for (Map.Entry<String, Line> one : stored.lines.entrySet()) {
-      Line signed = one.getValue();
-      Line line = found.get(one.getKey());
-      long count = line == null ? 0 : side.count(line);
-      if (count < side.count(signed)) {
-        lacking += side.count(signed) - count;
-        shortfalls.add(counts(side, signed, count));
-      } else if (count > side.count(signed)) {
-        findings.differs(counts(side, signed, count));
-      }
-    }
-    if (lacking > unchecked(side)) {
-      shortfalls.forEach(findings::differs);
-    } else if (lacking > 0) {
-      findings.unchecked(
-          "the %s of %s of its keys were not added up again"
-              .formatted(side == Side.BILLED ? "totals" : "credits", shortfalls.size()));
-    }
-    return lacking;
   }
 
   private long unchecked(Side side) {
@@ -142,7 +171,7 @@ final class LineComparison {
       }
       if (whole ? !Objects.equals(said, got) : !admits(measure, signed, said, got)) {
         same = false;
-        findings.differs(
+        unequal.add(
             "%s differs: its line has %s = %s, but the %s give %s"
                 .formatted(
                     name(signed),
@@ -155,7 +184,7 @@ final class LineComparison {
     for (Side side : Side.values()) {
       if (same && !hasGroupsOf(side, signed, found, whole)) {
         same = false;
-        findings.differs(
+        unequal.add(
             "%s differs: its line splits the %s wrongly by stream, site and fields"
                 .formatted(name(signed), side == Side.BILLED ? "totals" : "credits"));
       }
@@ -208,15 +237,13 @@ final class LineComparison {
     return groups;
   }
 
-  /**
-   * Returns whether the summary's count is possible.
-   *
-   * @param lacking how many entries of the remaining lines were not found
-   */
-  private boolean compareSummary(Side side, long found, long lacking) {
+  /** Returns whether the summary's count is possible. */
+  private boolean compareSummary(Totals totals) {
+    Side side = totals.side;
+    long found = totals.found.count();
     Summary.Figures figures = stored.statement.summary().figures();
     long said = side == Side.BILLED ? figures.entries() : figures.credited();
-    long inLines = stored.lines.values().stream().mapToLong(side::count).sum();
+    long inLines = totals.inLines;
     long notFound = said - found;
     if (notFound < 0 || notFound > unchecked(side)) {
       findings.differs(
@@ -227,7 +254,7 @@ final class LineComparison {
                   : ""));
       return false;
     }
-    if (notFound < lacking || (stored.goneLines() == 0 && inLines != said)) {
+    if (notFound < totals.lacking || (stored.goneLines() == 0 && inLines != said)) {
       findings.differs(
           "the summary has %s, which does not fit the %s of its lines"
               .formatted(side.text(said), Units.number(inLines)));
@@ -236,22 +263,15 @@ final class LineComparison {
     return true;
   }
 
-  private void compareSummaryValues(Sums billed, Sums credited) {
+  private void compareSummaryValues() {
     Summary.Figures figures = stored.statement.summary().figures();
-    if (figures.entries() == billed.count() && figures.credited() == credited.count()) {
-      compareValues(figures, Sums.net(measures, billed, credited), "entries");
-    } else if (stored.goneLines() == 0
-        && stored.lines.values().stream().noneMatch(line -> line.detail() == Line.Detail.NONE)) {
-      compareValues(figures, Sums.net(measures, sum(Side.BILLED), sum(Side.CREDITED)), "lines");
+    if (figures.entries() == found(Side.BILLED) && figures.credited() == found(Side.CREDITED)) {
+      compareValues(figures, Sums.net(measures, billed.found, credited.found), "entries");
+    } else if (stored.goneLines() == 0 && !lacksDetail) {
+      compareValues(figures, Sums.net(measures, billed.signed, credited.signed), "lines");
     } else {
       findings.unchecked("the summary's values could not be checked");
     }
-  }
-
-  private Sums sum(Side side) {
-    Sums all = new Sums(measures);
-    stored.lines.values().forEach(line -> all.add(side.sum(line, measures)));
-    return all;
   }
 
   private void compareValues(Summary.Figures figures, List<@Nullable String> found, String source) {

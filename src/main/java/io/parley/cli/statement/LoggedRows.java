@@ -7,26 +7,33 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.cli.signer.Signer;
+import io.parley.cli.signer.SiteProofs;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongPredicate;
+import org.apache.lucene.util.FixedBitSet;
 
 /**
- * What a view makes of some signed logs. The headers tell which identities repeat and which events
- * are corrected, so only the rows of those are kept in memory.
+ * What a view makes of some signed logs. Rows are sorted by event, and only one event at a time is
+ * in memory.
+ *
+ * <p>A row of another period matters only if its event has further entries. The headers tell that,
+ * through two Bloom filters of limited size. A false positive merely sorts a row in vain.
  */
 final class LoggedRows {
   /** Takes an entry without a body, whose reading is empty. */
@@ -35,8 +42,21 @@ final class LoggedRows {
     void accept(ViewRow row, Copies copies, Gap why);
   }
 
-  /** The rows of one {@link ViewRow#event}. */
-  private record Held(List<ViewRow> rows, Map<ViewRow, Gap> gone) {}
+  // The kinds of sorted records. A skipped entry is one that does not meet the view's conditions.
+  static final int LISTED = 0;
+  private static final int PRESENT = 1;
+  private static final int GONE = 2;
+  private static final int SKIPPED = 3;
+
+  /** The entries of one {@link ViewRow#event}. */
+  private static final class Held {
+    final List<ViewRow> rows = new ArrayList<>();
+    final Map<ViewRow, Gap> gone = new LinkedHashMap<>();
+    int identified;
+    boolean corrected;
+  }
+
+  private record Found(long rank, Signer signer) {}
 
   /**
    * The first entries of a log, of which not even headers are left.
@@ -50,18 +70,27 @@ final class LoggedRows {
   private final Collection<SignedLog> logs;
   private final ViewDefinition view;
   private final EntryReader reader;
-  private final IdentitySet repeated = new IdentitySet();
-  private final IdentitySet corrected = new IdentitySet();
+  private final ExternalSort.Section events;
+  private final FixedBitSet repeated;
   private final Map<Origin, Cut> cuts = new HashMap<>();
-  private final Map<EntryRef, Signer> signers = new HashMap<>();
+  private final Map<EntryRef, Found> shown = new HashMap<>();
+  private boolean hasCompany;
 
   /** Reads the headers of all streams, and shows them to an observer. */
-  LoggedRows(Collection<SignedLog> logs, ViewDefinition view, Consumer<Entry> observer) {
+  LoggedRows(
+      Collection<SignedLog> logs,
+      ViewDefinition view,
+      ExternalSort.Section events,
+      int filterBytes,
+      Consumer<Entry> observer) {
+    this.events = events;
     this.logs = logs;
     this.view = view;
     this.reader = new EntryReader(view);
     EntryFilter filter = view.filter();
-    IdentitySet seen = new IdentitySet();
+    long entries = logs.stream().mapToLong(SignedLog::size).sum();
+    this.repeated = new FixedBitSet(1 + Byte.SIZE * (int) Math.min(filterBytes, 4 * entries));
+    FixedBitSet seen = new FixedBitSet(repeated.length());
     for (SignedLog log : logs) {
       long cut =
           log.headers(
@@ -76,13 +105,28 @@ final class LoggedRows {
     }
   }
 
-  private void note(Entry header, IdentitySet seen) {
-    Key identity = ViewRow.identityOf(header);
-    if (identity != null) {
-      (seen.has(identity) ? repeated : seen).add(identity);
-    } else if (Correction.in(header).isPresent()) {
-      corrected.add(ViewRow.ofCorrection(header).event());
+  private void note(Entry header, FixedBitSet seen) {
+    boolean corrects = Correction.in(header).isPresent();
+    if (corrects || header.header().identity() != null) {
+      long hash = IdentitySet.hash(ViewRow.eventOf(header));
+      FixedBitSet filter = corrects || mayHave(seen, hash) ? repeated : seen;
+      filter.set(Math.floorMod(hash, filter.length()));
+      filter.set(Math.floorMod(hash >> Integer.SIZE, filter.length()));
     }
+  }
+
+  private static boolean mayHave(FixedBitSet filter, long hash) {
+    return filter.get(Math.floorMod(hash, filter.length()))
+        && filter.get(Math.floorMod(hash >> Integer.SIZE, filter.length()));
+  }
+
+  /** False if the event with this hash has neither two entries nor a correction. */
+  boolean mayRepeat(long hash) {
+    return mayHave(repeated, hash);
+  }
+
+  static byte[] groupOf(long hash) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(hash).array();
   }
 
   private ViewRow unread(Entry header) {
@@ -101,83 +145,96 @@ final class LoggedRows {
     return cuts.getOrDefault(origin, Cut.NONE);
   }
 
-  /**
-   * Reads the bodies, and applies the corrections. The rows come in any order.
-   *
-   * @param signer gives what {@link #signerOf} returns, or null for a row that is never asked for
-   */
-  void forEach(
-      BiFunction<Entry, ViewRow, @Nullable Signer> signer,
-      BiConsumer<ViewRow, Copies> present,
-      Gone gone) {
-    Map<Key, Held> held = new HashMap<>();
-    Consumer<SignedLog.Item> action =
-        item -> {
-          Gap gap = item.gap();
-          ViewRow row = gap == null ? read(item.entry()) : unread(item.entry());
-          if (row == null) {
-            return;
-          }
-          if (gap == null) {
-            signers.compute(row.ref(), (ref, before) -> signer.apply(item.entry(), row));
-          }
-          if (hasCompany(row)) {
-            hold(
-                held.computeIfAbsent(
-                    row.event(), first -> new Held(new ArrayList<>(), new LinkedHashMap<>())),
-                row,
-                item);
-          } else if (gap == null) {
-            present.accept(row, Copies.NONE);
-            signers.remove(row.ref());
-          } else {
-            gone.accept(row, Copies.NONE, gap);
-          }
-        };
-    logs.forEach(log -> noteCut(log, log.read(view.streams(), 0, log.size(), action)));
-    for (Held event : held.values()) {
-      List<ViewRow> revised = Revision.apply(event.rows());
-      Copies copies = Copies.of(revised, List.copyOf(event.gone().keySet()));
-      revised.stream()
-          .filter(row -> row.status() != ViewRow.Status.CORRECTION)
-          .forEach(row -> present.accept(row, copies));
-      event.gone().forEach((row, gap) -> gone.accept(row, copies, gap));
+  /** Reads the bodies, and keeps the rows that can matter for the wanted times. */
+  void read(LongPredicate wanted, SiteProofs proofs) {
+    for (SignedLog log : logs) {
+      noteCut(log, log.read(view.streams(), 0, log.size(), item -> add(item, wanted, proofs)));
     }
+  }
+
+  private void add(SignedLog.Item item, LongPredicate wanted, SiteProofs proofs) {
+    Entry entry = item.entry();
+    Gap gap = item.gap();
+    Reading reading = gap == null ? reader.read(entry).orElse(null) : null;
+    boolean needed =
+        Correction.in(entry).isPresent() || (reading != null && wanted.test(reading.time()));
+    long hash = IdentitySet.hash(ViewRow.eventOf(entry));
+    if (gap == null && !needed && !mayRepeat(hash)) {
+      return;
+    }
+    Bytes.Writer out = new Bytes.Writer(256);
+    if (gap != null) {
+      out.natural(GONE).bytes(entry.canonical()).text(gap.name());
+    } else if (reading == null && !needed) {
+      out.natural(SKIPPED).bytes(entry.canonical());
+    } else {
+      ViewRow row =
+          reading == null ? ViewRow.ofCorrection(entry) : ViewRow.of(view, entry, reading);
+      row.write(out.natural(PRESENT)).natural(events.size());
+      (needed ? proofs.signerOf(entry) : new Signer.Headquarters()).write(out);
+    }
+    events.add(groupOf(hash), events.size(), out);
+  }
+
+  /** Applies the corrections, and gives the rows of each event together. Call it once. */
+  void forEach(ListedIdentities listed, BiConsumer<ViewRow, Copies> present, Gone gone) {
+    events.forEachGroup(
+        "matching events",
+        records -> {
+          // Statements list only 64 bits of an identity, so a group may have several events.
+          Map<Key, Held> held = new LinkedHashMap<>();
+          for (Bytes.Reader in : records) {
+            int kind = in.count();
+            if (kind == LISTED) {
+              listed.show(in);
+            } else {
+              hold(kind, in, held);
+            }
+          }
+          held.values().forEach(event -> show(event, present, gone));
+          listed.clear();
+          shown.clear();
+        });
+  }
+
+  private void hold(int kind, Bytes.Reader in, Map<Key, Held> held) {
+    Entry header = kind == PRESENT ? null : Entry.decode(in.key().bytes());
+    ViewRow row = header == null ? ViewRow.read(in) : unread(header);
+    Held event = held.computeIfAbsent(row.event(), first -> new Held());
+    event.identified += row.identity() == null ? 0 : 1;
+    event.corrected |= row.correction() != null;
+    if (header == null) {
+      event.rows.add(row);
+      shown.put(row.ref(), new Found(in.natural(), Signer.read(in)));
+    } else if (kind == GONE) {
+      event.gone.put(row, Gap.valueOf(in.name()));
+      if (row.correction() != null) {
+        // Its header still voids.
+        event.rows.add(ViewRow.ofCorrection(header));
+      }
+    }
+  }
+
+  private void show(Held event, BiConsumer<ViewRow, Copies> present, Gone gone) {
+    hasCompany = event.corrected || event.identified > 1;
+    List<ViewRow> revised = hasCompany ? Revision.apply(event.rows) : event.rows;
+    Copies copies = hasCompany ? Copies.of(revised, List.copyOf(event.gone.keySet())) : Copies.NONE;
+    revised.stream()
+        .filter(row -> row.status() != ViewRow.Status.CORRECTION)
+        .forEach(row -> present.accept(row, copies));
+    event.gone.forEach((row, gap) -> gone.accept(row, copies, gap));
+  }
+
+  /** Orders the faults of rows as the logs do, but those of repeated or corrected events last. */
+  long rankOf(ViewRow row) {
+    return Objects.requireNonNull(shown.get(row.ref())).rank() + (hasCompany ? events.size() : 0);
   }
 
   /**
    * For the row that {@link #forEach} is showing, and its copies. One without a body has no proof.
    */
   Signer signerOf(ViewRow row) {
-    return signers.getOrDefault(row.ref(), new Signer.Headquarters());
-  }
-
-  /** Null for an entry that means nothing to the view. */
-  private @Nullable ViewRow read(Entry entry) {
-    return reader
-        .read(entry)
-        .map(reading -> ViewRow.of(view, entry, reading))
-        .or(() -> Correction.in(entry).map(any -> ViewRow.ofCorrection(entry)))
-        .orElse(null);
-  }
-
-  private boolean hasCompany(ViewRow row) {
-    Key identity = row.identity();
-    return row.correction() != null
-        || (identity != null && repeated.has(identity))
-        || (corrected.size() > 0 && corrected.has(row.event()));
-  }
-
-  private static void hold(Held event, ViewRow row, SignedLog.Item item) {
-    Gap gap = item.gap();
-    if (gap == null) {
-      event.rows().add(row);
-      return;
-    }
-    event.gone().put(row, gap);
-    if (row.correction() != null) {
-      // Its header still voids.
-      event.rows().add(ViewRow.ofCorrection(item.entry()));
-    }
+    Found found = shown.get(row.ref());
+    return found == null ? new Signer.Headquarters() : found.signer();
   }
 }

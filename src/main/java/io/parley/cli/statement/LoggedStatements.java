@@ -1,7 +1,6 @@
 package io.parley.cli.statement;
 
 import io.parley.app.statement.Chain;
-import io.parley.app.statement.IdentityBlock;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
@@ -30,7 +29,6 @@ final class LoggedStatements {
   private final List<Statement> unsealed = new ArrayList<>();
   private final Chain chain;
   private boolean hasGaps;
-  private boolean lacksIdentities;
 
   /** Reads the view's stream of statements in every log. */
   LoggedStatements(Map<Origin, SignedLog> logs, String view) {
@@ -42,7 +40,6 @@ final class LoggedStatements {
       hasGaps |= cut > 0;
     }
     this.chain = Chain.of(unsealed.stream().map(this::completed).toList());
-    lacksIdentities = !chain.all().isEmpty() && chain.all().get(0).summary().previous() != null;
   }
 
   private void note(SignedLog.Item item) {
@@ -106,9 +103,9 @@ final class LoggedStatements {
     return hasGaps;
   }
 
-  /** Whether statements may have billed identities that {@link #identities} could not give. */
-  boolean lacksIdentities() {
-    return lacksIdentities;
+  /** Whether the first statements are gone, and with them the identities that they have billed. */
+  boolean lacksFirst() {
+    return !chain.all().isEmpty() && chain.all().get(0).summary().previous() != null;
   }
 
   /** Reads from the opening until before the summary. False if the opening is gone. */
@@ -119,13 +116,5 @@ final class LoggedStatements {
         && Objects.requireNonNull(logs.get(opening.origin()))
                 .read(stream, from, statement.sequence(), action)
             <= from;
-  }
-
-  /** Those that a statement lists as billed. */
-  List<IdentityBlock> identities(Statement statement) {
-    StoredStatement stored = new StoredStatement(statement);
-    boolean whole = stored.read(this);
-    lacksIdentities |= !whole;
-    return stored.identities;
   }
 }

@@ -1,46 +1,63 @@
 package io.parley.cli.statement;
 
-import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Statement;
-import io.parley.app.statement.Summary;
-import io.parley.app.view.Fate;
-import io.parley.app.view.Fates;
-import io.parley.app.view.Measure;
+import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.index.ViewRow;
-import io.parley.cli.signer.SeenOriginals;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
-import io.parley.cli.support.Units;
+import io.parley.cli.support.Workspace;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
-import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
 import io.parley.tlog.VerificationException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One run of {@code recompute}. It prints a verdict for each statement. */
+/**
+ * One run of {@code recompute}. It prints a verdict for each statement.
+ *
+ * <p>It is a sort-merge join in four steps, so its memory does not grow with entries or keys.
+ *
+ * <ol>
+ *   <li>{@link LoggedStatements} finds the statements, whose definition says what to read.
+ *   <li>{@link LoggedRows} sorts the rows by event, together with the {@link ListedIdentities}.
+ *   <li>Each {@link Recount} judges an event, which needs only its copies, corrections and
+ *       listings.
+ *   <li>{@link KeyedRows} sorts the billed rows and the lines by key, for a {@link LineComparison}.
+ * </ol>
+ *
+ * <p>All periods share these steps, unless their definitions do not follow each other.
+ */
 public final class Recomputation {
   private final Map<Origin, SignedLog> logs = new TreeMap<>();
   private final Terminal terminal;
   private final String view;
   private final SiteProofs proofs;
-  private final SeenOriginals originals = new SeenOriginals();
+  private final Workspace workspace;
   private final LoggedStatements statements;
-  private final List<Recount> recounts = new ArrayList<>();
-  private long unbilled;
-  private long uncredited;
+  private Exit exit = Exit.OK;
+  private boolean several;
 
   /** Finds the statements of a view. */
-  public Recomputation(List<SignedLog> logs, String view, SiteProofs proofs, Terminal terminal) {
+  public Recomputation(
+      List<SignedLog> logs,
+      String view,
+      SiteProofs proofs,
+      Workspace workspace,
+      Terminal terminal) {
+    this.workspace = workspace;
     logs.forEach(log -> this.logs.put(log.origin(), log));
     this.terminal = terminal;
     this.view = view;
@@ -51,42 +68,78 @@ public final class Recomputation {
   /**
    * Call it once.
    *
-   * @param number null for all statements of the period
+   * @param periods none for all that have a statement
+   * @param number null for all statements of a period
    */
-  public Exit run(String period, @Nullable Integer number) {
-    List<Statement> closed = find(period, number);
-    for (int i = 0; i < (number == null ? closed.size() : number); i++) {
-      recounts.add(recount(closed.get(i), closed.subList(0, i)));
+  public Exit run(List<String> periods, @Nullable Integer number) {
+    several = periods.size() != 1;
+    Set<String> names = new TreeSet<>(periods);
+    Chain chain = statements.chain();
+    if (periods.isEmpty()) {
+      Stream.concat(
+              chain.all().stream(), chain.superseded().stream().filter(other -> !other.intact()))
+          .forEach(statement -> names.add(statement.period().name()));
     }
-    Heading heading = closed.get(0).heading();
-    LoggedRows rows = bill(heading);
-    if (recounts.size() > 1
-        && heading.definition().values().stream()
-            .anyMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
-      rows.forEach(
-          (entry, row) -> null,
-          (row, copies) -> addEarlier(row, copies, rows),
-          (row, copies, gap) -> {});
+    Map<ViewDefinition, List<List<Statement>>> passes = new LinkedHashMap<>();
+    for (String period : names.isEmpty() ? Set.of("any period") : names) {
+      attempt(
+          () -> {
+            List<Statement> closed = find(period, number);
+            ViewDefinition definition = definition(chain, closed.get(0).heading()).withGrace(null);
+            passes.computeIfAbsent(definition, first -> new ArrayList<>()).add(closed);
+          });
     }
-    terminal.print("definition: " + heading.definition().json());
-    Exit exit = Exit.OK;
-    for (Recount recount : recounts.subList(number == null ? 0 : number - 1, recounts.size())) {
-      exit = exit.worst(report(recount, rows));
-    }
-    if (recounts.size() < closed.size()) {
-      terminal.print("note: %s has %s statements".formatted(period, closed.size()));
-    }
-    if (unbilled > 0) {
-      terminal.print(
-          "note: no statement here has %s of %s, which the last one had not read"
-              .formatted(Units.entries(unbilled), period));
-    }
-    if (uncredited > 0) {
-      terminal.print(
-          "note: no statement here credits %s of %s that corrections have voided since the last one"
-              .formatted(Units.entries(uncredited), period));
-    }
+    passes.forEach((definition, closed) -> pass(definition, closed, number));
     return exit;
+  }
+
+  /** A period that cannot be recomputed does not stop the others. */
+  private void attempt(Runnable step) {
+    try {
+      step.run();
+    } catch (CommandException | VerificationException e) {
+      Exit result = e instanceof CommandException expected ? expected.exit : Exit.FAILED;
+      if (!several || result == Exit.USAGE) {
+        throw e;
+      }
+      terminal.error((result == Exit.FAILED ? "not proved: " : "error: ") + e.getMessage());
+      exit = exit.worst(result);
+    }
+  }
+
+  private void pass(
+      ViewDefinition definition, List<List<Statement>> closed, @Nullable Integer number) {
+    try (ExternalSort byKey = new ExternalSort(workspace)) {
+      List<PeriodRecount> periods = new ArrayList<>();
+      LoggedRows rows;
+      try (ExternalSort byEvent = new ExternalSort(workspace)) {
+        ExternalSort.Section events = byEvent.new Section();
+        ListedIdentities listed = new ListedIdentities(statements, events);
+        var pass = new PeriodRecount.Pass(logs, statements, definition, proofs, listed, byKey);
+        closed.forEach(some -> attempt(() -> periods.add(new PeriodRecount(pass, some, number))));
+        if (periods.isEmpty()) {
+          return;
+        }
+        rows = bill(pass, periods, events);
+      }
+      periods.forEach(period -> exit = exit.worst(period.print(rows, workspace, terminal)));
+    }
+  }
+
+  private LoggedRows bill(
+      PeriodRecount.Pass pass, List<PeriodRecount> periods, ExternalSort.Section events) {
+    List<Recount> recounts = periods.stream().flatMap(period -> period.recounts.stream()).toList();
+    List<Period> wanted = periods.stream().map(period -> period.heading.period()).toList();
+    Consumer<Entry> observer = header -> recounts.forEach(each -> each.coverage.header(header));
+    var rows =
+        new LoggedRows(logs.values(), pass.view(), events, workspace.bufferBytes / 2, observer);
+    pass.listed().readOthers(wanted, rows::mayRepeat);
+    rows.read(time -> wanted.stream().anyMatch(period -> period.has(time)), proofs);
+    rows.forEach(
+        pass.listed(),
+        (row, copies) -> periods.forEach(period -> period.add(row, copies, rows)),
+        (row, copies, gap) -> recounts.forEach(each -> each.addGone(row, copies, gap, rows)));
+    return rows;
   }
 
   private List<Statement> find(String period, @Nullable Integer number) {
@@ -129,36 +182,8 @@ public final class Recomputation {
                     : "See parley periods; a new statement takes a moment to be signed, and longer to be archived"));
   }
 
-  private Recount recount(Statement statement, List<Statement> earlier) {
-    Heading heading = statement.heading();
-    Heading first = earlier.isEmpty() ? heading : earlier.get(0).heading();
-    if (heading.number() != earlier.size() + 1
-        || !heading.period().equals(first.period())
-        || !heading.definition().hasMeaningOf(first.definition())) {
-      throw new VerificationException(
-          heading + " does not continue the one before it in its number, period or definition");
-    }
-    if (!statement.intact()) {
-      throw new VerificationException(heading + " is not in the log of its opening");
-    }
-    StoredStatement stored = new StoredStatement(statement);
-    if (!stored.read(statements)) {
-      throw new CommandException(
-          Exit.UNAVAILABLE,
-          "%s cannot be recomputed, because the source lacks its first entries; try the archive or another node"
-              .formatted(heading));
-    }
-    return new Recount(
-        stored,
-        definition(heading),
-        new Coverage(stored, earlier, logs),
-        statements,
-        new StatementSigners(proofs, statement.summary().figures(), originals));
-  }
-
   /** With the bounds of all closed periods, whatever rules this machine has for the zone. */
-  private ViewDefinition definition(Heading heading) {
-    Chain chain = statements.chain();
+  static ViewDefinition definition(Chain chain, Heading heading) {
     try {
       // A copy in another period is a rival only if the definition of that period reads it.
       ViewDefinition all = chain.definition().orElseThrow();
@@ -170,107 +195,5 @@ public final class Recomputation {
       // The definitions do not follow each other, so only the period's own can be used.
     }
     return heading.definition().with(chain.bounds(heading.definition()));
-  }
-
-  /** Also counts what lies beyond the last cursor, since a short one leaves entries out too. */
-  private LoggedRows bill(Heading heading) {
-    Map<Origin, Long> ends = new HashMap<>();
-    LoggedRows rows =
-        new LoggedRows(
-            logs.values(),
-            definition(heading),
-            header -> {
-              ends.put(header.origin(), header.version());
-              recounts.forEach(recount -> recount.coverage.header(header));
-            });
-    Billing next =
-        Recount.billing(
-            statements, statements.chain(), definition(heading), VersionVector.of(ends));
-    // The statement of another period may have billed the copy that is gone.
-    Billing nextForRepeats =
-        new Billing(
-            definition(heading),
-            statements.chain(),
-            VersionVector.of(ends),
-            statements.chain().all(),
-            statements::identities);
-    rows.forEach(
-        (entry, row) ->
-            row.correction() != null || heading.period().has(row.reading().time())
-                ? proofs.signerOf(entry)
-                : null,
-        (row, copies) -> {
-          Recount.Verdict verdict = Recount.Verdict.NOT_BILLED;
-          for (Recount recount : recounts) {
-            verdict = recount.add(row, copies, rows, verdict);
-          }
-          if (heading.period().has(row.reading().time())) {
-            countPending(row, copies, copies.lacksOriginal() ? nextForRepeats : next);
-          }
-        },
-        (row, copies, gap) -> recounts.forEach(one -> one.addGone(row, copies, gap, rows)));
-    return rows;
-  }
-
-  private void countPending(ViewRow row, Copies copies, Billing next) {
-    if (next.isNew(row) && next.judge(row, copies.present()).status() == ViewRow.Status.COUNTED) {
-      unbilled++;
-    } else if (next.isNewlyVoided(row)
-        && next.statusWhenRead(row, copies.present()) == ViewRow.Status.COUNTED) {
-      uncredited++;
-    }
-  }
-
-  private void addEarlier(ViewRow row, Copies copies, LoggedRows rows) {
-    boolean billed = false;
-    for (Recount recount : recounts) {
-      if (billed) {
-        recount.addEarlier(row);
-      } else {
-        billed = recount.bills(row, copies, rows);
-      }
-    }
-  }
-
-  private Exit report(Recount recount, LoggedRows rows) {
-    Statement statement = recount.stored.statement;
-    Summary summary = statement.summary();
-    Findings findings = new Findings();
-    String extent = recount.check(rows, findings);
-    if (!statement.isSealed()) {
-      findings.note("this source has no seal for it, so another statement may still supersede it");
-    }
-    if (!summary.missing().isEmpty()) {
-      findings.note("it was closed without waiting for " + String.join(", ", summary.missing()));
-    }
-    if (!statement.heading().definition().closed().isEmpty()) {
-      findings.note(
-          "its bounds differ from this machine's rules for the zone %s, so times without an offset may read differently"
-              .formatted(statement.heading().definition().zone()));
-    }
-    if (recount.billsReusedId()) {
-      findings.note(
-          "it bills ids that were reused for other events. No log proves that the nodes had forgotten them");
-    }
-    Fates fates = summary.account().total();
-    for (Fate fate : List.of(Fate.CONFLICT, Fate.ERASED, Fate.LOST)) {
-      if (fates.count(fate) > 0) {
-        findings.note(
-            "it has left out %s as %s"
-                .formatted(
-                    Units.entries(fates.count(fate)),
-                    fate == Fate.CONFLICT ? "in conflict" : fate.label()));
-      }
-    }
-    if (summary.partial()) {
-      findings.note("it says that entries may have expired before it was made");
-    }
-    if (summary.figures().rejected() > 0) {
-      findings.note(
-          "the view rejected %s, which no statement bills"
-              .formatted(Units.entries(summary.figures().rejected())));
-    }
-    return findings.print(
-        terminal, "%s (%s)".formatted(statement.heading(), statement.id()), extent);
   }
 }

@@ -3,20 +3,15 @@ package io.parley.cli.statement;
 import io.parley.app.statement.Billing;
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.Heading;
-import io.parley.app.statement.Line;
 import io.parley.app.statement.Summary;
 import io.parley.app.statement.Tally;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.ViewDefinition;
-import io.parley.app.view.index.Sums;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
 import io.parley.cli.support.Units;
-import io.parley.crdt.VersionVector;
 import io.parley.replica.internal.IdWindow;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Bills the rows of a period again, as one of its statements should have. */
 final class Recount {
@@ -41,15 +36,14 @@ final class Recount {
 
   final StoredStatement stored;
   final Coverage coverage;
+  final StatementSigners signers;
   private final Summary summary;
   private final Heading heading;
   private final LoggedStatements statements;
   private final Billing billing;
   private final CorrectionDoubts doubts;
-  private final StatementSigners signers;
-
-  /** A tally for each key, because one for all would drop keys and need the logs again. */
-  private final SortedMap<String, Tally> tallies = new TreeMap<>();
+  private final KeyedRows keyed;
+  private final ListedIdentities.Lookup lists;
 
   private long identities;
   private long unlisted;
@@ -65,7 +59,11 @@ final class Recount {
       ViewDefinition view,
       Coverage coverage,
       LoggedStatements statements,
-      StatementSigners signers) {
+      StatementSigners signers,
+      KeyedRows keyed,
+      ListedIdentities.Lookup lists) {
+    this.keyed = keyed;
+    this.lists = lists;
     this.signers = signers;
     this.stored = stored;
     this.coverage = coverage;
@@ -73,13 +71,8 @@ final class Recount {
     this.heading = summary.heading();
     this.statements = statements;
     this.doubts = new CorrectionDoubts(stored, coverage, statements.chain());
-    this.billing =
-        billing(statements, statements.chain().before(stored.statement), view, summary.cursor());
-  }
-
-  static Billing billing(
-      LoggedStatements statements, Chain before, ViewDefinition view, VersionVector upTo) {
-    return new Billing(view, before, upTo, List.of(), statements::identities);
+    Chain before = statements.chain().before(stored.statement);
+    this.billing = new Billing(view, before, summary.cursor(), List.of(), lists::of);
   }
 
   /** No log says how long a node remembered ids, so the statement tells a reuse from a conflict. */
@@ -93,7 +86,7 @@ final class Recount {
   }
 
   private Verdict judge(ViewRow row, Copies copies, LoggedRows rows) {
-    if (!heading.period().has(row.reading().time()) || !billing.isNew(row)) {
+    if (!billing.isNew(row)) {
       return Verdict.NOT_BILLED;
     }
     if (!counts(row, copies)) {
@@ -115,7 +108,8 @@ final class Recount {
         .anyMatch(copy -> !listed || copy.stamp().timestamp() <= row.stamp().timestamp())) {
       return Verdict.COPY_IS_GONE;
     }
-    return !listed && (statements.lacksIdentities() || coverage.unseen(rows) > 0)
+    boolean lacksLists = copies.equals(Copies.NONE) ? statements.lacksFirst() : lists.lacksAny();
+    return !listed && (lacksLists || coverage.unseen(rows) > 0)
         ? Verdict.MAY_REPEAT_UNSEEN
         : Verdict.BILLED;
   }
@@ -125,13 +119,13 @@ final class Recount {
   }
 
   /**
-   * Takes each row of the view, whatever its period.
+   * Takes each row of the period.
    *
    * @param before what the period's earlier statements have made of the row
    * @return the same for the next statement
    */
   Verdict add(ViewRow row, Copies copies, LoggedRows rows, Verdict before) {
-    if (row.reading().rejection() != null && heading.period().has(row.reading().time())) {
+    if (row.reading().rejection() != null) {
       rejectedAtMost++;
       boolean alone =
           copies.equals(Copies.NONE)
@@ -146,7 +140,7 @@ final class Recount {
     Verdict verdict = judge(row, copies, rows);
     if (verdict == Verdict.BILLED) {
       bill(row, copies);
-      signers.bill(row, rows);
+      signers.add(Side.BILLED, row, rows);
     } else if (verdict != Verdict.NOT_BILLED) {
       repeatsOfUnseen += verdict == Verdict.MAY_REPEAT_UNSEEN ? 1 : 0;
       coverage.unknown(row, verdict.gap());
@@ -156,9 +150,8 @@ final class Recount {
 
   /** Checks who has voided a row, if this statement is the first to find it voided. */
   private void checkCorrections(ViewRow row, Copies copies, LoggedRows rows) {
-    if (coverage.isVoided(row)
-        && heading.period().has(row.reading().time())
-        && (billing.isNew(row) || billing.isNewlyVoided(row))) {
+    if (coverage.isVoided(row) && (billing.isNew(row) || billing.isNewlyVoided(row))) {
+
       signers.voided(
           row,
           copies.corrections().stream()
@@ -171,8 +164,8 @@ final class Recount {
   private Verdict credit(ViewRow row, Copies copies, LoggedRows rows, Verdict before) {
     if (billing.isNewlyVoided(row)) {
       if (before == Verdict.BILLED) {
-        tally(row).credit(row);
-        signers.credit(row, rows);
+        keyed.add(KeyedRows.Kind.CREDITED, row);
+        signers.add(Side.CREDITED, row, rows);
       } else {
         coverage.unknownCredit(row, before.gap());
       }
@@ -186,13 +179,8 @@ final class Recount {
     return before;
   }
 
-  private Tally tally(ViewRow row) {
-    return tallies.computeIfAbsent(
-        Tally.keyOf(row), key -> new Tally(heading.definition(), null, 1));
-  }
-
   private void bill(ViewRow row, Copies copies) {
-    tally(row).add(row);
+    keyed.add(KeyedRows.Kind.BILLED, row);
     earliest = Math.min(earliest, row.stamp().timestamp());
     Key identity = row.identity();
     if (identity != null) {
@@ -220,30 +208,21 @@ final class Recount {
   /** As {@link Tally#addEarlier}. */
   void addEarlier(ViewRow row) {
     earlierEntries++;
-    Tally tally = tallies.get(Tally.keyOf(row));
-    if (tally != null) {
-      tally.addEarlier(row);
-    }
+    keyed.add(KeyedRows.Kind.EARLIER, row);
   }
 
   /** Compares the statement with the rows, and says how many of its entries were found. */
   String check(LoggedRows rows, Findings findings) {
     stored.check(findings);
     coverage.check(statements, rows, findings);
-    SortedMap<String, Line> lines = new TreeMap<>();
-    Sums total = new Sums(heading.definition().values());
-    Sums credits = new Sums(heading.definition().values());
-    tallies.forEach(
-        (key, tally) -> {
-          lines.put(key, tally.lines(same -> 0).findFirst().orElseThrow());
-          tally.addTo(total, credits);
-        });
     long billedBefore =
         statements.chain().before(stored.statement).of(heading.period()).stream()
             .mapToLong(one -> one.summary().figures().entries())
             .sum();
-    new LineComparison(stored, coverage, earlierEntries == billedBefore, findings)
-        .compare(lines, total, credits);
+    LineComparison lines =
+        new LineComparison(stored, coverage, earlierEntries == billedBefore, findings);
+    keyed.forEach(lines::add);
+    lines.finish();
     checkIdentities(rows, findings);
     checkFigures(rows, findings);
     if (findings.hasDifferences() && coverage.billsUnseen() && identities > 0) {
@@ -253,16 +232,18 @@ final class Recount {
     signers.check(findings);
     Summary.Figures figures = summary.figures();
     return "recomputed %s of its %s"
-            .formatted(Units.number(total.count()), Units.entries(figures.entries()))
+            .formatted(Units.number(lines.found(Side.BILLED)), Units.entries(figures.entries()))
         + (figures.credited() == 0
             ? ""
             : " and %s of its %s"
-                .formatted(Units.number(credits.count()), Side.CREDITED.text(figures.credited())));
+                .formatted(
+                    Units.number(lines.found(Side.CREDITED)),
+                    Side.CREDITED.text(figures.credited())));
   }
 
   private void checkIdentities(LoggedRows rows, Findings findings) {
     long left = unlisted;
-    if (!statements.lacksIdentities()) {
+    if (!lists.lacksAny()) {
       left += Math.max(0, repeatsOfUnseen - coverage.unseen(rows));
     }
     if (left > 0) {

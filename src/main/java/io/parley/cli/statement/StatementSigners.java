@@ -2,48 +2,76 @@ package io.parley.cli.statement;
 
 import io.parley.app.statement.Summary;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Bytes;
 import io.parley.cli.signer.SeenOriginals;
 import io.parley.cli.signer.Signer;
 import io.parley.cli.signer.SignerCounts;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
 
 /** Who has signed the entries that a recomputed statement bills, credits or finds voided. */
 final class StatementSigners {
   /** One missing key can refute a million entries, which the counts then show. */
   private static final int MAX_FAULTS = 20;
 
+  private record Fault(long rank, String text) {}
+
   private final SiteProofs proofs;
-  private final SeenOriginals ofPeriod;
+  private final int number;
+  private final ExternalSort.Section ofPeriod;
   private final SignerCounts billed;
   private final SignerCounts credited;
-  private final Set<String> faults = new LinkedHashSet<>();
+  private final TreeSet<Fault> faults =
+      new TreeSet<>(Comparator.comparingLong(Fault::rank).thenComparing(Fault::text));
   private long voidedWithoutSite;
 
   /**
-   * @param ofPeriod is shared by all statements of the period
+   * @param ofPeriod groups the sites' entries of all statements of the period by their originals
    */
-  StatementSigners(SiteProofs proofs, Summary.Figures figures, SeenOriginals ofPeriod) {
+  StatementSigners(SiteProofs proofs, Summary summary, ExternalSort.Section ofPeriod) {
     this.proofs = proofs;
+    this.number = summary.heading().number();
     this.ofPeriod = ofPeriod;
-    this.billed = new SignerCounts(figures.entries(), Side.BILLED::text);
-    this.credited = new SignerCounts(figures.credited(), Side.CREDITED::text);
+    this.billed = new SignerCounts(summary.figures().entries(), Side.BILLED::text);
+    this.credited = new SignerCounts(summary.figures().credited(), Side.CREDITED::text);
   }
 
-  void bill(ViewRow row, LoggedRows rows) {
+  void add(Side side, ViewRow row, LoggedRows rows) {
     Signer signer = rows.signerOf(row);
-    // A link may store a correction again, which is then credited and billed again.
-    if (row.correction() == null || row.voidedBy().isEmpty()) {
-      signer = ofPeriod.add(signer);
+    long rank = rows.rankOf(row);
+    if (signer instanceof Signer.Site site) {
+      // A link may store a correction again, which is then credited and billed again.
+      boolean once = side == Side.BILLED && (row.correction() == null || row.voidedBy().isEmpty());
+      Bytes.Writer out = new Bytes.Writer().natural(number).text(side.name()).natural(once ? 1 : 0);
+      ofPeriod.add(site.original().bytes(), rank, site.write(out).natural(rank).text(name(row)));
+    } else {
+      counts(side).addDistinct(signer).ifPresent(fault -> note(rank, name(row), fault));
     }
-    billed.add(signer).ifPresent(fault -> note(row, fault));
   }
 
-  void credit(ViewRow row, LoggedRows rows) {
-    credited.add(rows.signerOf(row)).ifPresent(fault -> note(row, fault));
+  /** Counts the entries that have one original. {@link SeenOriginals} says why there may be two. */
+  static void addCopies(Iterable<Bytes.Reader> copies, IntFunction<StatementSigners> byNumber) {
+    int inPeriod = 0;
+    Set<SignerCounts> seen = new HashSet<>();
+    for (Bytes.Reader in : copies) {
+      StatementSigners signers = byNumber.apply(in.count());
+      SignerCounts counts = signers.counts(Side.valueOf(in.name()));
+      boolean repeated = (in.count() == 1 && inPeriod++ > 0) || !seen.add(counts);
+      Signer signer = Signer.read(in);
+      counts
+          .addDistinct(repeated ? SeenOriginals.REPEATED : signer)
+          .ifPresent(fault -> signers.note(in.natural(), in.name(), fault));
+    }
+  }
+
+  private SignerCounts counts(Side side) {
+    return side == Side.BILLED ? billed : credited;
   }
 
   /** A void is in no line, but changes the totals too. */
@@ -53,7 +81,7 @@ final class StatementSigners {
       Signer signer = rows.signerOf(correction);
       bySite |= signer instanceof Signer.Site;
       if (signer instanceof Signer.Refuted wrong) {
-        note(correction, wrong.fault());
+        note(rows.rankOf(correction), name(correction), wrong.fault());
       }
     }
     if (!bySite && rows.signerOf(row) instanceof Signer.Site) {
@@ -61,15 +89,20 @@ final class StatementSigners {
     }
   }
 
-  private void note(ViewRow row, String fault) {
-    if (faults.size() < MAX_FAULTS) {
-      faults.add("entry %s/%s %s".formatted(row.stamp().origin(), row.sequence(), fault));
+  private static String name(ViewRow row) {
+    return "entry " + row.stamp().origin() + "/" + row.sequence();
+  }
+
+  private void note(long rank, String entry, String fault) {
+    faults.add(new Fault(rank, entry + " " + fault));
+    if (faults.size() > MAX_FAULTS) {
+      faults.pollLast();
     }
   }
 
   /** Call it once the findings say whether the source lags. */
   void check(Findings findings) {
-    faults.forEach(findings::differs);
+    faults.forEach(fault -> findings.differs(fault.text()));
     boolean lacksKeys = billed.lacksKeys() || credited.lacksKeys();
     if (!proofs.hasKeys() && !lacksKeys) {
       return;

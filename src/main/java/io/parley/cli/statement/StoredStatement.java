@@ -6,80 +6,81 @@ import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
-import io.parley.app.statement.Tally;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import jakarta.json.JsonObject;
-import java.io.ByteArrayOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.jspecify.annotations.Nullable;
 
 /** The entries of one statement, as far as they still exist. */
 final class StoredStatement {
-  /** An entry without a body may also be one that a user has appended in between. */
-  private enum Kind {
-    PRESENT,
-    GONE_AMONG_IDENTITIES,
-    GONE_AMONG_LINES
-  }
-
-  private record Part(Kind kind, Hash digest) {}
-
   final Statement statement;
+
+  /** What it lists of the event that {@link LoggedRows} is showing. */
   final List<IdentityBlock> identities = new ArrayList<>();
 
-  /** By {@link Tally#keyOf key}. */
-  final SortedMap<String, Line> lines = new TreeMap<>();
+  /** Null if only its identities are needed. */
+  private final @Nullable KeyedRows lines;
 
   private final Summary summary;
-  private final List<Part> parts = new ArrayList<>();
-  private final List<String> faults = new ArrayList<>();
+  private final MessageDigest ofPresent = DigestUtils.getSha256Digest();
+  private final MessageDigest withGoneLines = DigestUtils.getSha256Digest();
 
-  StoredStatement(Statement statement) {
+  // An entry without a body may also be one that a user has appended in between.
+  private long goneAmongIdentities;
+  private long goneAmongLines;
+  private boolean matchesWithGoneLines;
+  private boolean openingDiffers;
+  private long listed;
+  private long keys;
+
+  StoredStatement(Statement statement, @Nullable KeyedRows lines) {
     this.statement = statement;
-
     this.summary = statement.summary();
+    this.lines = lines;
   }
 
   /** False if its opening or some of its identities are gone. */
-  boolean read(LoggedStatements source) {
-    return source.forEachEntry(statement, item -> add(item.entry()))
-        && (count(Kind.GONE_AMONG_IDENTITIES) == 0
-            || hasHash(kind -> kind != Kind.GONE_AMONG_IDENTITIES));
+  boolean read(LoggedStatements source, Consumer<IdentityBlock> billed) {
+    boolean opened = source.forEachEntry(statement, item -> add(item.entry(), billed));
+    matchesWithGoneLines = matches(withGoneLines);
+    return opened && (goneAmongIdentities == 0 || matchesWithGoneLines);
   }
 
-  private void add(Entry entry) {
-    if (!entry.hasBody()) {
-      boolean early = entry.version() <= summary.place().linesAfter();
-      parts.add(
-          new Part(early ? Kind.GONE_AMONG_IDENTITIES : Kind.GONE_AMONG_LINES, entry.digest()));
+  private void add(Entry entry, Consumer<IdentityBlock> billed) {
+    if (!entry.hasBody() && entry.version() <= summary.place().linesAfter()) {
+      goneAmongIdentities++;
+    } else if (!entry.hasBody()) {
+      goneAmongLines++;
+      withGoneLines.update(entry.digest().bytes());
     } else if (LoggedStatements.isOwn(entry)
-        && LoggedStatements.read(entry, json -> add(entry, json))) {
-      parts.add(new Part(Kind.PRESENT, entry.digest()));
+        && LoggedStatements.read(entry, json -> add(entry, json, billed))) {
+      ofPresent.update(entry.digest().bytes());
+      withGoneLines.update(entry.digest().bytes());
     }
   }
 
   /** Returns whether the summary's hash covers the entry. */
-  private boolean add(Entry entry, JsonObject json) {
+  private boolean add(Entry entry, JsonObject json, Consumer<IdentityBlock> billed) {
     Heading heading = summary.heading();
     if (EntryRef.of(entry).equals(summary.place().opening())) {
-      if (!Heading.parse(json).opening().build().equals(heading.opening().build())) {
-        faults.add("its opening and its summary differ in the view, period, number or definition");
-      }
+      openingDiffers = !Heading.parse(json).opening().build().equals(heading.opening().build());
       return false;
     }
     if (Records.is(json, Records.IDENTITIES, summary.id())) {
       IdentityBlock block = IdentityBlock.parse(json);
       // What corrections have done is recomputed from the log.
       if (block.kind() == IdentityBlock.Kind.BILLED) {
-        identities.add(block);
+        listed += block.hashes().length;
+        billed.accept(block);
       }
       return true;
     }
@@ -87,20 +88,15 @@ final class StoredStatement {
       return false;
     }
     Line line = Line.parse(heading.definition(), json);
-    if (lines.put(Objects.requireNonNullElse(line.key(), Tally.NO_KEY), line) != null) {
-      faults.add("key %s has more than one line".formatted(Values.quoted(line.key())));
-    }
-    if (!json.entrySet().containsAll(heading.title().build().entrySet())) {
-      faults.add(
-          "the line of key %s names another view, period or number"
-              .formatted(Values.quoted(line.key())));
+    if (lines != null) {
+      lines.addLine(line, entry, json.entrySet().containsAll(heading.title().build().entrySet()));
     }
     return true;
   }
 
   /** How many entries with an identity it lists. */
   long listed() {
-    return identities.stream().mapToLong(block -> block.hashes().length).sum();
+    return listed;
   }
 
   /** How many events with this identity it lists. */
@@ -115,41 +111,35 @@ final class StoredStatement {
         .anyMatch(one -> one == null || one.isSameAppend(row.sighting()));
   }
 
-  private long count(Kind kind) {
-    return parts.stream().filter(part -> part.kind() == kind).count();
+  private boolean matches(MessageDigest digest) {
+    return Hash.of(digest.digest()).equals(summary.place().hash());
   }
 
-  private boolean hasHash(Predicate<Kind> covered) {
-    ByteArrayOutputStream digests = new ByteArrayOutputStream();
-    parts.stream()
-        .filter(part -> covered.test(part.kind()))
-        .forEach(part -> digests.writeBytes(part.digest().bytes()));
-    return Hash.sha256(digests.toByteArray()).equals(summary.place().hash());
-  }
-
-  /** How many of its lines were erased or have expired. */
+  /** How many of its lines were erased or have expired. Call it after {@link #check}. */
   long goneLines() {
-    return Math.max(
-        0, Math.min(count(Kind.GONE_AMONG_LINES), summary.figures().keys() - lines.size()));
+    return Math.max(0, Math.min(goneAmongLines, summary.figures().keys() - keys));
   }
 
   /** Compares the entries with what the summary says of them. */
   void check(Findings findings) {
-    faults.forEach(findings::differs);
+    if (openingDiffers) {
+      findings.differs(
+          "its opening and its summary differ in the view, period, number or definition");
+    }
+    keys = Objects.requireNonNull(lines).countKeys(findings.reserve());
     long gone = goneLines();
-    if (lines.size() + gone != summary.figures().keys()) {
+    if (keys + gone != summary.figures().keys()) {
       findings.differs(
           "the summary says %s keys, but the statement has %s lines"
-              .formatted(summary.figures().keys(), lines.size() + gone));
+              .formatted(summary.figures().keys(), keys + gone));
     }
     if (gone > 0) {
       findings.unchecked("%s of its lines are gone and could not be checked".formatted(gone));
     }
-    if (gone > 0 && gone < count(Kind.GONE_AMONG_LINES)) {
+    if (gone > 0 && gone < goneAmongLines) {
       findings.unchecked(
           "its hash could not be checked, because other entries among its lines are gone too");
-    } else if (!hasHash(
-        kind -> kind == Kind.PRESENT || (gone > 0 && kind == Kind.GONE_AMONG_LINES))) {
+    } else if (gone > 0 ? !matchesWithGoneLines : !matches(ofPresent)) {
       findings.differs("the summary's hash does not match the statement's entries");
     }
   }

@@ -16,6 +16,9 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,18 +56,18 @@ public final class Http {
 
   /** The first {@code limit} bytes of the body; empty if the server has no such resource. */
   public Optional<byte[]> get(URI url, int limit) {
-    return get(url, limit, () -> {});
+    return get(url, limit, () -> {}, InputStream::readAllBytes);
   }
 
   /** Also runs {@code gone} if the server says that it has removed the resource. */
-  public Optional<byte[]> get(URI url, int limit, Runnable gone) {
+  public <T> Optional<T> get(URI url, int limit, Runnable gone, IOFunction<InputStream, T> reader) {
     Backoff backoff = new Backoff(retry);
     while (true) {
       try {
         HttpURLConnection connection = open(url);
         int status = connection.getResponseCode();
         if (status == 200) {
-          return Optional.of(body(connection, limit));
+          return Optional.of(body(connection, limit, reader));
         }
         String detail = detail(connection);
         if (status == 410) {
@@ -115,16 +118,24 @@ public final class Http {
     return connection;
   }
 
-  private static byte[] body(HttpURLConnection connection, int limit) throws IOException {
+  private static <T> T body(
+      HttpURLConnection connection, int limit, IOFunction<InputStream, T> reader)
+      throws IOException {
     boolean gzip = "gzip".equalsIgnoreCase(connection.getContentEncoding());
     try (InputStream raw = connection.getInputStream();
         InputStream in = gzip ? new GZIPInputStream(raw, 8192) : raw) {
-      byte[] body = in.readNBytes(limit);
-      // A broken connection must not look like a tampered tile.
-      if (!gzip && body.length < Math.min(limit, connection.getContentLengthLong())) {
-        throw new EOFException("the response ended early");
-      }
-      return body;
+      long announced = gzip ? 0 : Math.min(limit, connection.getContentLengthLong());
+      var body = BoundedInputStream.builder().setInputStream(in).setMaxCount(limit).get();
+      return reader.apply(
+          new ProxyInputStream(body) {
+            @Override
+            protected void afterRead(int count) throws IOException {
+              // A broken connection must not look like a tampered tile.
+              if (count < 0 && body.getCount() < announced) {
+                throw new EOFException("the response ended early");
+              }
+            }
+          });
     }
   }
 

@@ -7,6 +7,7 @@ import io.parley.app.view.http.ViewQuery;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.Recomputation;
 import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Workspace;
 import io.parley.replica.EntryFilter;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /** What a client of one node gets to see. */
 record Answers(Server node) {
@@ -146,13 +148,18 @@ record Answers(Server node) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
-    var unused =
-        new Recomputation(
-                List.copyOf(NodeLog.all(node)),
-                Company.VIEW,
-                new SiteProofs(Map.of(), false),
-                terminal)
-            .run(period, null);
+    // Without a buffer, every record goes through a file.
+    try (Workspace files =
+        new Workspace(FileUtils.getTempDirectory().toPath(), 0, terminal, false)) {
+      var unused =
+          new Recomputation(
+                  List.copyOf(NodeLog.all(node)),
+                  Company.VIEW,
+                  new SiteProofs(Map.of(), false),
+                  files,
+                  terminal)
+              .run(List.of(period), null);
+    }
     return bytes.toString(UTF_8);
   }
 }

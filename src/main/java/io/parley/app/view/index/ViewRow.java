@@ -369,7 +369,7 @@ public record ViewRow(
   }
 
   @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
-  Bytes.Writer write(Bytes.Writer out) {
+  public Bytes.Writer write(Bytes.Writer out) {
     boolean sameKey = Objects.equals(entryKey, reading.key());
     out.origin(stamp.origin())
         .natural(stamp.version())
@@ -401,7 +401,7 @@ public record ViewRow(
     return out;
   }
 
-  static ViewRow read(Bytes.Reader in) {
+  public static ViewRow read(Bytes.Reader in) {
     Stamp stamp = new Stamp(in.origin(), in.natural(), in.fixed());
     long sequence = in.natural();
     String stream = in.name();

@@ -13,6 +13,7 @@ import io.parley.cli.statement.Gap;
 import io.parley.cli.statement.Recomputation;
 import io.parley.cli.statement.SignedLog;
 import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Workspace;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
@@ -23,6 +24,7 @@ import io.parley.replica.internal.IdWindow;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -108,8 +110,11 @@ class RecomputedCreditsTest extends SalesFixture {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
-    var unused =
-        new Recomputation(logs, VIEW, new SiteProofs(Map.of(), false), terminal).run(period, null);
+    try (Workspace files = new Workspace(Path.of("unused"), 1 << 20, terminal, false)) {
+      var proofs = new SiteProofs(Map.of(), false);
+      var unused =
+          new Recomputation(logs, VIEW, proofs, files, terminal).run(List.of(period), null);
+    }
     return bytes.toString(UTF_8);
   }
 

@@ -1,0 +1,104 @@
+package io.parley.cli.statement;
+
+import io.parley.app.statement.Billing;
+import io.parley.app.statement.IdentityBlock;
+import io.parley.app.statement.Statement;
+import io.parley.app.view.Period;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.rows.Bytes;
+import io.parley.tlog.VerificationException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+
+/** Sorts what statements list among the rows, and gives it back to them one event at a time. */
+final class ListedIdentities {
+  private final LoggedStatements source;
+  private final ExternalSort.Section events;
+  private final List<StoredStatement> all = new ArrayList<>();
+  private final List<StoredStatement> showing = new ArrayList<>();
+  private final Map<String, Function<Lookup, List<IdentityBlock>>> byId = new HashMap<>();
+
+  /** For one period. An incomplete or invalid statement matters only if its rows ask for that. */
+  final class Lookup {
+    private boolean lacksAny = source.lacksFirst();
+
+    /** The result changes with the event, so a {@link Billing} may keep it. */
+    List<IdentityBlock> of(Statement statement) {
+      return Objects.requireNonNull(byId.get(statement.id())).apply(this);
+    }
+
+    boolean lacksAny() {
+      return lacksAny;
+    }
+  }
+
+  ListedIdentities(LoggedStatements source, ExternalSort.Section events) {
+    this.source = source;
+    this.events = events;
+  }
+
+  /** As {@link StoredStatement#read}. */
+  boolean read(StoredStatement stored, LongPredicate wanted) {
+    all.add(stored);
+    boolean whole = stored.read(source, block -> add(block, wanted));
+    byId.put(
+        stored.statement.id(),
+        lookup -> {
+          lookup.lacksAny |= !whole;
+          return stored.identities;
+        });
+    return whole;
+  }
+
+  /** Reads the remaining statements. Of other periods, only repeated identities can matter. */
+  void readOthers(List<Period> periods, LongPredicate mayRepeat) {
+    for (Statement other : source.chain().all()) {
+      Period period = other.period();
+      boolean overlaps =
+          periods.stream().anyMatch(own -> own.has(period.start()) || period.has(own.start()));
+      try {
+        if (!byId.containsKey(other.id())) {
+          read(new StoredStatement(other, null), hash -> overlaps || mayRepeat.test(hash));
+        }
+      } catch (VerificationException e) {
+        byId.put(
+            other.id(),
+            lookup -> {
+              throw e;
+            });
+      }
+    }
+  }
+
+  private void add(IdentityBlock block, LongPredicate wanted) {
+    for (int i = 0; i < block.hashes().length; i++) {
+      long hash = block.hashes()[i];
+      if (wanted.test(hash)) {
+        Sighting seen = block.get(i).sighting();
+        Bytes.Writer out = new Bytes.Writer().natural(LoggedRows.LISTED).natural(all.size() - 1);
+        out.bytes(seen == null ? null : seen.write(ByteBuffer.allocate(Sighting.BYTES)).array());
+        events.add(LoggedRows.groupOf(hash), events.size(), out.fixed(hash));
+      }
+    }
+  }
+
+  /** Puts a sorted record into {@link StoredStatement#identities}, until {@link #clear}. */
+  void show(Bytes.Reader in) {
+    StoredStatement stored = all.get(in.count());
+    byte[] bytes = in.bytes();
+    Sighting seen = bytes == null ? null : Sighting.read(ByteBuffer.wrap(bytes));
+    stored.identities.add(IdentityBlock.of(List.of(new IdentityBlock.Listed(in.fixed(), seen))));
+    showing.add(stored);
+  }
+
+  void clear() {
+    showing.forEach(stored -> stored.identities.clear());
+    showing.clear();
+  }
+}

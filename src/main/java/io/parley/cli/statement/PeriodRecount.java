@@ -1,0 +1,208 @@
+package io.parley.cli.statement;
+
+import io.parley.app.statement.Billing;
+import io.parley.app.statement.Chain;
+import io.parley.app.statement.Heading;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.Fate;
+import io.parley.app.view.Fates;
+import io.parley.app.view.Measure;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.ViewRow;
+import io.parley.cli.signer.SiteProofs;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Units;
+import io.parley.cli.support.Workspace;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.tlog.VerificationException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Recomputes the statements of one period. */
+final class PeriodRecount {
+  /** What the periods of one pass over the logs share. */
+  record Pass(
+      Map<Origin, SignedLog> logs,
+      LoggedStatements statements,
+      ViewDefinition view,
+      SiteProofs proofs,
+      ListedIdentities listed,
+      ExternalSort byKey) {}
+
+  final Heading heading;
+  final List<Recount> recounts = new ArrayList<>();
+  private final List<Statement> closed;
+  private final @Nullable Integer number;
+  private final ListedIdentities.Lookup lists;
+  private final ExternalSort.Section originals;
+  private final Billing next;
+  private final Billing nextForRepeats;
+  private final boolean needsEarlier;
+  private long unbilled;
+  private long uncredited;
+
+  PeriodRecount(Pass pass, List<Statement> closed, @Nullable Integer number) {
+    this.heading = closed.get(0).heading();
+    this.closed = closed;
+    this.number = number;
+    this.lists = pass.listed().new Lookup();
+    this.originals = pass.byKey().new Section();
+    for (int i = 0; i < (number == null ? closed.size() : number); i++) {
+      recounts.add(recount(pass, closed.get(i), closed.subList(0, i)));
+    }
+    needsEarlier =
+        recounts.size() > 1
+            && heading.definition().values().stream()
+                .anyMatch(value -> value.kind() == Measure.Kind.UNIQUE);
+    Map<Origin, Long> ends = new HashMap<>();
+    pass.logs().keySet().forEach(origin -> ends.put(origin, Long.MAX_VALUE));
+    Chain chain = pass.statements().chain();
+    next = new Billing(pass.view(), chain, VersionVector.of(ends), List.of(), lists::of);
+    // The statement of another period may have billed the copy that is gone.
+    nextForRepeats =
+        new Billing(pass.view(), chain, VersionVector.of(ends), chain.all(), lists::of);
+  }
+
+  private Recount recount(Pass pass, Statement statement, List<Statement> earlier) {
+    Heading heading = statement.heading();
+    Heading first = earlier.isEmpty() ? heading : earlier.get(0).heading();
+    if (heading.number() != earlier.size() + 1
+        || !heading.period().equals(first.period())
+        || !heading.definition().hasMeaningOf(first.definition())) {
+      throw new VerificationException(
+          heading + " does not continue the one before it in its number, period or definition");
+    }
+    if (!statement.intact()) {
+      throw new VerificationException(heading + " is not in the log of its opening");
+    }
+    KeyedRows keyed = new KeyedRows(heading, pass.byKey());
+    StoredStatement stored = new StoredStatement(statement, keyed);
+    if (!pass.listed().read(stored, hash -> true)) {
+      throw new CommandException(
+          Exit.UNAVAILABLE,
+          "%s cannot be recomputed, because the source lacks its first entries; try the archive or another node"
+              .formatted(heading));
+    }
+    return new Recount(
+        stored,
+        Recomputation.definition(pass.statements().chain(), heading),
+        new Coverage(stored, earlier, pass.logs()),
+        pass.statements(),
+        new StatementSigners(pass.proofs(), statement.summary(), originals),
+        keyed,
+        lists);
+  }
+
+  /** Also counts what lies beyond the last cursor, since a short one leaves entries out too. */
+  void add(ViewRow row, Copies copies, LoggedRows rows) {
+    if (heading.period().has(row.reading().time())) {
+      Recount.Verdict verdict = Recount.Verdict.NOT_BILLED;
+      for (Recount recount : recounts) {
+        verdict = recount.add(row, copies, rows, verdict);
+      }
+      countPending(row, copies, copies.lacksOriginal() ? nextForRepeats : next);
+      if (needsEarlier) {
+        addEarlier(row, copies, rows);
+      }
+    }
+  }
+
+  private void countPending(ViewRow row, Copies copies, Billing next) {
+    if (next.isNew(row) && next.judge(row, copies.present()).status() == ViewRow.Status.COUNTED) {
+      unbilled++;
+    } else if (next.isNewlyVoided(row)
+        && next.statusWhenRead(row, copies.present()) == ViewRow.Status.COUNTED) {
+      uncredited++;
+    }
+  }
+
+  private void addEarlier(ViewRow row, Copies copies, LoggedRows rows) {
+    boolean billed = false;
+    for (Recount recount : recounts) {
+      if (billed) {
+        recount.addEarlier(row);
+      } else {
+        billed = recount.bills(row, copies, rows);
+      }
+    }
+  }
+
+  /** Call it once, after all rows. */
+  Exit print(LoggedRows rows, Workspace workspace, Terminal terminal) {
+    String period = heading.period().name();
+    originals.forEachGroup(
+        "signers of " + period,
+        copies -> StatementSigners.addCopies(copies, at -> recounts.get(at - 1).signers));
+    terminal.print("definition: " + heading.definition().json());
+    Exit exit = Exit.OK;
+    for (Recount recount : recounts.subList(number == null ? 0 : number - 1, recounts.size())) {
+      try (ExternalSort sentences = new ExternalSort(workspace)) {
+        exit = exit.worst(report(recount, rows, new Findings(sentences), terminal));
+      }
+    }
+    if (recounts.size() < closed.size()) {
+      terminal.print("note: %s has %s statements".formatted(period, closed.size()));
+    }
+    if (unbilled > 0) {
+      terminal.print(
+          "note: no statement here has %s of %s, which the last one had not read"
+              .formatted(Units.entries(unbilled), period));
+    }
+    if (uncredited > 0) {
+      terminal.print(
+          "note: no statement here credits %s of %s that corrections have voided since the last one"
+              .formatted(Units.entries(uncredited), period));
+    }
+    return exit;
+  }
+
+  private static Exit report(
+      Recount recount, LoggedRows rows, Findings findings, Terminal terminal) {
+    Statement statement = recount.stored.statement;
+    Summary summary = statement.summary();
+
+    String extent = recount.check(rows, findings);
+    if (!statement.isSealed()) {
+      findings.note("this source has no seal for it, so another statement may still supersede it");
+    }
+    if (!summary.missing().isEmpty()) {
+      findings.note("it was closed without waiting for " + String.join(", ", summary.missing()));
+    }
+    if (!statement.heading().definition().closed().isEmpty()) {
+      findings.note(
+          "its bounds differ from this machine's rules for the zone %s, so times without an offset may read differently"
+              .formatted(statement.heading().definition().zone()));
+    }
+    if (recount.billsReusedId()) {
+      findings.note(
+          "it bills ids that were reused for other events. No log proves that the nodes had forgotten them");
+    }
+    Fates fates = summary.account().total();
+    for (Fate fate : List.of(Fate.CONFLICT, Fate.ERASED, Fate.LOST)) {
+      if (fates.count(fate) > 0) {
+        findings.note(
+            "it has left out %s as %s"
+                .formatted(
+                    Units.entries(fates.count(fate)),
+                    fate == Fate.CONFLICT ? "in conflict" : fate.label()));
+      }
+    }
+    if (summary.partial()) {
+      findings.note("it says that entries may have expired before it was made");
+    }
+    if (summary.figures().rejected() > 0) {
+      findings.note(
+          "the view rejected %s, which no statement bills"
+              .formatted(Units.entries(summary.figures().rejected())));
+    }
+    return findings.print(
+        terminal, "%s (%s)".formatted(statement.heading(), statement.id()), extent);
+  }
+}
