@@ -6644,7 +6644,7 @@ paths:
       - $ref: '#/components/parameters/period'
       - $ref: '#/components/parameters/statementNumber'
       - {name: key, in: query, required: true, schema: {type: string}}
-      - {name: entries, in: query, description: Adds the receipts of the key's entries that still exist, schema: {type: boolean}}
+      - {name: entries, in: query, description: Adds the receipts of the key's entries that still exist. The response is then compressed if Accept-Encoding allows gzip, schema: {type: boolean}}
       - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
       - {name: wait, in: query, description: The timeout; more than 25 s counts as 25 s, schema: {type: string, default: PT5S}}
       - $ref: '#/components/parameters/target'

@@ -38,7 +38,7 @@ function open(view) {
     }
     draw(verdict('neutral', 'Verifying…'));
     try {
-      const text = await file.text().catch(() => Promise.reject(new Unsupported('The browser cannot read the file. Choose it again, or use parley verify.')));
+      const text = await textOf(file).catch(() => Promise.reject(new Unsupported('The browser cannot read the file. Choose it again, or use parley verify.')));
       draw(await check(text, keys, required.checked, paced(draw, signal)));
     } catch (failure) {
       draw(failed(failure));
@@ -62,6 +62,12 @@ function open(view) {
   );
   const dialog = view.modal(TITLE, content);
   dialog.addEventListener('close', () => ending.abort());
+}
+
+/** @param {Blob} file which may be compressed with gzip */
+async function textOf(file) {
+  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  return (first === 0x1f && second === 0x8b ? await new Response(file.stream().pipeThrough(new DecompressionStream('gzip'))).blob() : file).text();
 }
 
 /** @type {(text: string, keys: string, requireSites: boolean, progress: Progress) => Promise<unknown>} */

@@ -48,11 +48,11 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
 
   const issuersKeys = async () => (await call('GET', path('views', view, 'policy'), {signal: tab.signal})).text();
 
-  /** @param {AbortSignal} signal */
-  async function fetched(signal) {
+  /** @type {(signal: AbortSignal, progress: (text: string) => unknown) => Promise<Blob>} */
+  async function fetched(signal, progress) {
     const {withEntries} = chosen;
     if (file?.withEntries !== withEntries) {
-      file = {withEntries, content: await readFile(statement, key, withEntries, signal)};
+      file = {withEntries, content: await readFile(statement, key, withEntries, progress, signal)};
     }
     return file.content;
   }
@@ -77,7 +77,7 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     draw(verdict('neutral', 'Verifying…'));
     try {
       const saved = savedKeys();
-      const [content, keys] = await Promise.all([fetched(signal), saved ?? issuersKeys()]);
+      const [content, keys] = await Promise.all([fetched(signal, text => draw(verdict('neutral', 'Downloading…', text))), saved ?? issuersKeys()]);
       const text = await content.text();
       if (!isShown(JSON.parse(text))) {
         draw(verdict('bad', 'Verification failed', 'The signed statement differs from the one that this page shows. Reload the page, and tell the issuer if it still does.'));
@@ -99,6 +99,9 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     return checkbox(label, {name, checked: chosen[name], onchange});
   }
 
+  const saving = (/** @type {boolean} */ compressed) =>
+    tab.action(async () => saveFile(statement, await fetched(tab.signal, text => tab.toast('good', `Downloading… ${text}`)), compressed));
+
   const title = `Verify ${name}`;
   const independently = el(
     'div',
@@ -108,7 +111,8 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     toolbar(
       trustButton(tab, run),
       button('Download keys', tab.action(async () => save(await issuersKeys(), `${view}.policy`))),
-      button('Download signed file', tab.action(async () => saveFile(statement, await fetched(tab.signal)))),
+      button('Download signed file', saving(false)),
+      button('Download it as .gz', saving(true)),
     ),
   );
   const dialog = tab.modal(

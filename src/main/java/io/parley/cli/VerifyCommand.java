@@ -150,7 +150,8 @@ final class VerifyCommand implements Callable<Integer> {
 
   /** Prints what a file proves. The result is empty for a receipt. */
   private Optional<FileCheck.Result> check(Path file, Policy policy, Terminal terminal) {
-    try (BufferedInputStream in = new BufferedInputStream(UserFiles.open(file))) {
+    try (InputStream stored = UserFiles.open(file);
+        BufferedInputStream in = UserFiles.unzipped(stored)) {
       if (!StatementFile.isIn(in)) {
         if (sites.required) {
           throw CommandException.usage(

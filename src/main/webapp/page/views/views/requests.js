@@ -2,11 +2,13 @@
 
 import {Refusal, call, exact, path} from '../../client.js';
 import {save} from '../../payload.js';
+import {count, number as grouped} from '../../text.js';
 
 /** @import {Statement} from './marks.js' */
 /** @import {Omissions} from './account.js' */
 /** @typedef {Omissions & {isEarly: boolean, isExpired: boolean, warnings?: string[]}} Remarks what a response says about its results */
 
+const PROGRESS_MILLIS = 1000;
 const PAGE_SIZE = 10_000;
 const DOWNLOAD_TIMEOUT = 3_600_000;
 
@@ -29,23 +31,47 @@ export const isBehind = failure => failure instanceof Refusal && failure.problem
 
 /**
  * The verifiable file of one key.
- * @type {(statement: Statement, key: string, entries: boolean, signal?: AbortSignal) => Promise<Blob>}
+ * @type {(statement: Statement, key: string, entries: boolean, progress: (text: string) => unknown, signal?: AbortSignal) => Promise<Blob>}
  */
-export async function readFile({view, period, number}, key, entries, signal) {
+export async function readFile({view, period, number}, key, entries, progress, signal) {
   const parameters = new URLSearchParams({key, ...(entries && {entries: 'true'})});
   const response = await call('GET', `${path('views', view, 'periods', period, 'statements', number, 'receipt')}?${parameters}`, {signal, timeout: DOWNLOAD_TIMEOUT});
   // The status is sent before the entries, and a proxy may hide a later failure.
-  const file = await response.blob().catch(() => undefined);
+  const file = await new Response(response.body?.pipeThrough(counting(progress)), {headers: response.headers}).blob().catch(() => undefined);
   if (!file || !(entries ? /\]\s*\}\s*$/ : /\}\s*\}\s*$/).test(await file.slice(-32).text())) {
     throw new Error('The download broke off, so no file was saved. Try again.');
   }
   return file;
 }
 
-/** @type {(statement: Statement, file: Blob) => string} gives a message for the user */
-export function saveFile({view, period, number}, file) {
-  const name = `${view}-${period}-${number}.statement.json`;
-  save(file, name);
+/**
+ * Counts the receipts of entries, each of which has a line. The file begins with their number.
+ * @param {(text: string) => unknown} progress
+ */
+function counting(progress) {
+  const decoder = new TextDecoder();
+  let [rest, done, all, shown] = ['', 0, 0, 0];
+  return new TransformStream({
+    transform(chunk, next) {
+      const lines = (rest + decoder.decode(chunk, {stream: true})).split('\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) {
+        all += Number(/^ {2}"(?:entries|credited)": (\d+)/.exec(line)?.[1] ?? 0);
+        done += line.startsWith('    "c2sp') ? 1 : 0;
+      }
+      if (done > 0 && Date.now() - shown > PROGRESS_MILLIS) {
+        shown = Date.now();
+        progress(`${grouped(done)} of ${count(all, 'entry', 'entries')}`);
+      }
+      next.enqueue(chunk);
+    },
+  });
+}
+
+/** @type {(statement: Statement, file: Blob, compressed: boolean) => Promise<string>} gives a message for the user */
+export async function saveFile({view, period, number}, file, compressed) {
+  const name = `${view}-${period}-${number}.statement.json${compressed ? '.gz' : ''}`;
+  save(compressed ? await new Response(file.stream().pipeThrough(new CompressionStream('gzip'))).blob() : file, name);
   return `Downloaded ${name}.`;
 }
 

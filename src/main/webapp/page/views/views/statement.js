@@ -121,7 +121,7 @@ export function statementPage(tab, query) {
     const running = [title, ...marks.map(mark => mark.label)].join(' · ');
     rows.querySelector('thead')?.prepend(el('tr', {class: 'print-only'}, el('td', {colspan: columns.length}, running)));
 
-    const files = key && items.length > 0 && [fileButton('Download file', statement, key, false), fileButton('Download file with entries', statement, key, true)];
+    const files = key && items.length > 0 && [fileButton('Download file', statement, key, false), fileButton('Download file with entries', statement, key, true), fileButton('Download it as .gz', statement, key, true, true)];
     const none = key ? empty('No line for this key', 'The statement has no entry with this key, or its line was erased.') : empty('No lines');
     return panel(
       {title: 'Lines', tools: el('div', {class: 'toolbar screen-only'}, files, csvTools(tab, query, true))},
@@ -130,9 +130,10 @@ export function statementPage(tab, query) {
     );
   }
 
-  /** @type {(label: string, statement: Statement, key: string, entries: boolean) => HTMLElement} */
-  function fileButton(label, statement, key, entries) {
-    const download = async () => saveFile(statement, await readFile(statement, key, entries));
+  /** @type {(label: string, statement: Statement, key: string, entries: boolean, compressed?: boolean) => HTMLElement} */
+  function fileButton(label, statement, key, entries, compressed = false) {
+    const progress = (/** @type {string} */ text) => tab.toast('good', `Downloading… ${text}`);
+    const download = async () => saveFile(statement, await readFile(statement, key, entries, progress), compressed);
     return keyed(label, button(label, tab.action(download), {title: 'With receipts, which its receiver can verify'}));
   }
 

@@ -1,6 +1,7 @@
 package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.app.statement.Heading;
@@ -18,6 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -245,5 +247,17 @@ class RecomputeTest extends AuditFixture {
 
     sample.close(sample.append("usage.eu", SampleStatements.event("2020-01-06", "x", 501), again));
     recompute().expect(1, "FAILED statement 2");
+  }
+
+  @Test
+  void aLongLogLeavesNoTemporaryFilesEvenIfItFails(@TempDir Path temporary) throws IOException {
+    fill(4200);
+    sample.close(first, second, other);
+    sample.publish();
+    at(archive, "--temp-dir", temporary, "--progress").expect(0, "ok statement 1", "adding up");
+    at(archive, "--temp-dir", temporary.resolve("none")).expect(2, "--temp-dir");
+    Files.writeString(archive.resolve(Layout.body(first)), "damaged");
+    at(archive, "--temp-dir", temporary).expect(1, "is damaged");
+    assertEquals(0, temporary.toFile().list().length);
   }
 }

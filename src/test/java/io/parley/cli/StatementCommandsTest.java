@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,6 +203,13 @@ class StatementCommandsTest extends CommandFixture {
     parley("statement usage 2020-01 --key zeta --receipt", file).expect(2, "--force");
     parley("statement usage 2020-01 --key zeta --force --receipt", file).expect(0);
     Run.of("verify", file, "--policy", policy).expect(0, "tokens = 4", "added up   no");
+
+    Path gzip = folder.resolve("acme.json.gz");
+    parley("statement usage 2020-01 --key acme --entries --progress --receipt", gzip)
+        .expect(0, "100% of 2");
+    Run.of("verify", gzip, "--policy", policy).expect(0, "added up   yes");
+    Files.write(gzip, Arrays.copyOf(Files.readAllBytes(gzip), (int) Files.size(gzip) - 1));
+    Run.of("verify", gzip, "--policy", policy).expect(2, "gzip data is truncated");
   }
 
   @Test
@@ -236,6 +244,17 @@ class StatementCommandsTest extends CommandFixture {
     Run.of(recompute).expect(0, "ok statement 1", "4 of its 4", "ok statement 2");
     parley("erase --key zeta --reason asked").expect(0);
     Run.of(recompute).expect(0, "PARTLY CHECKED statement 1", "1 erased");
+
+    piped("{\"at\":\"2020-02-09\",\"tokens\":1}\n", "append usage.us").expect(0);
+    parley("close usage 2020-02").expect(0);
+    String both = Run.of(recompute).out();
+    recompute[3] = "2020-02";
+    both += Run.of(recompute).expect(0, "1 of its 1").out();
+    recompute[3] = "all";
+    assertEquals(both, Run.of(recompute).expect(0).out());
+    Run.of(recompute, 1).expect(2, "exactly one PERIOD");
+    recompute[3] = "2020-02,2019-12,2020-01";
+    assertEquals(both, Run.of(recompute).expect(6, "no statement of 2019-12").out());
   }
 
   @Test

@@ -210,4 +210,12 @@ class LogReaderTest {
     assertEquals(Optional.empty(), log.entry(state, LATER, 0));
     assertEquals(Optional.empty(), log.entry(state, new Origin("none", 0), 0));
   }
+
+  @Test
+  void aBatchHasTheEntriesThatExist() {
+    Origin origin = ORIGINS.get(0);
+    assertEquals(
+        List.of(log.entry(state, origin, 3).get(), log.entry(state, origin, 40).get()),
+        log.smallEntries(origin, List.of(3L, 40L, 999L)));
+  }
 }

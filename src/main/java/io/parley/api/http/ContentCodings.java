@@ -5,6 +5,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.text.Quoted;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.text.ParseException;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /** The content codings of a body (RFC 9110, section 8.4). */
@@ -75,11 +77,20 @@ public final class ContentCodings {
 
   public static byte[] gzip(byte[] body) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-    try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+    try (GZIPOutputStream out = gzip(compressed)) {
       out.write(body);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return compressed.toByteArray();
+  }
+
+  /** It uses the fastest level, because hashes fill these bodies, and no level shrinks those. */
+  public static GZIPOutputStream gzip(OutputStream target) throws IOException {
+    return new GZIPOutputStream(target, 1 << 14, true) {
+      {
+        def.setLevel(Deflater.BEST_SPEED);
+      }
+    };
   }
 }

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,10 @@ final class DownloadOutput extends OutputStream {
     try {
       download.body().writeTo(output);
       output.flush();
+      if (output.out instanceof GZIPOutputStream gzip) {
+        gzip.finish();
+        gzip.flush();
+      }
       ended = true;
     } catch (Unwanted e) {
       ended = true;

@@ -36,6 +36,11 @@ public interface LogEntries {
     return entry(headers.get(0).origin(), headers.get(0).sequence()).stream().toList();
   }
 
+  /** Those entries with these ascending sequences that are cheap to read and hold together. */
+  default List<Entry> batch(Origin origin, List<Long> sequences) {
+    return List.of();
+  }
+
   /** The node's tiles, extended to {@link #firstSequence}. */
   default LogTiles tiles(LogTiles own) {
     return own;

@@ -69,4 +69,9 @@ record StoredEntries(NodeStatus node, Service<LogReader> reader, WholeLog log)
   public LogTiles tiles(LogTiles own) {
     return log.tiles(own);
   }
+
+  @Override
+  public List<Entry> batch(Origin origin, List<Long> sequences) {
+    return reader.get().smallEntries(origin, sequences).stream().filter(Entry::hasBody).toList();
+  }
 }

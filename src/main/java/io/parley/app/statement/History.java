@@ -115,7 +115,10 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
       Consumer<ViewRow> action) {
     Chunks chunks =
         each -> all.forEach(chunk -> each.accept(chunk.stream().filter(wanted).toList()));
-    Billing billing = billing(rows, chunks, statement.summary().cursor());
+    // A row that a statement has read counts only if it lists the row, whatever others have lost.
+    Billing billing =
+        new History(view, chain, List.of(), source)
+            .billing(rows, chunks, statement.summary().cursor());
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> copies = rows.copies(chunk);

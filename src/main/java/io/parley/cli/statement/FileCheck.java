@@ -6,6 +6,7 @@ import io.parley.app.statement.Heading;
 import io.parley.app.view.Measure;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
+import io.parley.cli.support.UserFiles;
 import io.parley.tlog.Policy;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
@@ -72,7 +73,7 @@ public final class FileCheck {
             "entryReceipts or creditReceipts comes before receipts, which needs a file, not a pipe");
       }
       check.entries = null;
-      try (InputStream again = Files.newInputStream(path)) {
+      try (InputStream again = UserFiles.unzipped(Files.newInputStream(path))) {
         StatementFile.read(again, same -> check.entriesAfter(file));
       }
     }

@@ -81,9 +81,10 @@ public final class StatementFile {
     return mark == 0xfeff || mark == 0xfffe ? UTF_16 : UTF_8;
   }
 
-  /** Reads a file to its end, and passes over the receipts of its entries. */
-  public static StatementFile read(InputStream in) throws IOException {
-    return read(in, file -> (side, receipt) -> {});
+  /** Reads a file to its end, and shows what it has so far after the receipt of each entry. */
+  public static StatementFile skim(InputStream in, Consumer<StatementFile> progress)
+      throws IOException {
+    return read(in, file -> (side, receipt) -> progress.accept(file));
   }
 
   /**

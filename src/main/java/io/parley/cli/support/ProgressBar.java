@@ -19,7 +19,7 @@ public final class ProgressBar implements AutoCloseable {
   private final PrintStream err;
   private final boolean visible;
   private final String label;
-  private final long total;
+  private long total;
   private final long start = System.nanoTime();
   private long drawn = start - REDRAW_NANOS;
 
@@ -48,6 +48,12 @@ public final class ProgressBar implements AutoCloseable {
         "[%s%s] %3s%% "
             .formatted("#".repeat(filled), "-".repeat(CELLS - filled), (int) (100 * share));
     draw((total == UNKNOWN ? "" : bar) + text.get() + "  " + Terminal.escaped(label));
+  }
+
+  /** For work whose total becomes known on the way. */
+  public void showOf(long done, long all) {
+    total = all;
+    show(done);
   }
 
   /** Shows a size and its rate. */

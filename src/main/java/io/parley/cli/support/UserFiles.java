@@ -3,6 +3,8 @@ package io.parley.cli.support;
 import io.parley.text.EncodingException;
 import io.parley.text.TextFile;
 import io.parley.text.Utf8;
+import io.parley.text.internal.GzipInput;
+import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** Reads and writes the files that the user names. */
 public final class UserFiles {
@@ -136,5 +139,23 @@ public final class UserFiles {
     } catch (IOException e) {
       throw CommandException.file(file, e);
     }
+  }
+
+  /** Decompresses the input if it is gzip, and fails at its end if that is damaged. */
+  public static BufferedInputStream unzipped(InputStream in) throws IOException {
+    BufferedInputStream plain = new BufferedInputStream(in);
+    GzipInput gzip = GzipInput.of(plain);
+    if (gzip == null) {
+      return plain;
+    }
+    return new BufferedInputStream(
+        new ProxyInputStream(gzip) {
+          @Override
+          protected void afterRead(int count) throws IOException {
+            if (gzip.fault() != null) {
+              throw new IOException(gzip.fault().reason);
+            }
+          }
+        });
   }
 }

@@ -19,6 +19,7 @@ public final class Workspace implements AutoCloseable {
   private final BiFunction<String, Long, ProgressBar> progress;
   private @Nullable Path folder;
   private boolean closed;
+  private final Thread hook = new Thread(this::delete);
 
   public Workspace(Path parent, int bufferBytes, Terminal terminal, boolean showsProgress) {
     this.parent = parent;
@@ -36,7 +37,7 @@ public final class Workspace implements AutoCloseable {
     }
     if (folder == null) {
       folder = Files.createTempDirectory(parent, "parley-");
-      Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+      Runtime.getRuntime().addShutdownHook(hook);
     }
     return folder;
   }
@@ -48,7 +49,16 @@ public final class Workspace implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
+    delete();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      // The process is ending already.
+    }
+  }
+
+  private synchronized void delete() {
     closed = true;
     // After Ctrl+C, the command may still add a file while the folder is emptied.
     for (int tries = 0; tries < 10 && folder != null && Files.exists(folder); tries++) {

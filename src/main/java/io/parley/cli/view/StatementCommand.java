@@ -11,10 +11,6 @@ import io.parley.cli.support.OutputOptions;
 import io.parley.cli.support.ProgressBar;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
-import io.parley.tlog.VerificationException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +85,8 @@ public final class StatementCommand extends OnePeriod {
   @Option(
       names = "--receipt",
       paramLabel = "FILE",
-      description = "With --key: save that key's line with its receipts in this file.")
+      description =
+          "With --key: save that key's line with its receipts in this file (.gz compresses it).")
   @Nullable Path receipt;
 
   @Option(names = "--entries", description = "Add the key's entries to that file.")
@@ -343,30 +340,14 @@ public final class StatementCommand extends OnePeriod {
 
   private StatementFile fetch(String path, OutputFile file) {
     try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
-      return file.save(
-          part -> {
-            filling()
-                .await(
-                    () -> file.write(part, bar, sink -> api().stream(api().request(path), sink)));
-            return requireWhole(part);
-          });
+      boolean compress = String.valueOf(receipt).endsWith(".gz");
+      StatementDownload download = new StatementDownload(api(), path, compress, bar);
+      return file.save(part -> filling().await(() -> download.saveAs(part)));
     } catch (ApiException e) {
       if (e.is("not-signed")) {
         throw new CommandException(Exit.NOT_READY, CommandException.reason(e), e);
       }
       throw e;
-    }
-  }
-
-  /** Its receiver may not verify it for years. */
-  private static StatementFile requireWhole(Path part) {
-    try (InputStream in = Files.newInputStream(part)) {
-      return StatementFile.read(in);
-    } catch (IOException | VerificationException e) {
-      throw new CommandException(
-          Exit.UNAVAILABLE,
-          "the response is not a whole statement file (%s)".formatted(e.getMessage()),
-          e);
     }
   }
 }

@@ -91,6 +91,11 @@ public record EntryTable(
         .toList();
   }
 
+  /** The whole rows among ascending sequences, except those that are too large for a block. */
+  public List<EntryRow> small(List<Long> sequences) {
+    return among(EntryQuery.SMALL, sequences);
+  }
+
   private List<EntryRow> among(EntryQuery query, List<Long> sequences) {
     if (areConsecutive(sequences)) {
       long from = id(sequences.get(0));

@@ -67,6 +67,18 @@ public final class LogReader {
         em -> origins.entries(em, origin).map(table -> headers(table, from, to)).orElse(List.of()));
   }
 
+  /** The entries with these ascending sequences, except the large, cut and damaged ones. */
+  public List<Entry> smallEntries(Origin origin, List<Long> sequences) {
+    return reads.read(
+        "entries",
+        em -> origins.entries(em, origin).map(table -> small(table, sequences)).orElse(List.of()));
+  }
+
+  private static List<Entry> small(EntryTable table, List<Long> sequences) {
+    LogTree tree = new LogTree(table);
+    return table.small(sequences).stream().flatMap(row -> tree.intact(row).stream()).toList();
+  }
+
   private static List<Entry> headers(EntryTable table, long from, long to) {
     LogTree tree = new LogTree(table);
     if (from < table.first() || to > tree.size()) {

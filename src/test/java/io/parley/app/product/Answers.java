@@ -143,8 +143,8 @@ record Answers(Server node) {
         .toList();
   }
 
-  /** What {@code recompute} prints. */
-  String recompute(String period) {
+  /** What {@code recompute} prints for some periods. */
+  String recompute(List<String> periods) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
@@ -158,7 +158,7 @@ record Answers(Server node) {
                   new SiteProofs(Map.of(), false),
                   files,
                   terminal)
-              .run(List.of(period), null);
+              .run(periods, null);
     }
     return bytes.toString(UTF_8);
   }

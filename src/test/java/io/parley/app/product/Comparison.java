@@ -551,8 +551,12 @@ final class Comparison {
         model.copies.stream()
             .allMatch(one -> one.stored == 0 || (one.state == State.LIVE && present.contains(one)));
     boolean isWhole = NodeLog.all(company.hq.first()).stream().allMatch(log -> log.first() == 0);
-    for (String day : days()) {
-      String output = new Answers(company.hq.first()).recompute(day);
+    if (!days().isEmpty()) {
+      String output = new Answers(company.hq.first()).recompute(List.copyOf(days()));
+      unless(
+          !output.contains("error: ") && !output.contains("not proved: "),
+          "recompute reads every period",
+          output);
       unless(
           !output.contains("FAILED") && !output.contains("INCOMPLETE"),
           "recompute finds no difference",

@@ -13,7 +13,10 @@ import io.parley.tlog.Policy;
 import io.parley.tlog.Receipt;
 import io.parley.tlog.Tile;
 import jakarta.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.UUID;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +35,7 @@ class ApiStatementsIT extends ApiTest {
   }
 
   @Test
-  void aMonthIsClosedAuditedAndGivenToACustomer() {
+  void aMonthIsClosedAuditedAndGivenToACustomer() throws IOException {
     String definition =
         "{'streams':['%s'],'time':'/at','key':'/k','period':'month','values':{'n':{'sum':'/n'}}}"
             .formatted(id);
@@ -62,6 +65,11 @@ class ApiStatementsIT extends ApiTest {
     assertTrue(new String(Receipt.parse(line).verify(policy).payload(), UTF_8).contains("\"1.5\""));
     JsonObject whole = api.get(statements + "/1/receipt?key=acme&entries=true").is(200).json();
     assertEquals(1, whole.getJsonArray("entryReceipts").size());
+    Answer gzip =
+        api.get(statements + "/1/receipt?key=acme&entries=true", "Accept-Encoding", "gzip").is(200);
+    assertEquals("gzip", gzip.header("Content-Encoding"));
+    byte[] plain = new GZIPInputStream(new ByteArrayInputStream(gzip.body())).readAllBytes();
+    assertTrue(new String(plain, UTF_8).endsWith("\"\n  ]\n}\n"));
 
     long summary = created.json().getJsonNumber("sequence").longValue();
     Tile tile = new Tile(0, summary / Tile.WIDTH, (int) (summary % Tile.WIDTH) + 1);

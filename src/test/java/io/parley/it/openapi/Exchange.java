@@ -1,10 +1,15 @@
 package io.parley.it.openapi;
 
+import static io.parley.cli.support.UserFiles.unzipped;
+
+import io.parley.api.http.ContentCodings;
+import java.io.ByteArrayInputStream;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A request and its response.
@@ -15,7 +20,12 @@ record Exchange(HttpRequest request, int status, HttpHeaders headers, Optional<b
   static Exchange of(HttpResponse<?> response) {
     Optional<byte[]> body = Optional.empty();
     if (response.body() instanceof byte[] bytes) {
-      body = Optional.of(bytes);
+      boolean gzip = ContentCodings.isGzip(response.headers().allValues(ContentCodings.HEADER));
+      body =
+          Optional.of(
+              gzip
+                  ? Uncheck.get(() -> unzipped(new ByteArrayInputStream(bytes)).readAllBytes())
+                  : bytes);
     } else if (response.body() instanceof String text) {
       body = Optional.of(text.getBytes(StandardCharsets.UTF_8));
     }

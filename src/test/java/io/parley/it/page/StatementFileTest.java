@@ -5,12 +5,14 @@ import static io.parley.it.page.VerifyFileDialog.RESULT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.parley.api.http.ContentCodings;
 import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,6 +82,8 @@ class StatementFileTest {
         "9007199254741002.25");
     assertEquals(List.of(), page.accessibilityViolations());
     check(file.getJsonObject("receipts").getString("line"), VERIFIED, "_statements.usage");
+    byte[] gzip = ContentCodings.gzip(file.toString().getBytes(StandardCharsets.UTF_8));
+    dialog.check(Files.write(folder.resolve("acme.json.gz"), gzip), VERIFIED, "its 4 entries");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.api.tlog.PrefetchedEntries;
 import io.parley.api.tlog.ReceiptRequest;
 import io.parley.api.tlog.SignedLogs;
 import io.parley.app.statement.Heading;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CustomerFile {
   private static final String FORMAT = "parley-statement@v1";
+
+  /** The entries and tiles of so many receipts take a few megabytes at most. */
+  private static final int BATCH = 256;
 
   private final StatementQuery query;
   private final SignedLogs logs;
@@ -59,6 +64,8 @@ public final class CustomerFile {
 
   /** The key's last entry in each log. A head that covers it covers the others too. */
   private final List<ReceiptRequest> lastEntries = new ArrayList<>();
+
+  private String separator = "";
 
   /** It may block as the query's reads do. */
   public CustomerFile(
@@ -87,7 +94,7 @@ public final class CustomerFile {
       query.forEachCredit(statement, key, note);
       last.forEach(
           (origin, sequence) ->
-              unlessExpired(() -> Optional.of(request(origin, sequence)))
+              unlessExpired(() -> Optional.of(request(logs, origin, sequence)))
                   .ifPresent(lastEntries::add));
     }
   }
@@ -113,11 +120,11 @@ public final class CustomerFile {
 
   private void add(String part, Optional<Entry> found) {
     Entry entry = found.orElseThrow(() -> gone(part));
-    receipts.put(part, request(entry.origin(), entry.sequence()).of(entry.digest()));
+    receipts.put(part, request(logs, entry.origin(), entry.sequence()).of(entry.digest()));
   }
 
-  private ReceiptRequest request(Origin origin, long sequence) {
-    return new ReceiptRequest(logs, reader, origin.toString(), Long.toString(sequence), options);
+  private ReceiptRequest request(SignedLogs from, Origin origin, long sequence) {
+    return new ReceiptRequest(from, reader, origin.toString(), Long.toString(sequence), options);
   }
 
   private JsonObject readable(Line line) {
@@ -201,31 +208,39 @@ public final class CustomerFile {
   private void writeEntries(OutputStream out, String member, Consumer<Consumer<ViewRow>> rows)
       throws IOException {
     write(out, ",\n  \"" + member + "\": [");
-    boolean[] first = {true};
+    separator = "\n    ";
+    List<ViewRow> batch = new ArrayList<>();
     try {
       rows.accept(
-          row ->
-              unlessExpired(
-                      () ->
-                          request(row.stamp().origin(), row.sequence())
-                              .of(row.digest())
-                              .readWithBody())
-                  .ifPresent(
-                      proof -> {
-                        writeEntry(out, first[0], proof);
-                        first[0] = false;
-                      }));
+          row -> {
+            batch.add(row);
+            if (batch.size() == BATCH) {
+              Uncheck.run(() -> writeBatch(out, batch));
+              batch.clear();
+            }
+          });
+      writeBatch(out, batch);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
     write(out, "\n  ]");
   }
 
-  private static void writeEntry(OutputStream out, boolean first, String proof) {
-    try {
-      write(out, first ? "\n    " : ",\n    ", Json.PROVIDER.createValue(proof));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private void writeBatch(OutputStream out, List<ViewRow> rows) throws IOException {
+    Map<Origin, List<Long>> sequences = new HashMap<>();
+    for (ViewRow row : rows) {
+      sequences.computeIfAbsent(row.ref().origin(), first -> new ArrayList<>()).add(row.sequence());
+    }
+    var batch = new SignedLogs(logs.heads(), new PrefetchedEntries(logs.entries(), sequences));
+    for (ViewRow row : rows) {
+      Origin origin = row.ref().origin();
+      Optional<String> proof =
+          unlessExpired(
+              () -> request(batch, origin, row.sequence()).of(row.digest()).readWithBody());
+      if (proof.isPresent()) {
+        write(out, separator, Json.PROVIDER.createValue(proof.get()));
+        separator = ",\n    ";
+      }
     }
   }
 

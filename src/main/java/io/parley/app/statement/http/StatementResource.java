@@ -209,7 +209,7 @@ public class StatementResource {
           signed.join();
           file.writeTo(out);
         };
-    downloads.respond(
+    downloads.respondCompressed(
         request, new Download(MediaType.APPLICATION_JSON, file.name(), body, INCOMPLETE));
     return null;
   }
