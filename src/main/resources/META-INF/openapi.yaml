@@ -10268,6 +10268,7 @@ components:
         state: {type: string, enum: [filling, ready, failing]}
         lag: {type: integer, format: int64, description: The writes of all kinds that it has yet to pass at this node}
         progress: {type: number, minimum: 0, maximum: 1}
+        rebuilding: {type: number, minimum: 0, maximum: 1, description: 'The progress while it reads entries again after a change or an upgrade'}
         entries: {type: integer, format: int64}
         duplicates: {type: integer, format: int64}
         conflicts: {type: integer, format: int64}
@@ -10288,6 +10289,7 @@ components:
         state: {type: string, enum: [filling, ready, failing]}
         lag: {type: integer, format: int64, description: The writes of all kinds that it has yet to pass at this node}
         progress: {type: number, minimum: 0, maximum: 1}
+        rebuilding: {type: number, minimum: 0, maximum: 1, description: 'The progress while it reads entries again after a change or an upgrade'}
         entries: {type: integer, format: int64}
         duplicates: {type: integer, format: int64}
         conflicts: {type: integer, format: int64}

@@ -6,19 +6,22 @@ import {badge, hint, keyed, notice} from '../../ui.js';
 
 /** @import {Definition} from './draft.js' */
 /** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number, voided?: number}} Counts */
-/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rules?: number, bytes?: number, problem?: string, earlier?: {until: string, definition: Definition}[]}} Status */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, rules?: number, bytes?: number, problem?: string, earlier?: {until: string, definition: Definition}[]}} Status */
 
 /**
  * Rounded down, so that an unfinished view never shows 100%.
- * @param {Status} status
+ * @param {{progress: number}} status
  */
 const percent = ({progress}) => `${Math.min(99, Math.floor(100 * progress))}%`;
 
 /** @param {Status} status */
 export function stateOf(status) {
-  const {name, state, progress, problem} = status;
+  const {name, state, progress, rebuilding, problem} = status;
   if (state === 'filling') {
     return el('div', {class: 'gauge'}, badge('info', 'Filling'), el('progress', {value: progress, max: 1, 'aria-label': `Progress of ${name}`}), percent(status));
+  }
+  if (state === 'ready' && rebuilding !== undefined) {
+    return badge('good', `Ready, rebuilding ${percent({progress: rebuilding})}`);
   }
   return state === 'ready' ? badge('good', 'Ready') : badge('bad', 'Failing', problem);
 }
@@ -31,9 +34,12 @@ export function stateOf(status) {
 export function warnings(status, rejectedAddress) {
   const {state, problem, rejected, conflicts} = status;
   const left = [rejected > 0 && count(rejected, 'rejected entry', 'rejected entries'), conflicts > 0 && count(conflicts, 'conflict')].filter(Boolean);
+  const meanwhile =
+    status.rebuilding === undefined
+      ? 'Results are partial, and CSV is not available, until it has read the whole log.'
+      : 'The changed periods mix the old and the new definition until it has read them again.';
   return [
-    state === 'filling' &&
-      keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, 'Results are partial, and CSV is not available, until it has read the whole log.'))),
+    state === 'filling' && keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, meanwhile))),
     state === 'failing' && keyed('/failing', notice('bad', el('strong', {}, 'The view does not advance'), el('p', {}, problem))),
     left.length > 0 &&
       rejectedAddress &&

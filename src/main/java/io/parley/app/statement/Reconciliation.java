@@ -155,7 +155,7 @@ public final class Reconciliation {
       next = VersionVector.of(step);
       pin(action -> rows.forEachBetween(from, VersionVector.of(step), action), null);
     }
-    target.accept(new Ruling.Compared(from.merge(next)));
+    target.accept(new Ruling.Compared(from, from.merge(next)));
     return true;
   }
 

@@ -114,6 +114,7 @@ public final class EntryReader {
 
   private Optional<Reading> readEvent(Entry entry, Remarks remarks) {
     remarks.lack = null;
+    remarks.skipped = OptionalLong.empty();
     boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
     boolean named = StatementStreams.holdsNotices(entry.stream()) ? readsNotices : readsStatements;
     if (named
@@ -163,15 +164,18 @@ public final class EntryReader {
   }
 
   private Optional<Reading> skip(Entry entry, EntryValues values, Remarks remarks) {
-    Pointer member = view.period() == null ? null : Conditions.lacking(view, values);
-    if (member != null) {
+    if (view.period() != null) {
+      Pointer member = Conditions.lacking(view, values);
       Pointer path = view.time();
+      OptionalLong time;
       try {
-        long time = path == null ? FirstWrite.time(entry) : view.readTime(values.at(path));
-        remarks.lack = new Remarks.Lack(member.text(), OptionalLong.of(time));
+        time =
+            OptionalLong.of(path == null ? FirstWrite.time(entry) : view.readTime(values.at(path)));
       } catch (UnreadableException e) {
-        remarks.lack = new Remarks.Lack(member.text(), OptionalLong.empty());
+        time = OptionalLong.empty();
       }
+      remarks.skipped = OptionalLong.of(time.orElse(FirstWrite.time(entry)));
+      remarks.lack = member == null ? null : new Remarks.Lack(member.text(), time);
     }
     return Optional.empty();
   }

@@ -34,7 +34,7 @@ public record Reading(
   }
 
   /** The same, without texts for the fields and values that a later definition has added. */
-  Reading padded(int fieldCount, int valueCount) {
+  public Reading padded(int fieldCount, int valueCount) {
     return new Reading(
         time,
         key,
@@ -50,5 +50,10 @@ public record Reading(
     List<List<String>> all = new ArrayList<>(lists);
     all.addAll(Collections.nCopies(size - lists.size(), List.of()));
     return all;
+  }
+
+  /** As an index stores it. */
+  public Reading withoutTexts() {
+    return new Reading(time, key, fields, values, rejection, List.of(), lenient);
   }
 }

@@ -16,6 +16,15 @@ public final class Remarks {
 
   @Nullable Lack lack;
   @Nullable Numerals numerals;
+  OptionalLong skipped = OptionalLong.empty();
+
+  /**
+   * The time of an event that a view with periods has skipped, or that of its append if it has
+   * none.
+   */
+  public OptionalLong skipped() {
+    return skipped;
+  }
 
   public @Nullable Lack lack() {
     return lack;

@@ -103,13 +103,7 @@ public final class Versions {
       throw DefinitionJson.wrong("from", from, "it only for a view that has a period");
     }
     Period.parse("from", from, unit, present.calendar());
-    requireSame("streams", Set.copyOf(present.streams()), Set.copyOf(next.streams()));
-    requireSame(
-        "time", present.formulas().sourceOf(present.time()), next.formulas().sourceOf(next.time()));
-    requireSame("zone", present.zone(), next.zone());
-    requireSame("period", unit, next.period());
-    requireSame("periodStart", present.calendar(), next.calendar());
-    requireSame("since", present.since(), next.since());
+    requireSamePeriods(present, next);
     List<Earlier> earlier = new ArrayList<>(present.earlier());
     if (present.hasMeaningOf(next)
         && (earlier.isEmpty() || earlier.get(earlier.size() - 1).until().compareTo(from) <= 0)) {
@@ -117,14 +111,40 @@ public final class Versions {
     }
     earlier.add(
         new Earlier(from, present.withEarlier(List.of()).withoutGrace().with(ClosedBounds.NONE)));
+    return ordered(present, next).withEarlier(List.copyOf(earlier));
+  }
+
+  /**
+   * Whether both give each entry the same period, and the next only adds fields and values at the
+   * end.
+   */
+  static boolean canFollow(ViewDefinition present, ViewDefinition next) {
+    try {
+      requireSamePeriods(present, next);
+      return present.streams().equals(next.streams()) && ordered(present, next).equals(next);
+    } catch (InvalidInputException e) {
+      return false;
+    }
+  }
+
+  private static ViewDefinition ordered(ViewDefinition present, ViewDefinition next) {
     return next.ordered(
-            extended("fields", present.fields(), next.fields(), ViewDefinition.Field::name),
-            extended(
-                "values",
-                present.values(),
-                next.values(),
-                value -> value.name() + " as " + value.kind().label()))
-        .withEarlier(List.copyOf(earlier));
+        extended("fields", present.fields(), next.fields(), ViewDefinition.Field::name),
+        extended(
+            "values",
+            present.values(),
+            next.values(),
+            value -> value.name() + " as " + value.kind().label()));
+  }
+
+  private static void requireSamePeriods(ViewDefinition present, ViewDefinition next) {
+    requireSame("streams", Set.copyOf(present.streams()), Set.copyOf(next.streams()));
+    requireSame(
+        "time", present.formulas().sourceOf(present.time()), next.formulas().sourceOf(next.time()));
+    requireSame("zone", present.zone(), next.zone());
+    requireSame("period", present.period(), next.period());
+    requireSame("periodStart", present.calendar(), next.calendar());
+    requireSame("since", present.since(), next.since());
   }
 
   private static void requireSame(String member, @Nullable Object present, @Nullable Object next) {

@@ -52,8 +52,11 @@ final class Filling {
         throw e;
       }
       String progress =
-          "the view %s has read %s of the log"
-              .formatted(status.text("name"), ViewTables.percent(status));
+          "the view %s has read %s of %s"
+              .formatted(
+                  status.text("name"),
+                  ViewTables.percent(status),
+                  status.has("rebuilding") ? "its changed periods" : "the log");
       if (!progress.equals(shown) && !limit.isZero()) {
         terminal.error("waiting: " + progress);
         shown = progress;

@@ -61,13 +61,20 @@ final class ViewTables {
 
   private static String state(Fields view) {
     String state = view.text("state");
+    if (state.equals("ready") && view.has("rebuilding")) {
+      return "ready, rebuilding " + percent(view, "rebuilding");
+    }
     return state.equals("filling") ? "filling, " + percent(view) : state;
   }
 
   /** Rounded down, so that 100% means all. */
   static String percent(Fields view) {
-    return (view.has("progress")
-            ? view.json().get("progress").getAsBigDecimal().movePointRight(2).intValue()
+    return percent(view, "progress");
+  }
+
+  private static String percent(Fields view, String share) {
+    return (view.has(share)
+            ? view.json().get(share).getAsBigDecimal().movePointRight(2).intValue()
             : 0)
         + "%";
   }

@@ -4,6 +4,7 @@ import io.parley.app.statement.Chain;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Unbilled;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
@@ -75,6 +76,7 @@ public final class Books implements VisibleBooks {
   /** Those with entries or statements, the latest first. */
   public List<PeriodStatus> periods() {
     return read(
+        EventTime.MAX,
         rows -> ledger.review(rows, ledger.view.cursor(), chain, now(), unreachable()).periods());
   }
 
@@ -122,12 +124,13 @@ public final class Books implements VisibleBooks {
 
   @Override
   public PeriodStatus status(Period period) {
-    return read(rows -> ledger.status(rows, chain, period, now(), unreachable()));
+    return read(period.end(), rows -> ledger.status(rows, chain, period, now(), unreachable()));
   }
 
   @Override
   public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
     return read(
+        period.end(),
         rows -> {
           Unbilled.Pass pass =
               ledger
@@ -143,7 +146,7 @@ public final class Books implements VisibleBooks {
     if (obstacle != null) {
       throw new InvalidInputException("entries: they cannot be found, because " + obstacle);
     }
-    read(
+    readClosed(
         rows -> {
           ledger.history(chain).forEachBilled(new PeriodRows(rows), statement, key, action);
           return true;
@@ -152,7 +155,7 @@ public final class Books implements VisibleBooks {
 
   @Override
   public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
-    read(
+    readClosed(
         rows -> {
           ledger
               .history(chain)
@@ -162,8 +165,13 @@ public final class Books implements VisibleBooks {
         });
   }
 
-  <T> T read(Function<ViewReader, T> query) {
-    return ledger.read(chain, false, query).value();
+  /** The query may read only closed periods. */
+  <T> T readClosed(Function<ViewReader, T> query) {
+    return read(Long.MIN_VALUE, query);
+  }
+
+  <T> T read(long until, Function<ViewReader, T> query) {
+    return ledger.read(chain, false, until, query).value();
   }
 
   private long now() {

@@ -114,7 +114,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
 
   @Override
   public <T> View.Result<T> read(boolean allowsPartial, Function<ViewReader, T> action) {
-    return ledger.read(chain, allowsPartial, action);
+    return ledger.read(chain, allowsPartial, selection.to(), action);
   }
 
   @Override

@@ -141,12 +141,18 @@ final class Ledger {
   }
 
   /** As {@link View#read}, with rows that follow the final statements. */
-  <T> View.Result<T> read(Chain chain, boolean partial, Function<ViewReader, T> query) {
+  <T> View.Result<T> read(Chain chain, boolean partial, long until, Function<ViewReader, T> query) {
+    // A statement by a new definition must not be compared with rows of the old one.
+    long closed =
+        chain.all().stream().mapToLong(one -> one.period().end()).max().orElse(Long.MIN_VALUE);
     try {
       return view.read(
           partial,
+          Math.max(until, closed),
           rows -> {
-            follow(rows, chain, false);
+            if (rows.isRightBefore(closed)) {
+              follow(rows, chain, false);
+            }
             return query.apply(rows);
           });
     } catch (RowsChangedException e) {

@@ -8,6 +8,7 @@ import io.parley.app.statement.StatementSlice;
 import io.parley.app.statement.Summary;
 import io.parley.app.statement.Unbilled;
 import io.parley.app.statement.service.StatementReader.StoredLine;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.Measure;
@@ -72,6 +73,7 @@ final class SlicedBooks implements VisibleBooks {
   /** The counted and the rejected rows by the start of their period, as if none were billed. */
   private Map<Long, Fates> rowsByPeriod() {
     return books.read(
+        EventTime.MAX,
         reader -> {
           Selection own = Selection.of(stream -> true, slice);
           Map<Long, Fates> all = new HashMap<>();
@@ -151,6 +153,7 @@ final class SlicedBooks implements VisibleBooks {
 
   private Fates late(Period period) {
     return books.read(
+        period.end(),
         rows -> {
           long[] count = {0};
           long credits = unread(rows, period).forEach((row, rules) -> count[0]++).credits();
@@ -167,6 +170,7 @@ final class SlicedBooks implements VisibleBooks {
   public ResultPage<Line> unbilled(Period period, @Nullable String after, int limit) {
     List<Measure> measures = definition().at(period).values();
     return books.read(
+        period.end(),
         rows -> {
           Unbilled.Pass pass = unread(rows, period).tally(after, limit, (row, rules) -> {});
           // In a supplement, a unique value would depend on what other sites have billed.
@@ -263,7 +267,7 @@ final class SlicedBooks implements VisibleBooks {
       throw new InvalidInputException(
           "entries: they cannot be found, because the view no longer fits its statements");
     }
-    books.read(
+    books.readClosed(
         reader -> {
           PeriodRows rows = new PeriodRows(reader);
           ledger
@@ -283,7 +287,7 @@ final class SlicedBooks implements VisibleBooks {
 
   @Override
   public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
-    books.read(
+    books.readClosed(
         reader -> {
           PeriodRows rows = new PeriodRows(reader);
           ledger

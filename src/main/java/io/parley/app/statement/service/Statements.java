@@ -165,12 +165,13 @@ public final class Statements implements BilledPeriods, StatementHolds {
   }
 
   @Override
-  public <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query) {
+  public <T> View.Result<T> read(
+      View view, boolean partial, long until, Function<ViewReader, T> query) {
     if (!view.hasPeriods()) {
-      return view.read(partial, query);
+      return view.read(partial, until, query);
     }
     Ledger ledger = ledger(view);
-    return ledger.read(chain(ledger), partial, query);
+    return ledger.read(chain(ledger), partial, until, query);
   }
 
   @Override

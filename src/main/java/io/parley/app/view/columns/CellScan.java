@@ -160,7 +160,9 @@ final class CellScan {
     int key = cells.get(cell, KEY);
     List<List<String>> texts = fields.isEmpty() ? noFields : new ArrayList<>(noFields);
     for (int i = 0; i < fields.size(); i++) {
-      texts.set(shape.fields().get(i), fields.get(i).get(cells.get(cell, FIELDS + i)));
+      // A row lacks the fields that the view has got since it was written.
+      int ordinal = cells.get(cell, FIELDS + i);
+      texts.set(shape.fields().get(i), ordinal < 0 ? List.of() : fields.get(i).get(ordinal));
     }
     return new Label(
         ((long) cells.get(cell, 0) << Integer.SIZE) | Integer.toUnsignedLong(cells.get(cell, 1)),

@@ -27,7 +27,8 @@ public final class Subtotals {
     void count(long rows);
   }
 
-  private record Name(Shape shape, List<Integer> values, long from, long to, int deleted) {}
+  private record Name(
+      Shape shape, int fields, List<Integer> values, long from, long to, int deleted) {}
 
   /**
    * @param all null if the segment has too many cells
@@ -71,7 +72,8 @@ public final class Subtotals {
   }
 
   private void add(Segment segment, long from, long to) throws IOException {
-    Name name = new Name(shape, values, from, to, segment.reader.numDeletedDocs());
+    Name name =
+        new Name(shape, view.fields().size(), values, from, to, segment.reader.numDeletedDocs());
     Known known = segment.budget.sums.get(segment.reader, name, Known.class);
     List<Subtotal> all = known == null ? null : known.all();
     if (all == null) {

@@ -49,6 +49,10 @@ public final class ViewMetrics {
         "Entries with the identity of an earlier one, and other content",
         status.counts().conflicts());
     gauge(
+        "rebuilding",
+        "1 while a view reads entries again after a change or an upgrade",
+        status.rebuilding().isPresent() ? 1 : 0);
+    gauge(
         "failing",
         "1 while a view cannot follow the log",
         status.state() == ViewStatus.State.FAILING ? 1 : 0);

@@ -125,6 +125,7 @@ public final class ViewQuery {
     List<String> warnings = new ArrayList<>(VersionWarnings.of(definition(), selection));
     View.Result<ResultPage<ViewRow>> rows =
         read(
+            selection,
             reader -> {
               ResultPage<ViewRow> page = reader.search(selection, parameter("after"), limit);
               warnings.addAll(QueryWarnings.of(definition(), selection, reader, page));
@@ -195,7 +196,9 @@ public final class ViewQuery {
               QueryWarnings.of(definition(), selection, rows, page));
         };
     View.Result<Read> read =
-        closed == null ? read(action) : type.caughtUp(() -> closed.read(allowsPartial(), action));
+        closed == null
+            ? read(selection, action)
+            : type.caughtUp(() -> closed.read(allowsPartial(), action));
     Read value = read.value();
     return new Totals(
         new View.Result<>(value.page(), read.partial() || (closed != null && closed.isPartial())),
@@ -232,7 +235,7 @@ public final class ViewQuery {
 
   View.Result<ResultPage<ViewRow>> search(@Nullable String after, int limit) {
     Selection selection = searchSelection();
-    return read(reader -> reader.search(selection, after, limit));
+    return read(selection, reader -> reader.search(selection, after, limit));
   }
 
   private Selection searchSelection() {
@@ -245,11 +248,11 @@ public final class ViewQuery {
 
   View.Result<ResultPage<ViewRow>> listed(@Nullable String after, int limit) {
     Selection selection = parser().selection(rights);
-    return read(reader -> reader.rejected(selection, after, limit));
+    return read(selection, reader -> reader.rejected(selection, after, limit));
   }
 
-  private <T> View.Result<T> read(Function<ViewReader, T> query) {
-    return type.caughtUp(() -> statements.read(view, allowsPartial(), query));
+  private <T> View.Result<T> read(Selection selection, Function<ViewReader, T> query) {
+    return type.caughtUp(() -> statements.read(view, allowsPartial(), selection.to(), query));
   }
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */

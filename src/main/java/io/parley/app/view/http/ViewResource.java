@@ -190,21 +190,23 @@ public class ViewResource {
       Function<ViewCsv, CsvRequest.Table> table,
       UriInfo uri,
       HttpServletRequest request) {
-    ViewQuery query =
-        new ViewQuery(
-            views.get(),
-            statements.get(),
-            data.get().wholeLog(),
-            ViewReads.rights(request),
-            ViewReads.scope(request),
-            view,
-            Map.copyOf(uri.getQueryParameters()));
+    Supplier<ViewQuery> queries =
+        () ->
+            new ViewQuery(
+                views.get(),
+                statements.get(),
+                data.get().wholeLog(),
+                ViewReads.rights(request),
+                ViewReads.scope(request),
+                view,
+                Map.copyOf(uri.getQueryParameters()));
+    ViewQuery query = queries.get();
     return reads.jsonOrCsv(
         request,
         query.parameter("separator"),
         query.parameter("raw"),
         view + "-" + result,
-        () -> json.apply(query),
+        () -> views.get().retrying(view, () -> json.apply(queries.get())),
         () -> table.apply(new ViewCsv(query)));
   }
 

@@ -287,7 +287,7 @@ public final class ViewType implements DefinitionType {
 
     private Counts countsOfSlice() {
       Selection own = Selection.of(rights::matchesStream, slice(view, Map.of()));
-      return caughtUp(() -> view.read(true, rows -> counts(rows, own))).value();
+      return caughtUp(() -> view.read(true, own.to(), rows -> counts(rows, own))).value();
     }
 
     private static Counts counts(ViewReader rows, Selection own) {
@@ -329,6 +329,9 @@ public final class ViewType implements DefinitionType {
         return json;
       }
       json.add("voided", counts.voided());
+      status
+          .rebuilding()
+          .ifPresent(share -> json.add("rebuilding", Math.floor(share * 1000) / 1000));
       size(view).ifPresent(bytes -> json.add("bytes", bytes));
       if (view.isServed()) {
         json.add("rules", view.definition().rules());

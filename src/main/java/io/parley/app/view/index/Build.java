@@ -43,6 +43,10 @@ final class Build {
   private static final String OBSERVATIONS = "observations";
 
   private static final String TRACING = "tracing";
+  private static final String RECIPE = "recipe";
+  private static final String REREADING = "rereading";
+  private static final String SKIPPED = "skipped";
+  private static final String PERIODS = "periods";
 
   /** A change of any of these outdates what was read. */
   record Basis(long generation, long narrowed, int zoneRules) {}
@@ -54,6 +58,7 @@ final class Build {
   final Upkeep upkeep;
   final Tracing tracing;
   final KeptCorrections kept = new KeptCorrections(this);
+  final Rereading rereading = new Rereading(this);
   final Spans spans = new Spans();
   final StatusChanges statusChanges = new StatusChanges();
   final Observations observations = new Observations();
@@ -76,6 +81,10 @@ final class Build {
   /** The erasures that cover no row. Nothing may read the build while it is null. */
   volatile @Nullable Erasures hidden;
 
+  /** Whether the build of another definition has taken the index over. */
+  volatile boolean superseded;
+
+  private final Recipe recipe;
   private final Key fingerprint;
 
   private final NavigableMap<Long, Period> periods = new TreeMap<>();
@@ -97,6 +106,7 @@ final class Build {
    */
   Build(
       ViewIndex index,
+      Recipe recipe,
       Key fingerprint,
       Basis basis,
       ViewDefinition view,
@@ -104,6 +114,7 @@ final class Build {
       Tracing tracing) {
     this.tracing = tracing;
     this.index = index;
+    this.recipe = recipe;
     this.fingerprint = fingerprint;
     this.basis = basis;
     this.state = PeriodState.initial(view.closed());
@@ -120,6 +131,56 @@ final class Build {
     this.removals = new PendingRemovals(index, purged);
     this.upkeep = new Upkeep(index, cursor, purged);
     this.view = view.with(state.bounds());
+    if (data.containsKey(RECIPE)) {
+      rereading.restore(reader(data, REREADING));
+      for (Bytes.Reader in = reader(data, SKIPPED); in.hasMore(); ) {
+        observations.skippedAfter(in.fixed(), in.vector());
+      }
+    } else if (!data.isEmpty()) {
+      // Release 1.0.0 may have skipped any entry.
+      observations.skippedAfter(Long.MAX_VALUE, VersionVector.EMPTY);
+    }
+  }
+
+  /** That of a commit, which may be of another definition or release than the wanted one. */
+  static Recipe recipeIn(Map<String, String> data, Recipe wanted) {
+    return data.containsKey(RECIPE) ? Recipe.read(reader(data, RECIPE)) : wanted.assumed();
+  }
+
+  /** Plans what must be read again. Returns false if the stored rows are of no use. */
+  boolean resume() {
+    Map<String, String> data = index.committed();
+    if (data.isEmpty()) {
+      return true;
+    }
+    Recipe before = recipeIn(data, recipe);
+    if (!rereading.plan(before, recipe)) {
+      return false;
+    }
+    if (!before.equals(recipe) || !data.containsKey(RECIPE)) {
+      upkeep.traced();
+    }
+    return periodBounds().equals(data.get(PERIODS)) || before.zoneRules() == recipe.zoneRules();
+  }
+
+  /** A hash of the bounds of the periods that have rows. Other rules of the zone may move them. */
+  private String periodBounds() {
+    Bytes.Writer out = new Bytes.Writer();
+    spans.all().stream()
+        .map(Span::period)
+        .distinct()
+        .map(this::periodAt)
+        .forEach(period -> out.fixed(period.start()).fixed(period.end()));
+    return out.toHash(Keys.LONG_HASH).toString();
+  }
+
+  /** Decodes rows, and gives them the fields and values that later definitions have added. */
+  List<ViewRow> rows(List<byte[]> contents) {
+    return contents.stream().map(content -> Documents.row(content).padded(view)).toList();
+  }
+
+  Copies.Copy copyOf(byte[] content) {
+    return Copies.Copy.stored(Documents.row(content).padded(view), Documents.pinned(content));
   }
 
   /** Whether a commit was made with this fingerprint, and from logs that these ones continue. */
@@ -175,8 +236,20 @@ final class Build {
             });
     return Map.of(
         FINGERPRINT,
-        // After a downgrade, 1.0.0 must build the view again, because it would not miss the traces.
-        fingerprint + (traces().isEmpty() ? "" : " traced"),
+        // After a downgrade, 1.0.0 must build the view again, because it would not miss the traces,
+        // and knows no rows of another recipe.
+        fingerprint
+            + (traces().isEmpty() && rereading.isDone() && view.earlier().isEmpty()
+                ? ""
+                : " traced"),
+        RECIPE,
+        text(recipe.write()),
+        REREADING,
+        text(rereading.encode()),
+        SKIPPED,
+        text(observations.encodeSkipped()),
+        PERIODS,
+        periodBounds(),
         LOGS,
         text(heads),
         TRACING,
@@ -266,6 +339,7 @@ final class Build {
     settled.put(period.start(), upTo);
     spans.settle(period.start(), upTo);
     kept.settling(period);
+    observations.settled(period.start());
     rechecks.add(hasCorrections, List.of());
     tracing.settled(period, before, upTo, erasures);
   }

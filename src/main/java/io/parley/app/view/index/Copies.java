@@ -31,6 +31,9 @@ final class Copies {
 
     boolean removed;
 
+    /** Whether the row has been read from its entry again. */
+    boolean reread;
+
     private Copy(@Nullable ViewRow stored, ViewRow row, @Nullable Status pinned) {
       this.stored = stored;
       this.storedPin = pinned;
@@ -49,6 +52,7 @@ final class Copies {
     boolean isChanged() {
       return stored == null
           || removed
+          || reread
           || pinned != storedPin
           || row.status() != stored.status()
           || row.copied() != stored.copied()

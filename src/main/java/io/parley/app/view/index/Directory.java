@@ -40,13 +40,20 @@ public final class Directory {
   /**
    * Closes a view's index if it is open, and then does as {@link ViewIndex#open}.
    *
+   * @param inherited is returned in its place if it is usable. It must have no uncommitted change
    * @param retired asked under the lock, so that a view cannot take its successor's place
    * @return null if the view is retired
    */
   synchronized @Nullable ViewIndex open(
-      String view, Predicate<Map<String, String>> usable, BooleanSupplier retired) {
+      String view,
+      @Nullable ViewIndex inherited,
+      Predicate<Map<String, String>> usable,
+      BooleanSupplier retired) {
     if (retired.getAsBoolean()) {
       return null;
+    }
+    if (inherited != null && inherited.isOpen() && usable.test(inherited.committed())) {
+      return inherited;
     }
     String name = indexOf(view);
     close(name);

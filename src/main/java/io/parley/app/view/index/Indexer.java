@@ -4,7 +4,6 @@ import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.RemovalSet.Erasures;
-import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.trace.TraceReplica;
 import io.parley.app.view.trace.Traces;
@@ -21,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -41,7 +41,12 @@ public final class Indexer {
   /** A query waits for the step that is under way; see {@link RowWriter#weightOf}. */
   private static final int STEP_WEIGHT = 16_384;
 
-  private static final int PAGE_ENTRIES = 1024;
+  /**
+   * The time {@code until} of a reader that must see no row of an earlier definition or release.
+   */
+  public static final long ALL_ROWS = Long.MAX_VALUE;
+
+  static final int PAGE_ENTRIES = 1024;
 
   private static final long STEP_BYTES = 1 << 20;
 
@@ -72,7 +77,15 @@ public final class Indexer {
       Supplier<ReplicaState> state,
       Supplier<RemovalSet> removals,
       Function<String, TraceReplica> traces,
-      ToLongFunction<String> unguarded) {}
+      ToLongFunction<String> unguarded) {
+
+    /** As {@link LogIndex#search}. */
+    List<Entry> page(
+        EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+      List<Entry> page = fresh.entries(filter, origin, after, upTo, max);
+      return page.isEmpty() ? log.search(filter, origin, after, upTo, max, bytes) : page;
+    }
+  }
 
   /** The outcome of a step. */
   public enum Step {
@@ -96,6 +109,10 @@ public final class Indexer {
   private volatile @Nullable ClosedBounds bounds;
 
   private volatile boolean retired;
+
+  /** That of the view's previous definition, until its index has been taken over. */
+  private @Nullable Indexer predecessor;
+
   private boolean doubtful;
   private boolean outdated;
   private @Nullable ZoneRules rules;
@@ -113,8 +130,26 @@ public final class Indexer {
     this.source = source;
   }
 
-  /** Adds or removes some rows. Removals go first, so they never wait for the archive. */
+  /** The indexer of the view's next definition. Only one thread at a time may work on the two. */
+  public Indexer followedBy(long time, ViewDefinition next) {
+    Indexer successor = new Indexer(name, time, next, source);
+    successor.predecessor = this;
+    return successor;
+  }
+
   public Step step(VersionVector target) {
+    return step(target, ALL_ROWS);
+  }
+
+  /**
+   * Adds, removes or replaces some rows. Removals go first, so they never wait for the archive.
+   *
+   * @param until the rows from this time on need not be read again yet; see {@link Rereading}
+   */
+  public Step step(VersionVector target, long until) {
+    if (retired) {
+      return Step.WAITING;
+    }
     long generation = source.log().generation();
     Build now = build;
     // In this order, the removals include all that have left these traces.
@@ -130,7 +165,7 @@ public final class Indexer {
       if (now != null && view.period() != null && !removals.isEmpty() && now.needsMigration()) {
         TraceMigration.run(now);
       }
-      if (now != null && !hasBounds(now)) {
+      if (now != null && !(hasBounds(now) && now.resume())) {
         now = load(basis, removals.erasures(), true);
       }
       if (now == null) {
@@ -153,7 +188,19 @@ public final class Indexer {
     now.hidden = removals.erasures();
     // A read of the log that fails changes nothing.
     doubtful = false;
-    return add(now, removals, target);
+    Step step = add(now, removals, target);
+    return step == Step.DONE && !now.rereading.allows(until) ? reread(now, removals) : step;
+  }
+
+  private Step reread(Build now, RemovalSet removals) {
+    Rereading.Batch batch = now.rereading.fetch(source).orElse(null);
+    if (batch == null) {
+      return Step.WAITING;
+    }
+    doubtful = true;
+    outdated = !now.rereading.write(batch, removals, new Deduplicator(source.log()).windows());
+    doubtful = outdated;
+    return Step.MORE;
   }
 
   private long unguarded() {
@@ -189,15 +236,9 @@ public final class Indexer {
   }
 
   private @Nullable Build load(Build.Basis basis, Erasures erasures, boolean fresh) {
-    Key fingerprint =
-        new Bytes.Writer()
-            .natural(Keys.FORMAT)
-            .text(view.stored())
-            .fixed(defined)
-            .fixed(basis.zoneRules())
-            .natural(source.rewrites().getAsLong())
-            .fixed(erasures.narrowed)
-            .toHash(Keys.LONG_HASH);
+    Recipe recipe = new Recipe(Keys.FORMAT, view.stored(), defined, basis.zoneRules());
+    long rewrites = source.rewrites().getAsLong();
+    ViewIndex inherited = inherit(basis);
     ReplicaState logs = source.state().get();
     String space = Tracing.spaceOf(name, view, erasures.narrowed);
     Tracing tracing = new Tracing(space, source.traces().apply(space));
@@ -206,9 +247,14 @@ public final class Indexer {
             .directory()
             .open(
                 name,
+                inherited,
                 data -> {
                   Build.tracingIn(data).ifPresent(tracing::recover);
-                  return !fresh && Build.fits(data, fingerprint, logs);
+                  Recipe stored = Build.recipeIn(data, recipe);
+                  return !fresh
+                      && Keys.OLDEST_FORMAT <= stored.format()
+                      && stored.format() <= Keys.FORMAT
+                      && Build.fits(data, stored.fingerprint(rewrites, erasures.narrowed), logs);
                 },
                 () -> retired);
     if (index == null) {
@@ -222,7 +268,25 @@ public final class Indexer {
         return null;
       }
     }
-    return new Build(index, fingerprint, basis, definition(), erasures, tracing);
+    Key fingerprint = recipe.fingerprint(rewrites, erasures.narrowed);
+    return new Build(index, recipe, fingerprint, basis, definition(), erasures, tracing);
+  }
+
+  /**
+   * Commits the previous definition's index and returns it, because opening it again would empty
+   * its caches.
+   */
+  private @Nullable ViewIndex inherit(Build.Basis basis) {
+    Indexer before = predecessor;
+    predecessor = null;
+    Build last = before == null ? null : before.build;
+    if (before == null || last == null) {
+      return before == null ? null : before.inherit(basis);
+    }
+    boolean usable = before.isWritable(last) && last.basis.equals(basis);
+    before.flush();
+    last.superseded = true;
+    return usable ? last.index : null;
   }
 
   private Step add(Build now, RemovalSet removals, VersionVector target) {
@@ -246,11 +310,7 @@ public final class Indexer {
       }
       int max = Math.min(PAGE_ENTRIES, weightLeft--);
       List<Entry> page =
-          source.fresh().entries(filter, origin, start.get(origin), end.get(origin), max);
-      if (page.isEmpty()) {
-        page =
-            source.log().search(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
-      }
+          source.page(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
       if (page.isEmpty()) {
         passed.put(origin, end.get(origin));
       }
@@ -303,7 +363,9 @@ public final class Indexer {
     }
     if (ruling instanceof Ruling.Compared compared) {
       // Until a commit stores it, a restart only repeats the comparison.
-      now.state = now.state.following(now.state.statement(), now.state.serial(), compared.upTo());
+      if (now.state.compared().covers(compared.from())) {
+        now.state = now.state.comparedUpTo(compared.upTo());
+      }
       return true;
     }
     doubtful = true;
@@ -315,7 +377,9 @@ public final class Indexer {
 
     } else if (ruling instanceof Ruling.Settle settle) {
       now.settle(settle.period(), settle.cursor(), source.removals().get().erasures());
-      now.state = now.state.following(settle.statement(), settle.serial(), settle.compared());
+      now.state =
+          now.state.following(
+              settle.statement(), settle.serial(), settle.compared().minimum(now.state.compared()));
     } else {
       outdated = true;
       return false;
@@ -329,6 +393,7 @@ public final class Indexer {
   private boolean isWritable(Build now) {
     return !doubtful
         && now.equals(build)
+        && !now.superseded
         && now.index.isOpen()
         && now.basis.generation() == source.log().generation();
   }
@@ -425,9 +490,28 @@ public final class Indexer {
     return filled;
   }
 
-  /** Reads the current build; empty unless that has read the log this far. */
+  /**
+   * How far it has read entries again, from 0 to 1. Empty unless rows before this time wait for
+   * that.
+   */
+  public OptionalDouble rereading(long until) {
+    Build now = build;
+    return now == null || now.rereading.allows(until)
+        ? OptionalDouble.empty()
+        : now.rereading.progress();
+  }
+
   public Optional<ViewReader> reader(VersionVector reached) {
+    return reader(reached, ALL_ROWS);
+  }
+
+  /**
+   * Reads the current build; empty unless that has read the log this far, and is right before this
+   * time.
+   */
+  public Optional<ViewReader> reader(VersionVector reached, long until) {
     return Optional.ofNullable(build)
+        .filter(now -> !now.superseded && now.rereading.allows(until))
         .filter(now -> now.cursor.covers(reached.minimum(source.state().get().version())))
         .filter(now -> now.hidden != null && hasBounds(now))
         .map(ViewReader::new);

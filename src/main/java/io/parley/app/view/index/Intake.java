@@ -52,7 +52,8 @@ final class Intake {
       takeGone(entry);
       return 0;
     }
-    Optional<Reading> reading = build.observations.read(reader, entry, build);
+    Optional<Reading> reading =
+        build.observations.read(reader, entry, build, build.cursor, Long.MIN_VALUE);
     reading.ifPresent(one -> added.add(ViewRow.of(build.view, entry, one, windows)));
     if (reading.isEmpty() && Correction.in(entry).isPresent()) {
       added.add(ViewRow.ofCorrection(entry));

@@ -87,6 +87,13 @@ final class KeptCorrections {
             Revision.eventOf(correction.subject(), stream), correction, List.of(), corrected));
   }
 
+  /** A row with what its traces add, if it is that of a kept correction. */
+  ViewRow completed(ViewRow row) {
+    return row.correction() == null
+        ? row
+        : tracesOf(row.ref()).stream().map(KeptCorrections::rowOf).reduce(row, ViewRow::knowing);
+  }
+
   /** Whether no expiry may remove this row. */
   boolean has(ViewRow row) {
     return row.correction() != null && !row.hasEvent() && !tracesOf(row.ref()).isEmpty();

@@ -12,11 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** The names and terms of a view's documents. */
 final class Keys {
   /**
-   * Views that were built with another format are built again. Raise it when the encoding changes,
-   * or what is read from an entry. The {@link TraceMigration} must then read an index of 1.0.0
-   * before it is discarded.
+   * Raise it when a release reads entries differently. Views then answer from their old rows until
+   * a {@link Rereading} has replaced them.
    */
   static final int FORMAT = 9;
+
+  /**
+   * An index of an earlier format is discarded. Avoid raising it: its view cannot answer until it
+   * is filled again, and the {@link TraceMigration} would first have to read an index of 1.0.0.
+   */
+  static final int OLDEST_FORMAT = 9;
 
   static final int LONG_HASH = 16;
   private static final int SHORT_HASH = 8;

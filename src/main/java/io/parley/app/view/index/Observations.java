@@ -6,6 +6,7 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.Remarks;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
+import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,8 +14,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The {@link Remarks} on the entries that a build has read. They decide no figure. Thread-safe.
@@ -59,23 +62,58 @@ public final class Observations {
   private final Map<Cause, Long> earlier = new HashMap<>();
   private volatile boolean canonical;
 
+  /**
+   * By the start of an open period, a cursor before the first entry of it that was skipped for any
+   * reason.
+   */
+  private final NavigableMap<Long, VersionVector> beforeSkipped = new TreeMap<>();
+
   Observations() {}
 
-  /** Reads an entry, and notes the remarks on it. */
-  Optional<Reading> read(EntryReader reader, Entry entry, Build build) {
+  /**
+   * Reads an entry, and notes the remarks on it.
+   *
+   * @param before a cursor that does not cover it
+   * @param from the skipped entries of earlier periods have been counted already
+   */
+  Optional<Reading> read(
+      EntryReader reader, Entry entry, Build build, VersionVector before, long from) {
     Remarks remarks = new Remarks();
     Optional<Reading> reading = reader.read(entry, remarks);
     if (remarks.needsCanonicalRules()) {
       canonical = true;
     }
     Remarks.Lack lack = remarks.lack();
-    if (lack != null) {
+    remarks.skipped().ifPresent(time -> skippedAfter(build.periodAt(time).start(), before));
+    if (lack != null && lack.time().orElse(entry.timestamp()) >= from) {
       long period = build.periodAt(lack.time().orElse(entry.timestamp())).start();
       add(
           ViewRow.eventOf(entry),
           new Skip(new Cause(period, lack.member(), lack.time().isPresent()), entry.timestamp()));
     }
     return reading;
+  }
+
+  synchronized void skippedAfter(long period, VersionVector cursor) {
+    beforeSkipped.merge(
+        period, cursor, (known, next) -> next.covers(known) ? known : known.minimum(next));
+  }
+
+  /** A closed period is never read by another definition. */
+  synchronized void settled(long period) {
+    beforeSkipped.remove(period);
+  }
+
+  /**
+   * Forgets the skipped entries from a period on, and returns cursors after which they are found
+   * again.
+   */
+  synchronized Stream<VersionVector> forgetSkipped(long from) {
+    earlier.keySet().removeIf(cause -> cause.period() >= from);
+    latest.values().removeIf(skip -> skip.cause().period() >= from);
+    List<VersionVector> cursors = List.copyOf(beforeSkipped.tailMap(from).values());
+    beforeSkipped.tailMap(from).clear();
+    return cursors.stream();
   }
 
   private synchronized void add(Key event, Skip skip) {
@@ -144,5 +182,11 @@ public final class Observations {
     while (in.hasMore()) {
       latest.put(in.key(), new Skip(Cause.read(in), in.fixed()));
     }
+  }
+
+  synchronized Bytes.Writer encodeSkipped() {
+    Bytes.Writer out = new Bytes.Writer();
+    beforeSkipped.forEach((period, cursor) -> out.fixed(period).vector(cursor));
+    return out;
   }
 }

@@ -170,8 +170,8 @@ public final class PeriodRows {
     }
   }
 
-  private static Consumer<List<byte[]>> decoding(Consumer<List<ViewRow>> action) {
-    return chunk -> action.accept(Documents.rows(chunk));
+  private Consumer<List<byte[]>> decoding(Consumer<List<ViewRow>> action) {
+    return chunk -> action.accept(build.rows(chunk));
   }
 
   public Traces traces() {
@@ -208,7 +208,7 @@ public final class PeriodRows {
   public List<ViewRow> versionsOf(ViewRow correction) {
     long[] hash = {Keys.bits(correction.event())};
     List<ViewRow> found = new ArrayList<>();
-    read(snapshot -> found.addAll(Documents.rows(snapshot.withIdentities(hash))));
+    read(snapshot -> found.addAll(build.rows(snapshot.withIdentities(hash))));
     found.removeIf(row -> !row.event().equals(correction.event()));
     return found;
   }
@@ -271,7 +271,7 @@ public final class PeriodRows {
     read(
         snapshot -> {
           for (Key at = Position.before(period.end()); ; ) {
-            List<ViewRow> chunk = Documents.rows(Newest.find(snapshot, query, at, CHUNK));
+            List<ViewRow> chunk = build.rows(Newest.find(snapshot, query, at, CHUNK));
             action.accept(chunk);
             if (chunk.size() < CHUNK) {
               return;
@@ -329,7 +329,7 @@ public final class PeriodRows {
       long[] hashes = identities.stream().mapToLong(Keys::bits).toArray();
       read(
           snapshot -> {
-            for (ViewRow copy : Documents.rows(snapshot.withIdentities(hashes))) {
+            for (ViewRow copy : build.rows(snapshot.withIdentities(hashes))) {
               Key identity = copy.identity();
               if (identity != null && identities.contains(identity)) {
                 copies.computeIfAbsent(identity, first -> new ArrayList<>()).add(copy);

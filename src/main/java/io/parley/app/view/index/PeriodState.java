@@ -43,7 +43,11 @@ public record PeriodState(
   }
 
   PeriodState uncompared() {
-    return following(statement, serial, VersionVector.EMPTY);
+    return comparedUpTo(VersionVector.EMPTY);
+  }
+
+  PeriodState comparedUpTo(VersionVector upTo) {
+    return following(statement, serial, upTo);
   }
 
   byte[] encode() {

@@ -60,6 +60,11 @@ final class PeriodWriter {
     return build.settled.getOrDefault(periodOf(row).start(), VersionVector.EMPTY);
   }
 
+  /** Whether a final statement has read a row's event. */
+  boolean isSettled(ViewRow row) {
+    return view.period() != null && row.hasEvent() && row.ref().isCoveredBy(settled(row));
+  }
+
   /** Whether a statement has yet to credit a voided row, or to list it. */
   boolean awaitsStatement(ViewRow row) {
     return view.period() != null
@@ -147,6 +152,8 @@ final class PeriodWriter {
             new Sums(List.of()));
     int definition =
         definitions.computeIfAbsent(periodOf(row), period -> Trace.Erased.hashOf(view.at(period)));
+    // No statement by the new definition may take the group of an outdated row for one of its own.
+    definition = build.rereading.isOutdated(row) ? ~definition : definition;
     return facts(row, fate).with(new Trace.Erased(group.traceId(), definition, erased).encode());
   }
 

@@ -80,6 +80,41 @@ final class RowWriter {
     }
   }
 
+  /** Gives a stored row other values, which change no verdict. */
+  void update(Copy copy, Reading reading) {
+    copy.row = copy.row.withReading(reading);
+    copy.reread = true;
+    touched.add(copy);
+  }
+
+  /** Takes rows out without a trace, adds others, and judges their events as a new build would. */
+  void replace(List<ViewRow> removed, List<ViewRow> added) {
+    prepare(Stream.concat(removed.stream(), added.stream()).toList());
+    Map<Stamp, Copy> loaded = new HashMap<>();
+    touched.forEach(copy -> loaded.put(copy.row.stamp(), copy));
+    events.values().forEach(this::unrevise);
+    for (ViewRow row : removed) {
+      Copy copy = loaded.computeIfAbsent(row.stamp(), absent -> alone(row));
+      copy.removed = true;
+      copiesOf(row)
+          .ifPresent(
+              copies -> {
+                copies.remove(copy);
+                periods.outlived(row, copies.rows());
+              });
+      Optional.ofNullable(events.get(row.event())).ifPresent(event -> event.remove(row.stamp()));
+    }
+    added.forEach(row -> take(Copy.added(build.kept.completed(row))));
+    revise();
+    periods.creditsAtRisk |= touched.stream().anyMatch(copy -> copy.row.correction() != null);
+  }
+
+  private void unrevise(Map<Stamp, Copy> event) {
+    for (Copy copy : event.values()) {
+      copy.row = build.kept.completed(copy.row.unrevised(event.keySet()));
+    }
+  }
+
   /** Reads the stored rows that these can change. */
   private void prepare(List<ViewRow> added) {
     build.hasCorrections |= added.stream().anyMatch(row -> row.correction() != null);
@@ -122,7 +157,7 @@ final class RowWriter {
             .map(entry -> Keys.row(entry.origin(), entry.version()))
             .toList();
     if (!names.isEmpty()) {
-      Documents.rows(build.index.read(snapshot -> snapshot.named(names))).stream()
+      build.rows(build.index.read(snapshot -> snapshot.named(names))).stream()
           .filter(row -> row.identity() == null && row.revision() == null)
           .forEach(row -> take(Copy.stored(row, null)));
     }
@@ -206,6 +241,7 @@ final class RowWriter {
     for (ViewRow row : rows) {
       copiesOf(row)
           .flatMap(copies -> copies.find(row.stamp()))
+          .filter(copy -> copy.row.sighting().equals(row.sighting()))
           .ifPresent(copy -> copy.pinned = row.status());
     }
     identities.values().forEach(Copies::decide);
@@ -218,10 +254,11 @@ final class RowWriter {
         .filter(row -> row.correction() != null)
         .forEach(row -> ruled.put(Keys.row(row.stamp()), row));
     List<Key> names = List.copyOf(ruled.keySet());
-    for (ViewRow stored : Documents.rows(build.index.read(snapshot -> snapshot.named(names)))) {
+    for (ViewRow stored : build.rows(build.index.read(snapshot -> snapshot.named(names)))) {
       ViewRow row = Objects.requireNonNull(ruled.get(Keys.row(stored.stamp())));
-      // It may have been erased or voided since it was judged.
+      // It may have been erased, voided or read again since it was judged.
       if (row.hasEvent() == stored.hasEvent()
+          && (!row.hasEvent() || row.reading().equals(stored.reading()))
           && Objects.equals(row.revision(), stored.revision())) {
         alone(stored).row = row;
       }
@@ -247,7 +284,7 @@ final class RowWriter {
             .mapToLong(Keys::bits)
             .toArray();
     for (byte[] content : build.index.withIdentities(hashes)) {
-      take(Copy.stored(Documents.row(content), Documents.pinned(content)));
+      take(build.copyOf(content));
     }
   }
 
@@ -293,7 +330,7 @@ final class RowWriter {
   }
 
   private @Nullable String wordsOf(Copy copy) {
-    if (copy.stored != null) {
+    if (copy.stored != null && !copy.reread) {
       return build.view.isSearchable() && copy.row.hasEvent()
           ? build.index.words(Keys.row(copy.row.stamp()))
           : null;

@@ -22,7 +22,7 @@ public sealed interface Ruling {
       implements Ruling {}
 
   /** Records how far the rows were compared with the statements. */
-  record Compared(VersionVector upTo) implements Ruling {}
+  record Compared(VersionVector from, VersionVector upTo) implements Ruling {}
 
   /** Records that these rows were compared again. */
   record Rechecked(Rechecks.Due rows) implements Ruling {}

@@ -80,9 +80,15 @@ final class Upkeep {
     mayExpire = true;
   }
 
-  /** Takes note of traces, which the data of the next commit must have. */
+  /** Takes note of traces or a recipe, which the data of the next commit must have. */
   void traced() {
     changed = true;
+  }
+
+  /** Takes note of entries that were read again, which costs about half as much as adding them. */
+  void reread(int entries) {
+    documents += entries / 2;
+    mayExpire();
   }
 
   void expired() {

@@ -54,7 +54,7 @@ public final class Verdicts {
         snapshot -> {
           snapshot.forEachUncounted(
               chunk ->
-                  Documents.rows(chunk).stream()
+                  build.rows(chunk).stream()
                       .filter(Verdicts::isLeftOut)
                       .map(ViewRow::ref)
                       .forEach(action));

@@ -78,7 +78,12 @@ public final class ViewReader {
 
   /** Ask after a query. If not, its rows were being given up, and its result may be wrong. */
   public boolean isCurrent() {
-    return index.isOpen();
+    return index.isOpen() && !build.superseded;
+  }
+
+  /** Whether no row before this time waits for a {@link Rereading}. */
+  public boolean isRightBefore(long time) {
+    return build.rereading.allows(time);
   }
 
   /** In the query's order. */
@@ -115,7 +120,7 @@ public final class ViewReader {
   /** The rows that it has at these places. */
   public List<ViewRow> rowsAt(Collection<EntryRef> entries) {
     List<Key> names = entries.stream().map(one -> Keys.row(one.origin(), one.version())).toList();
-    return Documents.rows(index.read(snapshot -> snapshot.named(names)));
+    return build.rows(index.read(snapshot -> snapshot.named(names)));
   }
 
   /** The rows of corrections and those that they have voided, newest first. */
@@ -164,7 +169,7 @@ public final class ViewReader {
               EventTime.MIN,
               EventTime.MAX,
               chunk ->
-                  Documents.rows(chunk).stream()
+                  build.rows(chunk).stream()
                       .filter(row -> selection.streams().test(row.stream()))
                       .filter(row -> isIn(selection.slice(), row))
                       .forEach(action));
@@ -229,7 +234,7 @@ public final class ViewReader {
    */
   public Map<Key, List<ViewRow>> events(Set<Key> events) {
     long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
-    return Documents.rows(index.read(snapshot -> snapshot.withIdentities(hashes))).stream()
+    return build.rows(index.read(snapshot -> snapshot.withIdentities(hashes))).stream()
         .filter(row -> events.contains(row.event()))
         .collect(Collectors.groupingBy(ViewRow::event));
   }
@@ -238,7 +243,7 @@ public final class ViewReader {
   public List<ViewRow> rowsOf(List<Map.Entry<Stamp, Long>> entries) {
     Set<Map.Entry<Stamp, Long>> wanted = Set.copyOf(entries);
     List<Key> names = wanted.stream().map(one -> Keys.row(one.getKey())).toList();
-    return Documents.rows(index.read(snapshot -> snapshot.named(names))).stream()
+    return build.rows(index.read(snapshot -> snapshot.named(names))).stream()
         .filter(row -> wanted.contains(Map.entry(row.stamp(), row.reading().time())))
         .toList();
   }
@@ -300,7 +305,7 @@ public final class ViewReader {
           Key at = resumed.compareTo(from) > 0 ? resumed : from;
           int chunk = Math.min(limit + 1, MAX_CHUNK);
           for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
-            List<ViewRow> rows = Documents.rows(Newest.find(snapshot, query, at, chunk));
+            List<ViewRow> rows = build.rows(Newest.find(snapshot, query, at, chunk));
             for (ViewRow row : rows) {
               if (isIn(selection.slice(), row) && wanted.test(row)) {
                 if (found.size() == limit) {

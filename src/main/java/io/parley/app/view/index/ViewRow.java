@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -284,6 +285,38 @@ public record ViewRow(
   }
 
   ViewRow revised(Revision next) {
+    return with(status, reading, next);
+  }
+
+  /** The reading must give the same {@link Sighting}. */
+  ViewRow withReading(Reading next) {
+    return with(status, next, revision);
+  }
+
+  /** With the fields and values that the view has got since the row was written. */
+  ViewRow padded(ViewDefinition view) {
+    int fields = view.fields().size();
+    int values = view.values().size();
+    boolean lacksSome = reading.fields().size() < fields || reading.values().size() < values;
+    return lacksSome && reading.rejection() == null && hasEvent()
+        ? withReading(reading.padded(fields, values))
+        : this;
+  }
+
+  /** Undoes what these corrections have done to it. */
+  ViewRow unrevised(Set<Stamp> corrections) {
+    if (revision == null) {
+      return this;
+    }
+    List<Stamp> others = voidedBy().stream().filter(one -> !corrections.contains(one)).toList();
+    Revision next =
+        identity != null && others.isEmpty()
+            ? null
+            : new Revision(event(), correction(), others, Set.of());
+    return with(status == Status.VOIDED ? Status.COUNTED : status, reading, next);
+  }
+
+  private ViewRow with(Status next, Reading read, @Nullable Revision revised) {
     return new ViewRow(
             stamp,
             sequence,
@@ -293,11 +326,11 @@ public record ViewRow(
             entryKey,
             identity,
             identified,
-            status,
+            next,
             copied,
-            reading,
-            next)
-        .with(status, copied);
+            read,
+            revised)
+        .with(next, copied);
   }
 
   /** The row must have an identity and a body. */

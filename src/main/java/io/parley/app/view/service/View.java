@@ -1,6 +1,7 @@
 package io.parley.app.view.service;
 
 import io.parley.app.view.ClosedBounds;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.IndexClosedException;
 import io.parley.app.view.index.Counts;
@@ -14,6 +15,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.replica.internal.Definition;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -32,6 +34,9 @@ public final class View {
   /** How long a reader works on the view, or waits for another thread that does. */
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
+  /** A query for changed periods waits for most of a client's default timeout. */
+  private static final Duration REREAD = Duration.ofSeconds(20);
+
   /**
    * A query's result.
    *
@@ -42,19 +47,26 @@ public final class View {
   private final Definition stored;
   private final Indexer.Source source;
   private final @Nullable Indexer served;
-  private final Lock stepping = new ReentrantLock(true);
+  private final Lock stepping;
   private volatile @Nullable String problem;
 
   /** Where the background work is going. A moving target would let one busy log starve others. */
   private @Nullable VersionVector goal;
 
-  View(Definition stored, Indexer.Source source) {
+  /**
+   * @param previous the definition that it replaces, whose index it may take over
+   */
+  View(Definition stored, Indexer.Source source, @Nullable View previous) {
+    this.stepping = previous == null ? new ReentrantLock(true) : previous.stepping;
     this.stored = stored;
     this.source = source;
     Indexer readable = null;
     try {
       ViewDefinition definition = ViewDefinition.parse(stored.json());
-      readable = new Indexer(name(), stored.time(), definition, source);
+      readable =
+          previous == null || previous.served == null
+              ? new Indexer(name(), stored.time(), definition, source)
+              : previous.served.followedBy(stored.time(), definition);
     } catch (InvalidInputException e) {
       problem = "This node cannot read the definition, and may need an upgrade: " + e.getMessage();
     }
@@ -98,15 +110,33 @@ public final class View {
    * @throws ViewBehindException if the view does not reach the end of the log in time
    */
   public <T> Result<T> read(boolean partial, Function<ViewReader, T> query) {
+    return read(partial, Indexer.ALL_ROWS, query);
+  }
+
+  /**
+   * The same for a user's query, which needs no row from this time on, and takes those of an
+   * earlier release.
+   */
+  public <T> Result<T> read(boolean partial, long until, Function<ViewReader, T> query) {
     Indexer indexer = served();
     VersionVector target = source.state().get().version();
     RemovalSet.Erasures erasures = source.removals().get().erasures();
     boolean complete =
-        catchUp(target, partial && !indexer.isFilled() ? Duration.ofSeconds(1) : CATCH_UP);
+        catchUp(
+            target, until, partial && isFilling(indexer, until) ? Duration.ofSeconds(1) : CATCH_UP);
+    if (!complete
+        && !partial
+        && until != Indexer.ALL_ROWS
+        && indexer.rereading(until).isPresent()) {
+      complete = catchUp(target, until, REREAD.minus(CATCH_UP));
+    }
     // A partial result may lack entries, but must not show erased ones.
     if (complete || (partial && indexer.hasApplied(erasures))) {
       ViewReader reader =
-          indexer.reader(complete ? target : VersionVector.EMPTY).orElseThrow(this::behind);
+          (complete
+                  ? indexer.reader(target, until)
+                  : indexer.reader(VersionVector.EMPTY, Long.MIN_VALUE))
+              .orElseThrow(this::behind);
       try {
         T value = query.apply(reader);
         if (reader.isCurrent()) {
@@ -119,6 +149,10 @@ public final class View {
     throw behind();
   }
 
+  private static boolean isFilling(Indexer indexer, long until) {
+    return !indexer.isFilled() || indexer.rereading(until).isPresent();
+  }
+
   /** Whether it is served and has a period. */
   public boolean hasPeriods() {
     return served != null && served.definition().period() != null;
@@ -126,7 +160,7 @@ public final class View {
 
   /** Works on the view for a few seconds. Empty unless it has then read the log this far. */
   public Optional<ViewReader> reach(VersionVector target) {
-    return catchUp(target, CATCH_UP) ? served().reader(target) : Optional.empty();
+    return catchUp(target, Indexer.ALL_ROWS, CATCH_UP) ? served().reader(target) : Optional.empty();
   }
 
   /** As {@link Indexer#keep}. */
@@ -189,6 +223,12 @@ public final class View {
 
   private ViewBehindException behind() {
     ViewStatus now = status(stream -> false);
+    if (now.problem() == null && now.rebuilding().isPresent()) {
+      return new ViewBehindException(
+          about(
+              "it is reading entries again after a change, and is at %d %%; try again in a moment"
+                  .formatted((int) (100 * now.rebuilding().getAsDouble()))));
+    }
     return new ViewBehindException(
         about(
             now.problem() != null
@@ -197,13 +237,13 @@ public final class View {
                     .formatted((int) (100 * now.progress()))));
   }
 
-  private boolean catchUp(VersionVector target, Duration timeout) {
+  private boolean catchUp(VersionVector target, long until, Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     Indexer.Step step = Indexer.Step.MORE;
     for (long left = timeout.toNanos();
         step == Indexer.Step.MORE && left > 0;
         left = deadline - System.nanoTime()) {
-      step = work(left, indexer -> step(indexer, target));
+      step = work(left, indexer -> step(indexer, target, until));
     }
     return step == Indexer.Step.DONE;
   }
@@ -211,8 +251,10 @@ public final class View {
   /** Takes one step of the background work, and returns whether more is due at once. */
   boolean advance() {
     VersionVector target = goal == null ? source.state().get().version() : goal;
-    Indexer.Step step = work(CATCH_UP.toNanos(), indexer -> step(indexer, target));
-    goal = step == Indexer.Step.MORE ? target : null;
+    Indexer.Step step =
+        work(CATCH_UP.toNanos(), indexer -> step(indexer, target, Indexer.ALL_ROWS));
+    // New entries go first while old ones are read again.
+    goal = step == Indexer.Step.MORE && !cursor().covers(target) ? target : null;
     return step == Indexer.Step.MORE;
   }
 
@@ -234,8 +276,8 @@ public final class View {
         });
   }
 
-  private Indexer.Step step(Indexer indexer, VersionVector target) {
-    Indexer.Step step = indexer.step(target);
+  private Indexer.Step step(Indexer indexer, VersionVector target, long until) {
+    Indexer.Step step = indexer.step(target, until);
     problem = null;
     return step;
   }
@@ -300,11 +342,15 @@ public final class View {
     long lag = served == null ? all : served.cursor().lacks(log);
     String failure = problem;
     ViewStatus.State working =
-        served != null && served.isFilled() ? ViewStatus.State.READY : ViewStatus.State.FILLING;
+        served == null || isFilling(served, EventTime.MAX)
+            ? ViewStatus.State.FILLING
+            : ViewStatus.State.READY;
+    double passed = all == 0 ? 1 : 1 - (double) lag / all;
     return new ViewStatus(
         failure == null ? working : ViewStatus.State.FAILING,
         lag,
-        all == 0 ? 1 : 1 - (double) lag / all,
+        served == null ? passed : served.rereading(EventTime.MAX).orElse(passed),
+        served == null ? OptionalDouble.empty() : served.rereading(Indexer.ALL_ROWS),
         served == null ? Counts.NONE : served.counts(streams),
         failure);
   }

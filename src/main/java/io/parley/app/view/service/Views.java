@@ -26,11 +26,13 @@ import io.parley.segment.Segments;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +147,7 @@ public final class Views {
     }
   }
 
-  /** Creates or replaces a view. A changed one is built again. */
+  /** Creates or replaces a view. */
   public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
     return defining(name, definition, List.of());
   }
@@ -207,7 +209,7 @@ public final class Views {
    * Retention waits only for a view that is defined, so its statements must know of other times.
    */
   private <T> Write<T> noting(String name, @Nullable ViewDefinition next, Write<T> write) {
-    // The index is about to be discarded, and only its rows can give the traces of recent removals.
+    // The index may be discarded, and only its rows can give the traces of recent removals.
     all().stream()
         .filter(view -> view.name().equals(name) && view.hasPeriods())
         .forEach(view -> view.reach(VersionVector.EMPTY));
@@ -274,6 +276,21 @@ public final class Views {
     return view;
   }
 
+  /** Repeats a read that has failed because the named view has got another definition meanwhile. */
+  public <T> T retrying(String name, Supplier<T> read) {
+    while (true) {
+      View before = views.get(name);
+      try {
+        return read.get();
+      } catch (RuntimeException e) {
+        refresh();
+        if (Objects.equals(before, views.get(name))) {
+          throw e;
+        }
+      }
+    }
+  }
+
   private synchronized List<Definition> refresh() {
     List<Definition> now = definitions.all();
     if (!isSame(now, known) || (findsStatements && !views.containsKey(STATEMENTS.name()))) {
@@ -297,7 +314,7 @@ public final class Views {
     View present = views.get(definition.name());
     return present != null && present.stored().equals(definition)
         ? present
-        : new View(definition, source);
+        : new View(definition, source, present);
   }
 
   /** The list is read anew when the store is reloaded, whose rows may then be other ones too. */

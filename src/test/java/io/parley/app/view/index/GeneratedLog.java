@@ -2,6 +2,7 @@ package io.parley.app.view.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.ResultPage;
@@ -43,7 +44,7 @@ final class GeneratedLog {
   record Event(String id, String key, String json) {}
 
   final MemoryPages pages = new MemoryPages();
-  private final ViewDefinition view;
+  private ViewDefinition view;
   private final LongFunction<Event> events;
   private RemovalSet removals = new RemovalSet(RemovalSet.Erasures.NONE, RemovalSet.Expiries.NONE);
   private ReplicaState state;
@@ -81,6 +82,21 @@ final class GeneratedLog {
                 () -> removals,
                 space -> traces,
                 name -> 0));
+  }
+
+  void change(String definition, String from) {
+    view = Versions.changed(view, ViewDefinition.parse(definition.replace('\'', '"')), from);
+    indexer.retire();
+    indexer = indexer.followedBy(0, view);
+    entriesRead = 0;
+  }
+
+  /** Does only the work that a query up to this time needs. */
+  ViewReader readBefore(long until) {
+    while (indexer.step(state.version(), until) == Indexer.Step.MORE) {
+      // The next rows.
+    }
+    return indexer.reader(state.version(), until).orElseThrow();
   }
 
   private List<Entry> entries(long after, long upTo) {
