@@ -39,7 +39,9 @@ public final class RejectedNames {
 
   /** Gives a rejected reading the key from its payload, so that the key's link can count it. */
   public static Reading withKey(ViewDefinition view, Entry entry, Reading reading) {
-    if (reading.rejection() == null || view.key() == null || !entry.hasBody()) {
+    if (reading.rejection() == null
+        || (view.key() == null && view.earlier().isEmpty())
+        || !entry.hasBody()) {
       return reading;
     }
     RejectedNames names = new RejectedNames(view, entry, reading.time());

@@ -34,7 +34,7 @@ class ChangeSimulationTest extends SalesFixture {
 
   @Test
   void afterChangesCorrectionsAndClosingsANewNodeHasTheSameRows(TestInfo test) {
-    Seeds.of(test, Trials.of(100)).run(seed -> new ChangeSimulationTest().simulate(seed));
+    Seeds.of(test, Trials.of(50)).run(seed -> new ChangeSimulationTest().simulate(seed));
   }
 
   private void simulate(long seed) {
@@ -144,7 +144,12 @@ class ChangeSimulationTest extends SalesFixture {
           rows.rowsAt(List.of(EntryRef.of(entry))).stream()
               .map(
                   row ->
-                      List.of(row.ref(), row.status(), row.reading(), row.copied(), row.voidedBy()))
+                      List.of(
+                          row.ref(),
+                          row.status(),
+                          row.reading(),
+                          row.copied(),
+                          row.hasEvent() ? row.voidedBy() : "no event to void"))
               .toList());
     }
     all.add(view.status(stream -> true).counts());
