@@ -211,15 +211,24 @@ public record ErasureCell(
 
   /** Whether it erases an entry, provided that the entry has the key, if this record names one. */
   public boolean coversHeader(Entry candidate) {
-    if (scope != null || Patterns.anyCovers(except, candidate.stream())) {
-      return false;
-    }
     if (entry != null) {
-      return entry.equals(EntryRef.of(candidate)) && target.equals(candidate.digest());
+      return reaches(candidate.stream())
+          && entry.equals(EntryRef.of(candidate))
+          && target.equals(candidate.digest());
     }
-    return candidate.timestamp() < time()
-        && candidate.header().partition() == partition()
-        && (stream == null || stream.equals(candidate.stream()));
+    return candidate.header().partition() == partition()
+        && coversKeyAt(candidate.stream(), candidate.timestamp());
+  }
+
+  /**
+   * For the erasure of a key, whether it covers that key's entry with this stream and timestamp.
+   */
+  public boolean coversKeyAt(String name, long written) {
+    return reaches(name) && written < time() && (stream == null || stream.equals(name));
+  }
+
+  private boolean reaches(String name) {
+    return scope == null && !Patterns.anyCovers(except, name);
   }
 
   /** What its entries get in place of their bodies. */

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.store.BaseDirectory;
 import org.apache.lucene.store.IOContext;
@@ -23,7 +22,7 @@ import org.apache.lucene.store.OutputStreamIndexOutput;
 
 /**
  * The files of one index. New pages stay in memory until there are many or {@link #publish} needs
- * them, so short-lived files never reach the database. Only one thread at a time may write files.
+ * them, so short-lived files never reach the database. Thread-safe.
  */
 final class PagedDirectory extends BaseDirectory {
   /** A transaction writes or deletes about this many pages, because H2's writer waits for it. */
@@ -44,6 +43,9 @@ final class PagedDirectory extends BaseDirectory {
 
   /** The files that may hold erased data, and that an open reader may keep alive. */
   private final Set<PagedFile> erased = new HashSet<>();
+
+  /** Is held while pages are deleted, because a successor may use their numbers again. */
+  private final Object deleting = new Object();
 
   private Catalog published;
   private long lastNumber;
@@ -149,7 +151,7 @@ final class PagedDirectory extends BaseDirectory {
   }
 
   /**
-   * Makes Lucene's last commit the one that a restart opens, and deletes the files that are unused.
+   * Makes Lucene's last commit the one that a restart opens.
    *
    * @param commit the names of its files
    * @param erasing whether the other files may hold erased data
@@ -171,38 +173,57 @@ final class PagedDirectory extends BaseDirectory {
       store(needed, Set.of(Catalog.FILE), next.encode(), Pages.Mode.DURABLE);
       published = next;
     }
-    sweep();
   }
 
   /** Deletes unused files from the database. Returns whether it holds no erased data any more. */
   synchronized boolean sweep() throws IOException {
-    ensureOpen();
-    Set<Long> listed =
-        published.files().values().stream().map(Catalog.Listed::number).collect(Collectors.toSet());
+    sweep(unused());
+    return isSwept();
+  }
+
+  synchronized boolean isSwept() {
+    return !published.erasing();
+  }
+
+  /** The number of pages of each file that neither Lucene nor a restart needs. */
+  synchronized Map<Long, Integer> unused() {
+    Map<Long, Integer> unused = new HashMap<>(garbage);
+    published.files().values().forEach(file -> unused.remove(file.number()));
+    return unused;
+  }
+
+  /** Others may write meanwhile, but must not publish an erasure. */
+  void sweep(Map<Long, Integer> unused) throws IOException {
     Set<Long> due = new HashSet<>();
     int count = 0;
-    for (Map.Entry<Long, Integer> file : Map.copyOf(garbage).entrySet()) {
-      if (!listed.contains(file.getKey())) {
-        int left = file.getValue();
-        for (; left > PAGES_AT_ONCE; left -= PAGES_AT_ONCE) {
+    for (Map.Entry<Long, Integer> file : unused.entrySet()) {
+      int left = file.getValue();
+      for (; left > PAGES_AT_ONCE; left -= PAGES_AT_ONCE) {
+        synchronized (deleting) {
+          ensureOpen();
           pages.truncate(index, file.getKey(), left - PAGES_AT_ONCE);
         }
-        due.add(file.getKey());
-        count += left;
-        if (count >= PAGES_AT_ONCE) {
-          delete(due);
-          count = 0;
-        }
+      }
+      due.add(file.getKey());
+      count += left;
+      if (count >= PAGES_AT_ONCE) {
+        delete(due);
+        count = 0;
       }
     }
     delete(due);
+    swept(unused.keySet());
+  }
+
+  private synchronized void swept(Set<Long> numbers) throws IOException {
+    ensureOpen();
+    garbage.keySet().removeAll(numbers);
     if (published.erasing() && erased.stream().noneMatch(this::exists)) {
       Catalog clean = new Catalog(published.files(), false);
       pages.write(index, Set.of(Catalog.FILE), clean.encode(), Pages.Mode.ERASING);
       published = clean;
       erased.clear();
     }
-    return !published.erasing();
   }
 
   private boolean exists(PagedFile file) {
@@ -211,8 +232,10 @@ final class PagedDirectory extends BaseDirectory {
 
   private void delete(Set<Long> numbers) {
     if (!numbers.isEmpty()) {
-      pages.write(index, numbers, List.of(), Pages.Mode.LAZY);
-      garbage.keySet().removeAll(numbers);
+      synchronized (deleting) {
+        ensureOpen();
+        pages.write(index, numbers, List.of(), Pages.Mode.LAZY);
+      }
       numbers.clear();
     }
   }
@@ -291,7 +314,9 @@ final class PagedDirectory extends BaseDirectory {
   /** Afterwards it neither writes nor reads. */
   @Override
   public synchronized void close() {
-    isOpen = false;
+    synchronized (deleting) {
+      isOpen = false;
+    }
     countUnstored(-unstoredBytes);
     files.values().forEach(cache::remove);
   }

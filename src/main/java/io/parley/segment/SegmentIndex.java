@@ -3,19 +3,26 @@ package io.parley.segment;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.ReaderManager;
 import org.apache.lucene.index.SegmentInfos;
-import org.apache.lucene.index.SerialMergeScheduler;
+import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.util.IOUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An open Lucene index. It has no thread: merges run in the thread that writes, and only one thread
- * at a time may do that. Any thread may {@link #read}.
+ * An open Lucene index. It has no thread. Only one thread at a time may write, and one other may
+ * run {@link Work} meanwhile. Any thread may {@link #read}.
+ *
+ * <p>To <b>purge</b> the documents that are deleted so far, take the segments {@link
+ * #withDeletions}, run {@link #nextMerge} until none of them is left, {@link #publish} and {@link
+ * #sweep}. Later deletions do not prolong that.
  *
  * <p>After any failure of a write, open the index again, which continues from its last commit. If
  * it {@link #isDamaged}, {@linkplain Segments#create create} it anew.
@@ -27,7 +34,14 @@ public final class SegmentIndex implements AutoCloseable {
     T apply(DirectoryReader reader) throws IOException;
   }
 
+  /** Slow work that needs no lock. Whoever gets it must run it, before asking for more. */
+  @FunctionalInterface
+  public interface Work {
+    void run() throws IOException;
+  }
+
   private final PagedDirectory directory;
+  private final Merges merges;
   private final IndexWriter writer;
   private final ReaderManager readers;
   private volatile Map<String, String> committed;
@@ -35,16 +49,14 @@ public final class SegmentIndex implements AutoCloseable {
   SegmentIndex(PagedDirectory directory, long maxSegmentBytes, Consumer<IndexWriterConfig> options)
       throws IOException {
     this.directory = directory;
-    TieredMergePolicy merges = new TieredMergePolicy();
-    // A compound file would be written twice. The default threshold would keep erased bytes.
-    merges
-        .setMaxMergedSegmentMB((double) maxSegmentBytes / (1 << 20))
-        .setForceMergeDeletesPctAllowed(0)
-        .setNoCFSRatio(0);
+    TieredMergePolicy tiers = new TieredMergePolicy();
+    // A compound file would be written twice.
+    tiers.setMaxMergedSegmentMB((double) maxSegmentBytes / (1 << 20)).setNoCFSRatio(0);
+    merges = new Merges(tiers, maxSegmentBytes);
     IndexWriterConfig config =
         new IndexWriterConfig(null)
             .setMergePolicy(merges)
-            .setMergeScheduler(new SerialMergeScheduler())
+            .setMergeScheduler(merges.scheduler)
             .setMaxFullFlushMergeWaitMillis(0)
             .setUseCompoundFile(false)
             .setCommitOnClose(false);
@@ -83,18 +95,52 @@ public final class SegmentIndex implements AutoCloseable {
 
   /** Makes all writes visible and durable, together with data such as a cursor. */
   public void commit(Map<String, String> data) throws IOException {
-    commit(data, false);
+    publish(data, false);
+    sweep();
   }
 
-  /** As {@link #commit}, but first rewrites each segment that has deleted documents. */
-  public void purge(Map<String, String> data) throws IOException {
-    // Lucene chooses the segments by the deletions that it has applied.
+  /** Leaves all merges above this size to {@link #nextMerge}. */
+  public void postponeMerges(long bytes) {
+    merges.maxInlineBytes = bytes;
+  }
+
+  /** The names of the segments that have deleted documents. It counts as a write. */
+  public Set<String> withDeletions() throws IOException {
     refresh();
-    writer.forceMergeDeletes(true);
-    commit(data, true);
+
+    return read(
+        reader ->
+            reader.leaves().stream()
+                .map(leaf -> (SegmentReader) leaf.reader())
+                .filter(SegmentReader::hasDeletions)
+                .map(SegmentReader::getSegmentName)
+                .collect(Collectors.toSet()));
   }
 
-  private void commit(Map<String, String> data, boolean erasing) throws IOException {
+  /**
+   * A merge of some of these segments, or else any that is due; or null. Asking counts as a write.
+   */
+  public @Nullable Work nextMerge(Set<String> segments) throws IOException {
+    return merges.next(writer, segments);
+  }
+
+  /** The slow part of {@link #sweep}. Asking counts as a write. */
+  public Work nextSweep() {
+    Map<Long, Integer> unused = directory.unused();
+    return () -> directory.sweep(unused);
+  }
+
+  /** What the last {@link #sweep} has returned, unless a purge was published since. */
+  public boolean isSwept() {
+    return directory.isSwept();
+  }
+
+  /**
+   * As {@link #commit}, but leaves the replaced files to {@link #sweep}.
+   *
+   * @param erasing whether the database's files must then be wiped of them
+   */
+  public void publish(Map<String, String> data, boolean erasing) throws IOException {
     Map<String, String> next = Map.copyOf(data);
     writer.setLiveCommitData(next.entrySet(), !next.equals(committed));
     writer.commit();
@@ -105,7 +151,7 @@ public final class SegmentIndex implements AutoCloseable {
 
   /**
    * Deletes the files that old readers have kept. Returns whether the database's rows have nothing
-   * any more that a {@link #purge} has removed, and the wipe of its files has been asked for.
+   * any more that a purge has removed, and the wipe of its files has been asked for.
    */
   public boolean sweep() throws IOException {
     return directory.sweep();

@@ -14,7 +14,7 @@ import org.apache.lucene.util.IOUtils;
 
 /** The indexes of one node. They share one cache, and each is open at most once. Thread-safe. */
 public final class Segments {
-  /** A merge holds up the thread that writes, and an erasure rewrites whole segments. */
+  /** A merge holds up other background work, and an erasure rewrites whole segments. */
   private static final long MAX_SEGMENT_BYTES = 64 << 20;
 
   private final Pages pages;
@@ -93,6 +93,7 @@ public final class Segments {
     if (!pages.files(name).isEmpty()) {
       try (PagedDirectory directory = new PagedDirectory(name, pages, cache, true)) {
         directory.publish(List.of(), true);
+        directory.sweep();
       }
       pages.write(name, Set.of(Catalog.FILE), List.of(), Pages.Mode.DURABLE);
     }

@@ -142,7 +142,8 @@ class SegmentsTest {
         index.read(
             old -> {
               index.writer().deleteDocuments(new Term("id", "id7"));
-              index.purge(Map.of());
+              index.nextMerge(index.withDeletions()).run();
+              index.publish(Map.of(), true);
               assertFalse(index.sweep());
               assertEquals(499_500, sum(old));
               return pages.copy();

@@ -111,7 +111,7 @@ public final class EntryLookup {
   public boolean expire(VersionVector stable, long before, int max) {
     return keeper.maintain(
         indexes -> {
-          keeper.commit(indexes, Cleaning.NONE);
+          keeper.commit(indexes);
           List<Posting> due =
               indexes.identities.scanSingles(
                   one ->
@@ -122,7 +122,7 @@ public final class EntryLookup {
           Update update = new Update();
           due.forEach(one -> update.removed().add(one.position()));
           indexes.identities.apply(update);
-          keeper.commit(indexes, Cleaning.NONE);
+          keeper.commit(indexes);
           return due.size() == max;
         });
   }

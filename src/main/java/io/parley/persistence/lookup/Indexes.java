@@ -9,11 +9,13 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
+import io.parley.segment.SegmentIndex;
 import io.parley.segment.Segments;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +23,7 @@ import java.util.function.ToIntFunction;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.util.Version;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The two open indexes, and how far they have followed each log. Only the keys' commit has that
@@ -72,6 +75,7 @@ final class Indexes {
   private final AtomicLong held = new AtomicLong();
 
   private final AtomicLong passed = new AtomicLong();
+  private long committedErasures;
   private volatile long purged;
   private volatile boolean unswept;
 
@@ -214,18 +218,47 @@ final class Indexes {
     return new Frozen(Progress.encode(logs), erasures.get());
   }
 
-  void commit(Frozen frozen, Cleaning cleaning) throws IOException {
+  void commit(Frozen frozen) throws IOException {
     Map<String, String> data =
         new HashMap<>(Map.of(BUILD, build, LUCENE, Version.LATEST.toString()));
-    identities.commit(data, cleaning);
+    identities.commit(data);
     data.put(LOGS, frozen.logs());
-    if (cleaning != Cleaning.PURGE && frozen.erasures() > purged) {
+    if (frozen.erasures() > purged) {
       data.put(ERASED, "");
     }
-    keys.commit(data, cleaning);
-    if (cleaning == Cleaning.PURGE) {
-      unswept = true;
-      purged = frozen.erasures();
+    keys.commit(data);
+    committedErasures = frozen.erasures();
+  }
+
+  /** Rewrites the segments that have deleted postings as of the last commit. */
+  final class Purge {
+    private final long covered = committedErasures;
+    private final Set<String> ofIdentities;
+    private final Set<String> ofKeys;
+
+    Purge() throws IOException {
+      ofIdentities = identities.segments().withDeletions();
+      ofKeys = keys.segments().withDeletions();
+    }
+
+    /** As {@link SegmentIndex#nextMerge}. */
+    SegmentIndex.@Nullable Work next() throws IOException {
+      SegmentIndex.Work merge = identities.segments().nextMerge(ofIdentities);
+      return merge != null ? merge : keys.segments().nextMerge(ofKeys);
+    }
+
+    /** Commits the merges. If it is erasing, the database's files are wiped of the old segments. */
+    void finish(boolean erasing) throws IOException {
+      Map<String, String> data = new HashMap<>(keys.segments().committed());
+      if (erasing && covered == committedErasures) {
+        data.remove(ERASED);
+      }
+      identities.segments().commit(identities.segments().committed());
+      keys.segments().publish(data, erasing);
+      if (erasing) {
+        unswept = true;
+        purged = covered;
+      }
       sweep();
     }
   }

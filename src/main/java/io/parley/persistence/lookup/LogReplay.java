@@ -253,7 +253,7 @@ final class LogReplay {
 
   private void commitIfFull() throws IOException {
     if (indexes.isFull(limit)) {
-      indexes.commit(indexes.freeze(), Cleaning.NONE);
+      indexes.commit(indexes.freeze());
     }
   }
 }

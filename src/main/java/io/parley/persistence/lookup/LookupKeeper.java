@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps the indexes of {@link EntryLookup} in step with the log. All writes to the log go through
  * it. After any failure it discards the indexes, and whoever needs them next opens them again.
  *
- * <p>Locks are taken in this order: {@link #maintaining}, {@link #writing}, the database's. So call
- * nothing within a transaction, except a lookup within {@link #rewrite}. Thread-safe.
+ * <p>Locks are taken in this order: {@link #purging}, {@link #maintaining}, {@link #writing}, the
+ * database's. So call nothing within a transaction, except a lookup within {@link #rewrite}.
+ * Thread-safe.
  */
 public final class LookupKeeper {
   /** A commit is due after so many entries. They take about 8 MB, and a restart reads them. */
@@ -65,6 +66,9 @@ public final class LookupKeeper {
   private final Streams streams;
   private final Transactions lazy;
 
+  /** Held during a purge, whose merges run without the other locks. */
+  private final ReentrantLock purging = new ReentrantLock(true);
+
   /** Held while Lucene is opened or written. */
   private final ReentrantLock maintaining = new ReentrantLock(true);
 
@@ -79,6 +83,8 @@ public final class LookupKeeper {
 
   /* Guarded by maintaining. */
   private @Nullable Indexes lastOpened;
+
+  /* Guarded by purging. */
   private long steps;
   private long nextPurge;
 
@@ -127,7 +133,7 @@ public final class LookupKeeper {
   /** Runs a commit of these changes, and follows it. */
   public void write(Changes changes, Runnable commit) {
     if (isFull(open)) {
-      maintain(indexes -> isFull(indexes) && commit(indexes, Cleaning.NONE));
+      maintain(indexes -> isFull(indexes) && commit(indexes));
     }
     change(
         false,
@@ -182,21 +188,24 @@ public final class LookupKeeper {
    * seconds. Call it every second; without that, the writer commits when memory is full.
    */
   public void step() {
-    maintain(
-        indexes -> {
-          steps++;
-          if (indexes.needsPurge() && steps >= nextPurge) {
-            nextPurge = steps + PURGE_EVERY_STEPS;
-            return commit(indexes, Cleaning.PURGE);
-          }
-          if (steps % MERGE_EVERY_STEPS == 0 && indexes.hasDeletions()) {
-            return commit(indexes, Cleaning.MERGE);
-          }
-          if (indexes.passed() >= (steps % COMMIT_EVERY_STEPS == 0 ? 1 : batch)) {
-            return commit(indexes, Cleaning.NONE);
-          }
-          return indexes.sweep();
-        });
+    if (!purging.tryLock()) {
+      maintain(indexes -> indexes.passed() >= batch && commit(indexes));
+      return;
+    }
+    try {
+      steps++;
+      if (steps >= nextPurge && maintain(Indexes::needsPurge)) {
+        nextPurge = steps + PURGE_EVERY_STEPS;
+        purge(true);
+      } else if (steps % MERGE_EVERY_STEPS == 0 && maintain(Indexes::hasDeletions)) {
+        purge(false);
+      } else {
+        int due = steps % COMMIT_EVERY_STEPS == 0 ? 1 : batch;
+        maintain(indexes -> indexes.passed() >= due ? commit(indexes) : indexes.sweep());
+      }
+    } finally {
+      purging.unlock();
+    }
   }
 
   /**
@@ -204,8 +213,38 @@ public final class LookupKeeper {
    * left the database's rows, so that a wipe of its files may begin.
    */
   public BooleanSupplier purge() {
-    maintain(indexes -> commit(indexes, Cleaning.PURGE));
+    lock(purging, UNLIMITED);
+    try {
+      if (!purge(true)) {
+        throw behind();
+      }
+    } finally {
+      purging.unlock();
+    }
     return () -> maintain(Indexes::sweep);
+  }
+
+  /** Returns false if the indexes were replaced meanwhile. */
+  private boolean purge(boolean erasing) {
+    return maintain(
+        indexes -> {
+          commit(indexes);
+          Indexes.Purge purge = indexes.new Purge();
+          for (var merge = purge.next(); merge != null; merge = purge.next()) {
+            // A key can be in every segment, and the writer must be able to commit meanwhile.
+            maintaining.unlock();
+            try {
+              merge.run();
+            } finally {
+              maintaining.lock();
+            }
+            if (!indexes.equals(open)) {
+              return false;
+            }
+          }
+          purge.finish(erasing);
+          return true;
+        });
   }
 
   /** Whether a segment is known to hold the hash of an erased key. It costs no query. */
@@ -260,7 +299,7 @@ public final class LookupKeeper {
           }
         } finally {
           if (!done) {
-            open = null;
+            discard(indexes);
           }
         }
       }
@@ -270,24 +309,28 @@ public final class LookupKeeper {
   }
 
   /** Call it within {@link #maintain}. The store's writer goes on meanwhile. Returns true. */
-  boolean commit(Indexes indexes, Cleaning cleaning) throws IOException {
+  boolean commit(Indexes indexes) throws IOException {
     Indexes.Frozen frozen;
     List<UUID> covered;
     lock(writing, UNLIMITED);
     try {
       if (!indexes.equals(open)) {
-        throw new StoreException("The index of ids and keys is behind the log; try again", null);
+        throw behind();
       }
       covered = reads.withoutEntries().read("the changed entries", ChangedEntries::rows);
       frozen = indexes.freeze();
     } finally {
       writing.unlock();
     }
-    indexes.commit(frozen, cleaning);
+    indexes.commit(frozen);
     if (!covered.isEmpty()) {
       lazy.run(em -> ChangedEntries.delete(em, covered));
     }
     return true;
+  }
+
+  private static StoreException behind() {
+    return new StoreException("The index of ids and keys is behind the log; try again", null);
   }
 
   private void discard(Indexes indexes) {

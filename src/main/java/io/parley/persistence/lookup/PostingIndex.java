@@ -79,21 +79,13 @@ final class PostingIndex {
   }
 
   /** Moves the frozen updates to Lucene. After a failure the index must be opened again. */
-  void commit(Map<String, String> data, Cleaning cleaning) throws IOException {
+  void commit(Map<String, String> data) throws IOException {
     Update update = layers.frozen().joined();
     if (!update.removed().isEmpty()) {
       segments.writer().deleteDocuments(new PositionsQuery(update.removed()));
     }
     documents.add(segments.writer(), update.added());
-    if (cleaning == Cleaning.PURGE && documents == Documents.KEYS) {
-      segments.purge(data);
-    } else {
-      if (cleaning != Cleaning.NONE) {
-        segments.refresh();
-        segments.writer().forceMergeDeletes(true);
-      }
-      segments.commit(data);
-    }
+    segments.commit(data);
     layers = new Layers(new RecentPostings(), layers.active());
   }
 

@@ -10,6 +10,7 @@ import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Window;
+import io.parley.app.view.index.Backlog;
 import io.parley.app.view.index.Cell;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.RemovalSet;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
   /** The groups that erasures have taken from the statements of the period that is being read. */
   private final Set<Integer> hidden = new HashSet<>();
 
+  private Predicate<ViewRow> isErased = row -> false;
   private boolean partial;
   private boolean includesErased;
 
@@ -114,7 +117,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
 
   @Override
   public <T> View.Result<T> read(boolean allowsPartial, Function<ViewReader, T> action) {
-    return ledger.read(chain, allowsPartial, action);
+    return ledger.read(chain, allowsPartial, Backlog.MASKED, action);
   }
 
   @Override
@@ -159,6 +162,7 @@ public final class ClosedTotals implements BilledPeriods.Totals {
       ViewReader rows, long start, Consumer<Cell> cells, Consumer<ViewRow> single) {
     Period period = ledger.definition().periodAt(start);
     hidden.clear();
+    isErased = rows::isErased;
     for (Statement statement : chain.of(period)) {
       readStatement(new PeriodRows(rows), statement, cells, single);
     }
@@ -168,6 +172,9 @@ public final class ClosedTotals implements BilledPeriods.Totals {
   }
 
   private void credit(ViewRow row, Consumer<Cell> cells) {
+    if (isErased.test(row)) {
+      return;
+    }
     Sums sums = new Sums(ledger.definition().values());
     sums.add(row);
     credit(

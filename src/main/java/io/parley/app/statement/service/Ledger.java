@@ -12,6 +12,7 @@ import io.parley.app.view.Fate;
 import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Backlog;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.PeriodRows.Span;
 import io.parley.app.view.index.RemovalSet.Expiries;
@@ -142,9 +143,15 @@ final class Ledger {
 
   /** As {@link View#read}, with rows that follow the final statements. */
   <T> View.Result<T> read(Chain chain, boolean partial, Function<ViewReader, T> query) {
+    return read(chain, partial, Backlog.EXPIRED, query);
+  }
+
+  <T> View.Result<T> read(
+      Chain chain, boolean partial, Backlog accepted, Function<ViewReader, T> query) {
     try {
       return view.read(
           partial,
+          accepted,
           rows -> {
             follow(rows, chain, false);
             return query.apply(rows);

@@ -6,6 +6,7 @@ import io.parley.app.statement.Chain;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Backlog;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
@@ -165,12 +166,13 @@ public final class Statements implements BilledPeriods, StatementHolds {
   }
 
   @Override
-  public <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query) {
+  public <T> View.Result<T> read(
+      View view, boolean partial, Backlog accepted, Function<ViewReader, T> query) {
     if (!view.hasPeriods()) {
-      return view.read(partial, query);
+      return view.read(partial, accepted, query);
     }
     Ledger ledger = ledger(view);
-    return ledger.read(chain(ledger), partial, query);
+    return ledger.read(chain(ledger), partial, accepted, query);
   }
 
   @Override

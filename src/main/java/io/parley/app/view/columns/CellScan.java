@@ -6,6 +6,8 @@ import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.Label;
 import io.parley.app.view.query.Shape;
 import io.parley.app.view.rows.Bytes;
+import io.parley.merkle.Hash;
+import io.parley.replica.ErasureCell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,6 +51,7 @@ final class CellScan {
   private final Dictionary<String> keys;
   private final List<Dictionary<List<String>>> fields = new ArrayList<>();
   private final List<List<String>> noFields;
+  private final Dictionary<List<ErasureCell>> erasures;
   private final CellTable cells;
   private final @Nullable FilterScan filter;
   private final Map<Integer, String> failures = new HashMap<>();
@@ -65,6 +68,7 @@ final class CellScan {
     this.range = new TimeRange(from, to);
     this.sources = new Dictionary<>(segment.sorted(Columns.SOURCE), CellScan::source);
     this.keys = new Dictionary<>(segment.sorted(Columns.KEY), BytesRef::utf8ToString);
+    this.erasures = new Dictionary<>(segment.sorted(Columns.KEY), key -> erasuresOf(shape, key));
     for (int index : shape.fields()) {
       fields.add(
           new Dictionary<>(
@@ -79,6 +83,21 @@ final class CellScan {
   private static Source source(BytesRef bytes) {
     Bytes.Reader in = Columns.reader(bytes);
     return new Source(in.name(), in.text());
+  }
+
+  private static List<ErasureCell> erasuresOf(Shape shape, BytesRef key) {
+    Hash target = ErasureCell.hashOf(key.utf8ToString());
+    return shape.masked().stream().filter(one -> one.target().equals(target)).toList();
+  }
+
+  private boolean isErased(int doc, NumericDocValues timestamps) throws IOException {
+    int key = shape.masked().isEmpty() ? -1 : erasures.ordinal(doc);
+    if (key < 0 || erasures.get(key).isEmpty() || !timestamps.advanceExact(doc)) {
+      return false;
+    }
+    String stream = sources.get(sources.ordinal(doc)).stream();
+    long timestamp = timestamps.longValue();
+    return erasures.get(key).stream().anyMatch(one -> one.coversKeyAt(stream, timestamp));
   }
 
   /** From now on it leaves out rows that are outside. */
@@ -100,6 +119,7 @@ final class CellScan {
   /** Returns how many rows it has read. */
   long run(Visitor visitor) throws IOException {
     NumericDocValues kinds = segment.numbers(Columns.KIND);
+    NumericDocValues timestamps = segment.numbers(Columns.TIMESTAMP);
     int[] tuple = new int[FIELDS + fields.size()];
     segment.forEach(
         segment.matching(shape.match()),
@@ -109,7 +129,9 @@ final class CellScan {
         windows,
         (doc, time) -> {
           rows++;
-          if (kinds.advanceExact(doc) && kinds.longValue() == Kind.COUNTED.code) {
+          if (kinds.advanceExact(doc)
+              && kinds.longValue() == Kind.COUNTED.code
+              && !isErased(doc, timestamps)) {
             visit(doc, time, tuple, visitor);
           }
         });

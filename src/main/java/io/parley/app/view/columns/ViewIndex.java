@@ -5,20 +5,17 @@ import io.parley.segment.SegmentIndex;
 import io.parley.segment.Segments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.lucene.index.FilterMergePolicy;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
-import org.apache.lucene.index.MergePolicy;
-import org.apache.lucene.index.SegmentInfos;
-import org.apache.lucene.index.SegmentReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.util.BytesRef;
@@ -44,44 +41,8 @@ public final class ViewIndex {
     T apply(Snapshot snapshot) throws IOException;
   }
 
-  @FunctionalInterface
-  private interface Change {
-    void run() throws IOException;
-  }
-
-  /** Can limit the rewriting of segments with deleted documents to one merge at a time. */
-  private static final class Merges extends FilterMergePolicy {
-    boolean onlyOne;
-
-    Merges(MergePolicy policy) {
-      super(policy);
-    }
-
-    @Override
-    public @Nullable MergeSpecification findForcedDeletesMerges(
-        SegmentInfos segments, MergeContext context) throws IOException {
-      MergeSpecification all = super.findForcedDeletesMerges(segments, context);
-      if (all == null || !onlyOne) {
-        return all;
-      }
-      MergeSpecification first = new MergeSpecification();
-      // The oldest goes first, so that a segment which keeps losing rows cannot hold up the others.
-      first.add(Collections.min(all.merges, Comparator.comparingLong(Merges::oldest)));
-      return first;
-    }
-
-    /** A segment's name is an underscore and its number. */
-    private static long oldest(OneMerge merge) {
-      return merge.segments.stream()
-          .mapToLong(one -> Long.parseLong(one.info.name.substring(1), Character.MAX_RADIX))
-          .min()
-          .orElseThrow();
-    }
-  }
-
   private final SegmentIndex index;
   private final Budget budget;
-  private final long maxSegmentBytes;
 
   /** The identities of the documents that readers do not see yet. */
   private CellTable unseen = new CellTable(2);
@@ -92,7 +53,8 @@ public final class ViewIndex {
   private volatile boolean closed;
 
   private ViewIndex(SegmentIndex index, Budget budget, long maxSegmentBytes) {
-    this.maxSegmentBytes = maxSegmentBytes;
+    // Queries wait for the thread that writes.
+    index.postponeMerges(maxSegmentBytes / 16);
     this.index = index;
     this.budget = budget;
   }
@@ -105,8 +67,7 @@ public final class ViewIndex {
    */
   public static ViewIndex open(
       Segments segments, String name, Budget budget, Predicate<Map<String, String>> usable) {
-    Consumer<IndexWriterConfig> options =
-        config -> config.setMergePolicy(new Merges(config.getMergePolicy())).setRAMBufferSizeMB(24);
+    Consumer<IndexWriterConfig> options = config -> config.setRAMBufferSizeMB(24);
     try {
       try {
         SegmentIndex stored = segments.open(name, options);
@@ -255,77 +216,57 @@ public final class ViewIndex {
 
   /** Makes all writes durable, together with this data. */
   public void commit(Map<String, String> data) {
+    commit(data, false);
+  }
+
+  /** As {@link SegmentIndex#publish}. */
+  public void commit(Map<String, String> data, boolean erasing) {
     change(
         () -> {
-          index.commit(data);
+          index.publish(data, erasing);
           refreshed();
           if (index.writer().hasUncommittedChanges()) {
             // The commit has caused a merge, whose old files would stay until the next one.
-            index.commit(data);
+            index.publish(data, erasing);
           }
         });
   }
 
-  /** How many segments have deleted documents; 0 if they are few enough to rewrite them at once. */
-  public int mergesDue() {
-    return read(
-        snapshot -> {
-          int count = 0;
-          long bytes = 0;
-          for (Segment segment : snapshot.segments) {
-            if (segment.reader.hasDeletions()) {
-              count++;
-              bytes += ((SegmentReader) segment.reader).getSegmentInfo().sizeInBytes();
-            }
-          }
-          return bytes < maxSegmentBytes ? 0 : count;
-        });
+  /** As {@link SegmentIndex#withDeletions}. */
+  public Set<String> withDeletions() {
+    Set<String> names = new HashSet<>();
+    change(() -> names.addAll(index.withDeletions()));
+    return names;
   }
 
-  /** Rewrites some of the segments that have deleted documents, in one merge. */
-  public void rewriteSome() {
-    change(
-        () -> {
-          Merges merges = (Merges) index.writer().getConfig().getMergePolicy();
-          refresh();
-          merges.onlyOne = true;
-          index.writer().forceMergeDeletes(true);
-          merges.onlyOne = false;
-          index.refresh();
-        });
+  /** Runs {@link SegmentIndex#nextMerge} if there is one, while reads and writes go on. */
+  public boolean merge(Set<String> segments) {
+    return runUnlocked(() -> index.nextMerge(segments));
   }
 
-  /**
-   * As {@link #commit}, but first rewrites all segments that have deleted documents.
-   *
-   * @param erasing whether the database's files must be wiped of them too
-   */
-  public synchronized void purge(Map<String, String> data, boolean erasing) {
-    change(
-        () -> {
-          refresh();
-          if (erasing) {
-            index.purge(data);
-          } else {
-            index.writer().forceMergeDeletes(true);
-          }
-        });
-    commit(data);
-  }
-
-  /** As {@link SegmentIndex#sweep}. */
+  /** As {@link SegmentIndex#sweep}, while reads and writes go on. For the thread that merges. */
   public boolean sweep() {
-    boolean[] clean = {false};
-    change(() -> clean[0] = index.sweep());
-    return clean[0];
+    return runUnlocked(index::nextSweep) && index.isSwept();
   }
 
-  private synchronized void change(Change change) {
+  private boolean runUnlocked(IOSupplier<SegmentIndex.@Nullable Work> next) {
+    List<SegmentIndex.Work> due = new ArrayList<>();
+    change(() -> Optional.ofNullable(next.get()).ifPresent(due::add));
+    due.forEach(this::runOrClose);
+    return !due.isEmpty();
+  }
+
+  private synchronized void change(SegmentIndex.Work change) {
+    if (closed) {
+      throw failed(new AlreadyClosedException("the index is closed"));
+    }
+    runOrClose(change);
+  }
+
+  private void runOrClose(SegmentIndex.Work change) {
     boolean done = false;
     try {
-      if (closed) {
-        throw new AlreadyClosedException("the index is closed");
-      }
+
       change.run();
       done = true;
     } catch (IOException | IllegalStateException | UncheckedIOException e) {

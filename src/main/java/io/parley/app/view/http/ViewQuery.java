@@ -9,6 +9,7 @@ import io.parley.api.text.Quoted;
 import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.index.Backlog;
 import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
@@ -249,7 +250,7 @@ public final class ViewQuery {
   }
 
   private <T> View.Result<T> read(Function<ViewReader, T> query) {
-    return type.caughtUp(() -> statements.read(view, allowsPartial(), query));
+    return type.caughtUp(() -> statements.read(view, allowsPartial(), Backlog.MASKED, query));
   }
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */

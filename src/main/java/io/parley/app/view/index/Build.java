@@ -1,6 +1,7 @@
 package io.parley.app.view.index;
 
 import io.parley.app.view.Period;
+import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.PeriodRows.Span;
@@ -11,6 +12,7 @@ import io.parley.app.view.rows.Part;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.LogHead;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
@@ -75,6 +77,11 @@ final class Build {
 
   /** The erasures that cover no row. Nothing may read the build while it is null. */
   volatile @Nullable Erasures hidden;
+
+  volatile Backlog backlog = Backlog.NONE;
+
+  /** The erasures of {@link Backlog#MASKED}. Read it before taking a snapshot. */
+  volatile List<ErasureCell> masked = List.of();
 
   private final Key fingerprint;
 
@@ -235,11 +242,37 @@ final class Build {
       upkeep.expired();
     }
     // After a crash, the log could not tell the periods of these entries again.
-    hasNewTraces |= view.period() != null && !removed.isEmpty();
+    hasNewTraces |= view.period() != null && !removed.stream().allMatch(this::isRoutine);
     if (hasNewTraces && removals.isEmpty()) {
       upkeep.flush(cursor, data);
       hasNewTraces = false;
     }
+  }
+
+  /** Whether a billed row expires, which leaves no trace and can be repeated after a crash. */
+  private boolean isRoutine(PendingRemovals.Removal removal) {
+    ViewRow row = removal.row();
+    return removal.erasure() == null
+        && row.revision() == null
+        && upkeep.isStored(row.ref())
+        && row.ref()
+            .isCoveredBy(
+                settled.getOrDefault(periodAt(row.reading().time()).start(), VersionVector.EMPTY));
+  }
+
+  Backlog updateBacklog() {
+    List<ErasureCell> pending = removals.erasures();
+    // The index does not tell an entry's own key from one in its payload.
+    boolean ownKeys = Versions.byRange(view).values().stream().allMatch(one -> one.key() == null);
+    masked = pending.stream().filter(one -> ownKeys && one.entry() == null).toList();
+    if (masked.size() < pending.size() || !removals.expiresOnlyWithin(cursor)) {
+      backlog = Backlog.ANY;
+    } else if (!pending.isEmpty()) {
+      backlog = Backlog.MASKED;
+    } else {
+      backlog = removals.isEmpty() ? Backlog.NONE : Backlog.EXPIRED;
+    }
+    return backlog;
   }
 
   /** As {@link ViewDefinition#periodAt}, which is too slow for each row. For the writing thread. */

@@ -115,6 +115,11 @@ public final class Indexer {
 
   /** Adds or removes some rows. Removals go first, so they never wait for the archive. */
   public Step step(VersionVector target) {
+    return step(target, Backlog.NONE);
+  }
+
+  /** The same for a reader that need not wait for all removals. */
+  public Step step(VersionVector target, Backlog accepted) {
     long generation = source.log().generation();
     Build now = build;
     // In this order, the removals include all that have left these traces.
@@ -143,9 +148,7 @@ public final class Indexer {
     }
     now.removals.take(removals, now.counts.keySet());
     if (!now.removals.isEmpty()) {
-      now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
-      doubtful = false;
-      return Step.MORE;
+      return remove(now, removals, target, accepted);
     }
     now.show(traces);
     reportCoverage(now, removals, now.cursor);
@@ -156,13 +159,43 @@ public final class Indexer {
     return add(now, removals, target);
   }
 
+  /** A large removal takes many steps, during which the view goes on reading the log if it can. */
+  private Step remove(Build now, RemovalSet removals, VersionVector target, Backlog accepted) {
+    if (!filled
+        || now.hidden == null
+        || now.backlog == Backlog.NONE
+        || !accepted.includes(now.updateBacklog())) {
+      now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
+    }
+    Backlog left = now.updateBacklog();
+    if (!filled || now.hidden == null || left == Backlog.NONE || left == Backlog.ANY) {
+      doubtful = false;
+      return Step.MORE;
+    }
+    if (left == Backlog.EXPIRED) {
+      reportCoverage(now, removals, now.cursor);
+      now.share();
+      now.hidden = removals.erasures();
+    }
+    doubtful = false;
+    if (accepted.includes(left)) {
+      return add(now, removals, target);
+    }
+    add(now, removals, source.state().get().version());
+    return Step.MORE;
+  }
+
   private long unguarded() {
     return view.period() == null ? 0 : source.unguarded().applyAsLong(name);
   }
 
   private void reportCoverage(Build now, RemovalSet removals, VersionVector cursor) {
-    if (view.period() != null) {
-      now.tracing.applied(removals, view, cursor, source.state().get());
+    if (view.period() != null && Backlog.EXPIRED.includes(now.backlog)) {
+      RemovalSet applied =
+          now.backlog == Backlog.NONE
+              ? removals
+              : new RemovalSet(removals.erasures(), RemovalSet.Expiries.NONE);
+      now.tracing.applied(applied, view, cursor, source.state().get());
     }
   }
 
@@ -338,17 +371,28 @@ public final class Indexer {
   }
 
   /**
-   * Commits and purges as far as that is due, and returns whether more is.
+   * Commits as far as that is due. Call {@link #compact} next.
    *
    * @param endsRound see {@link Upkeep#step}
    */
-  public boolean maintain(boolean endsRound) {
+  public void maintain(boolean endsRound) {
     Build now = build;
     Erasures hidden = now == null ? null : now.hidden;
-    return now != null
-        && hidden != null
-        && isWritable(now)
-        && now.upkeep.step(now.cursor, hidden, endsRound, dataOf(now));
+    if (now != null && hidden != null && isWritable(now)) {
+      now.upkeep.step(now.cursor, hidden, endsRound, dataOf(now));
+    }
+  }
+
+  /** As {@link Upkeep#compact}. It can take seconds, so let other threads take steps meanwhile. */
+  public boolean compact() {
+    Build now = build;
+    return now != null && now.upkeep.compact();
+  }
+
+  /** Whether erased or expired rows were left after the last step. */
+  public boolean isRemoving() {
+    Build now = build;
+    return now != null && now.backlog != Backlog.NONE;
   }
 
   /**

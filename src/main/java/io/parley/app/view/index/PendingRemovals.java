@@ -9,6 +9,7 @@ import io.parley.app.view.query.Match;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
 import io.parley.app.view.rows.Position;
+import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
@@ -38,6 +39,9 @@ final class PendingRemovals {
   /** A search takes no more rows than would fit the step if they had this weight. */
   private static final int ROW_WEIGHT = 16;
 
+  /** Each row of a key may cost a read of the database. */
+  private static final int SCATTERED_ROW_WEIGHT = 128;
+
   /**
    * @param erasure null if the row has expired
    */
@@ -61,6 +65,15 @@ final class PendingRemovals {
 
   boolean isEmpty() {
     return erasures.isEmpty() && expiries.isEmpty();
+  }
+
+  /** Those that may still cover rows. */
+  List<ErasureCell> erasures() {
+    return List.copyOf(erasures);
+  }
+
+  boolean expiresOnlyWithin(VersionVector cursor) {
+    return expiries.stream().allMatch(one -> one.getValue().upTo().isCoveredBy(cursor));
   }
 
   /** Queues the records that are new. */
@@ -93,7 +106,7 @@ final class PendingRemovals {
           boolean more = false;
           for (int left = weight; left > 0 && !more && !isEmpty(); left -= SEARCH_WEIGHT) {
             ErasureCell erasure = erasures.peekFirst();
-            int max = left / ROW_WEIGHT + 1;
+            int max = left / (erasure == null ? ROW_WEIGHT : SCATTERED_ROW_WEIGHT) + 1;
             List<ViewRow> rows =
                 erasure == null ? expire(snapshot, max) : erase(snapshot, max, spared);
             for (ViewRow row : rows) {

@@ -21,6 +21,7 @@ import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.rows.Bytes;
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.ErasureCell;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ final class Totals {
     this.view = reader.view;
     this.query = query;
     this.selection = query.selection();
+    String key = selection.key();
     this.shape =
         new Shape(
             ViewReader.match(selection),
@@ -70,6 +72,9 @@ final class Totals {
                 .filter(index -> index >= 0)
                 .distinct()
                 .sorted()
+                .toList(),
+            reader.masked.stream()
+                .filter(one -> key == null || ErasureCell.hashOf(key).equals(one.target()))
                 .toList());
   }
 
@@ -301,7 +306,8 @@ final class Totals {
   /** Applies the filter to rows that no scan has tested. */
   private Consumer<ViewRow> selected(Consumer<ViewRow> action) {
     return row -> {
-      if (reader.selects(selection, row.label(Label.ALWAYS), row.reading().values())) {
+      if (!reader.isErased(row)
+          && reader.selects(selection, row.label(Label.ALWAYS), row.reading().values())) {
         action.accept(row);
       }
     };

@@ -3,13 +3,23 @@ package io.parley.app.view.index;
 import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a build is committed, and when its segments are rewritten without the deleted rows.
  * It has no clock, and counts the <b>rounds</b> of the background work, of which there is about one
- * a second. Only the writing thread may change it.
+ * a second. Only the writing thread may change it, except in {@link #compact}.
+ *
+ * <p>A small customer has rows in most segments, so one erasure can rewrite the whole index. That
+ * takes one merge after another, beside the queries. Each is committed, so that the next can use
+ * the room of the old files.
  */
 final class Upkeep {
   /**
@@ -31,6 +41,12 @@ final class Upkeep {
   /** Expired rows that no merge has dropped by then are dropped after this many rounds. */
   private static final int EXPIRY_ROUNDS = 3600;
 
+  /** While the views are behind the log, a purge takes one merge in so many steps. */
+  private static final int STEPS_BETWEEN_MERGES = 256;
+
+  /** Once these segments are gone, the index holds nothing of these erasures. */
+  private record Purge(Set<String> segments, Erasures erasures, boolean erasing) {}
+
   /** Gives the data of a commit; see {@link Build#data}. */
   @FunctionalInterface
   interface Data extends Function<Erasures, Map<String, String>> {}
@@ -49,8 +65,17 @@ final class Upkeep {
   /** The rounds since the first expiry that may have left rows on disk; -1 if none has. */
   private int expiredSince;
 
-  /** The merges that the purge under way may still make one by one; -1 if there is none. */
-  private int mergesLeft = -1;
+  /** The oldest comes first. A merge serves all that have its segments. */
+  private final Deque<Purge> purges = new ArrayDeque<>();
+
+  /** The erasures that need no further purge than those. */
+  private Erasures planned;
+
+  /** The segments that {@link #compact} may rewrite; null unless a step has just been taken. */
+  private @Nullable Set<String> due;
+
+  private boolean merged;
+  private long steps;
 
   private Erasures purged;
 
@@ -61,6 +86,7 @@ final class Upkeep {
     this.index = index;
     this.storedCursor = cursor;
     this.purged = purged;
+    this.planned = purged;
     this.hasDeleted = !index.committed().isEmpty();
     this.expiredSince = hasDeleted ? 0 : -1;
   }
@@ -96,6 +122,10 @@ final class Upkeep {
     }
   }
 
+  boolean isStored(EntryRef entry) {
+    return entry.isCoveredBy(storedCursor);
+  }
+
   /** Commits if anything has changed. */
   void flush(VersionVector cursor, Data data) {
     if (changed || !cursor.equals(storedCursor)) {
@@ -118,47 +148,63 @@ final class Upkeep {
   }
 
   /**
-   * Does what is due, and returns whether more is.
+   * Commits if that is due, and plans the work of {@link #compact}.
    *
    * @param hidden the erasures that cover no row
    * @param endsRound whether no view has more to read for now
    */
-  boolean step(VersionVector cursor, Erasures hidden, boolean endsRound, Data data) {
+  void step(VersionVector cursor, Erasures hidden, boolean endsRound, Data data) {
     rounds += endsRound && changed ? 1 : 0;
     expiredSince += endsRound && expiredSince >= 0 ? 1 : 0;
     boolean quiet = endsRound && documents == documentsAtRoundEnd;
     documentsAtRoundEnd = endsRound ? documents : documentsAtRoundEnd;
-    boolean erasing = !purged.includes(hidden);
+    boolean erasing = !planned.includes(hidden);
+    planned = hidden;
+    // The erased entry may have expired or changed its status earlier, so any deletion counts.
     if (erasing ? hasDeleted : expiredSince > EXPIRY_ROUNDS) {
-      if (rewriteSome()) {
-        return true;
-      }
-      // The erased entry may have expired or changed its status earlier, so any deletion counts.
-      index.purge(data.apply(hidden), erasing);
-      committed(cursor);
+      purges.add(new Purge(index.withDeletions(), hidden, erasing));
       hasDeleted &= !erasing;
       expiredSince = -1;
-    } else if (documents >= (quiet ? QUIET_DOCUMENTS : MAX_DOCUMENTS)
+    }
+    boolean purging = endsRound || ++steps % STEPS_BETWEEN_MERGES == 0;
+    if (purging || merged) {
+      finishPurges(cursor, data);
+    }
+    if (merged
+        || documents >= (quiet ? QUIET_DOCUMENTS : MAX_DOCUMENTS)
         || rounds >= MAX_ROUNDS
         || storedCursor.lacks(cursor) - documents >= UNSTORED_VERSIONS) {
       commit(cursor, data);
     }
-    purged = hidden;
-    if (index.sweep()) {
-      swept = hidden;
+    merged = false;
+    purged = purges.isEmpty() ? hidden : purged;
+    due = purging && !purges.isEmpty() ? purges.getFirst().segments() : Set.of();
+  }
+
+  private void finishPurges(VersionVector cursor, Data data) {
+    while (!purges.isEmpty()
+        && Collections.disjoint(purges.getFirst().segments(), index.withDeletions())) {
+      Purge done = purges.removeFirst();
+      index.commit(data.apply(done.erasures()), done.erasing());
+      committed(cursor);
+      purged = done.erasures();
     }
-    return false;
   }
 
   /**
-   * A large index is rewritten in several steps, so that reading and queries go on between them.
+   * Deletes old files and runs one merge, in the thread of the last step. Returns whether more is
+   * due.
    */
-  private boolean rewriteSome() {
-    int due = index.mergesDue();
-    mergesLeft = (mergesLeft < 0 ? due : Math.min(due, mergesLeft)) - 1;
-    if (mergesLeft >= 0) {
-      index.rewriteSome();
+  boolean compact() {
+    Set<String> segments = due;
+    due = null;
+    if (segments == null) {
+      return false;
     }
-    return mergesLeft >= 0;
+    if (index.sweep()) {
+      swept = purged;
+    }
+    merged = index.merge(segments);
+    return merged;
   }
 }

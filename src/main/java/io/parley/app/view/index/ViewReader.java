@@ -69,11 +69,18 @@ public final class ViewReader {
   final Build build;
   final ViewDefinition view;
   final ViewIndex index;
+  final List<ErasureCell> masked;
 
   ViewReader(Build build) {
     this.build = build;
     this.view = build.view;
     this.index = build.index;
+    this.masked = build.masked;
+  }
+
+  /** Whether a row is among those of {@link Backlog#MASKED}. */
+  public boolean isErased(ViewRow row) {
+    return !masked.isEmpty() && masked.stream().anyMatch(row::isErasedBy);
   }
 
   /** Ask after a query. If not, its rows were being given up, and its result may be wrong. */
@@ -166,7 +173,7 @@ public final class ViewReader {
               chunk ->
                   Documents.rows(chunk).stream()
                       .filter(row -> selection.streams().test(row.stream()))
-                      .filter(row -> isIn(selection.slice(), row))
+                      .filter(row -> isIn(selection.slice(), row) && !isErased(row))
                       .forEach(action));
           return true;
         });
@@ -302,7 +309,7 @@ public final class ViewReader {
           for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
             List<ViewRow> rows = Documents.rows(Newest.find(snapshot, query, at, chunk));
             for (ViewRow row : rows) {
-              if (isIn(selection.slice(), row) && wanted.test(row)) {
+              if (isIn(selection.slice(), row) && !isErased(row) && wanted.test(row)) {
                 if (found.size() == limit) {
                   return new ResultPage<>(found, after(found.get(limit - 1)));
                 }

@@ -1,6 +1,7 @@
 package io.parley.app.view.service;
 
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Backlog;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
@@ -20,7 +21,12 @@ public interface BilledPeriods {
    * As {@link View#read}, for any view. One with periods first learns what its statements have
    * billed.
    */
-  <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query);
+  default <T> View.Result<T> read(View view, boolean partial, Function<ViewReader, T> query) {
+    return read(view, partial, Backlog.EXPIRED, query);
+  }
+
+  <T> View.Result<T> read(
+      View view, boolean partial, Backlog accepted, Function<ViewReader, T> query);
 
   /**
    * Those of some corrections whose event stays in the totals, because it was billed and is gone

@@ -3,6 +3,7 @@ package io.parley.app.view.service;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.IndexClosedException;
+import io.parley.app.view.index.Backlog;
 import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.Indexer;
 import io.parley.app.view.index.RemovalSet;
@@ -31,6 +32,9 @@ public final class View {
 
   /** How long a reader works on the view, or waits for another thread that does. */
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  /** The same for a query that must wait until erased rows are removed. */
+  private static final Duration REMOVING = Duration.ofSeconds(25);
 
   /**
    * A query's result.
@@ -98,11 +102,17 @@ public final class View {
    * @throws ViewBehindException if the view does not reach the end of the log in time
    */
   public <T> Result<T> read(boolean partial, Function<ViewReader, T> query) {
+    return read(partial, Backlog.EXPIRED, query);
+  }
+
+  /** The same for a query that is right in spite of these rows. */
+  public <T> Result<T> read(boolean partial, Backlog accepted, Function<ViewReader, T> query) {
     Indexer indexer = served();
     VersionVector target = source.state().get().version();
     RemovalSet.Erasures erasures = source.removals().get().erasures();
     boolean complete =
-        catchUp(target, partial && !indexer.isFilled() ? Duration.ofSeconds(1) : CATCH_UP);
+        catchUp(
+            target, accepted, partial && !indexer.isFilled() ? Duration.ofSeconds(1) : CATCH_UP);
     // A partial result may lack entries, but must not show erased ones.
     if (complete || (partial && indexer.hasApplied(erasures))) {
       ViewReader reader =
@@ -126,7 +136,7 @@ public final class View {
 
   /** Works on the view for a few seconds. Empty unless it has then read the log this far. */
   public Optional<ViewReader> reach(VersionVector target) {
-    return catchUp(target, CATCH_UP) ? served().reader(target) : Optional.empty();
+    return catchUp(target, Backlog.NONE, CATCH_UP) ? served().reader(target) : Optional.empty();
   }
 
   /** As {@link Indexer#keep}. */
@@ -197,13 +207,17 @@ public final class View {
                     .formatted((int) (100 * now.progress()))));
   }
 
-  private boolean catchUp(VersionVector target, Duration timeout) {
-    long deadline = System.nanoTime() + timeout.toNanos();
+  private boolean catchUp(VersionVector target, Backlog accepted, Duration timeout) {
+    long start = System.nanoTime();
+    long deadline = start + timeout.toNanos();
     Indexer.Step step = Indexer.Step.MORE;
     for (long left = timeout.toNanos();
         step == Indexer.Step.MORE && left > 0;
         left = deadline - System.nanoTime()) {
-      step = work(left, indexer -> step(indexer, target));
+      step = work(left, indexer -> step(indexer, target, accepted));
+      if (accepted != Backlog.NONE && served().isRemoving()) {
+        deadline = start + REMOVING.toNanos();
+      }
     }
     return step == Indexer.Step.DONE;
   }
@@ -211,17 +225,25 @@ public final class View {
   /** Takes one step of the background work, and returns whether more is due at once. */
   boolean advance() {
     VersionVector target = goal == null ? source.state().get().version() : goal;
-    Indexer.Step step = work(CATCH_UP.toNanos(), indexer -> step(indexer, target));
+    Indexer.Step step = work(CATCH_UP.toNanos(), indexer -> step(indexer, target, Backlog.NONE));
     goal = step == Indexer.Step.MORE ? target : null;
     return step == Indexer.Step.MORE;
   }
 
   /** As {@link Indexer#maintain}. It goes on while the log cannot be read, as an erasure must. */
   boolean maintain(boolean endsRound) {
-    return Indexer.Step.MORE
-        == work(
-            CATCH_UP.toNanos(),
-            indexer -> indexer.maintain(endsRound) ? Indexer.Step.MORE : Indexer.Step.WAITING);
+    work(
+        CATCH_UP.toNanos(),
+        indexer -> {
+          indexer.maintain(endsRound);
+          return Indexer.Step.DONE;
+        });
+    try {
+      return served != null && served.compact();
+    } catch (RuntimeException e) {
+      failed(e);
+      return false;
+    }
   }
 
   /** Commits what it has read, unless it is busy. */
@@ -234,8 +256,8 @@ public final class View {
         });
   }
 
-  private Indexer.Step step(Indexer indexer, VersionVector target) {
-    Indexer.Step step = indexer.step(target);
+  private Indexer.Step step(Indexer indexer, VersionVector target, Backlog accepted) {
+    Indexer.Step step = indexer.step(target, accepted);
     problem = null;
     return step;
   }

@@ -122,6 +122,11 @@ final class GeneratedLog {
     }
   }
 
+  boolean maintain(boolean endsRound) {
+    indexer.maintain(endsRound);
+    return indexer.compact();
+  }
+
   boolean isPurged() {
     return indexer.hasPurged(removals.erasures());
   }
@@ -133,7 +138,7 @@ final class GeneratedLog {
     state = new ReplicaState(ORIGIN, Map.of(ORIGIN, origin));
     for (boolean more = true; more; ) {
       Indexer.Step step = indexer.step(state.version());
-      more = indexer.maintain(step != Indexer.Step.MORE) || step == Indexer.Step.MORE;
+      more = maintain(step != Indexer.Step.MORE) || step == Indexer.Step.MORE;
     }
     return indexer.reader(state.version()).orElseThrow();
   }

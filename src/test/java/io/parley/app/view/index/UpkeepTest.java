@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.StoredFields;
 import org.apache.lucene.util.BytesRef;
@@ -53,7 +52,9 @@ class UpkeepTest {
   }
 
   private void rounds(int count) {
-    IntStream.range(0, count).forEach(round -> log.indexer.maintain(true));
+    for (int round = 0; round < count; ) {
+      round += log.maintain(true) ? 0 : 1;
+    }
   }
 
   @Test
@@ -98,18 +99,18 @@ class UpkeepTest {
     }
     log.erase("k10");
     log.hide();
-    assertTrue(log.indexer.maintain(true));
+    assertTrue(log.maintain(true));
     log.indexer.flush();
     assertFalse(log.isPurged());
     assertTrue(storedKeys().containsAll(List.of("k10", "k11")));
 
     restartWithSmallSegments();
     log.hide();
-    assertTrue(log.indexer.maintain(true));
-    assertTrue(log.indexer.maintain(true));
+    assertTrue(log.maintain(true));
+    assertTrue(log.maintain(true));
     log.erase("k11");
     log.hide();
-    for (int steps = 0; log.indexer.maintain(true); steps++) {
+    for (int steps = 0; log.maintain(true); steps++) {
       assertFalse(log.isPurged());
       assertTrue(steps < 8, "Each segment is rewritten once");
     }
