@@ -49,6 +49,9 @@ public final class Reconciliation {
   /** One step compares so many versions of each log. */
   private static final long STEP_VERSIONS = 65_536;
 
+  /** A statement is settled in parts of so many versions, whose identities are held in memory. */
+  private static final long SETTLED_VERSIONS = 262_144;
+
   private static final int PINS_AT_ONCE = 1024;
 
   private final History history;
@@ -130,30 +133,45 @@ public final class Reconciliation {
     VersionVector cursor = statement.summary().cursor();
     VersionVector compared = state.compared().minimum(cursor);
     if (rows.hasRivals() || history.lacking().contains(statement) || statement.hasLeftOutRivals()) {
-      History.Chunks chunks = History.after(rows, period, chain.cursorBefore(statement));
-      if (pin(chunks, statement) < statement.summary().figures().entries()) {
+      if (pinPeriod(statement) < statement.summary().figures().entries()) {
         // A billed entry is gone, and its rivals may be anywhere.
         compared = VersionVector.EMPTY;
       }
     }
     if (statement.summary().figures().credited() > 0 && rows.hasConflicts()) {
       // A correction may have been held back while its credit was provisional.
-      compared = VersionVector.EMPTY;
+      pin(rows::forEachRevised, null);
     }
 
     target.accept(
         new Ruling.Settle(statement.id(), statement.summary().serial(), period, cursor, compared));
   }
 
+  private long pinPeriod(Statement statement) {
+    long billed = 0;
+    for (VersionVector at = chain.cursorBefore(statement); !at.covers(upTo); ) {
+      VersionVector from = at;
+      VersionVector end = towards(from, upTo, SETTLED_VERSIONS);
+      billed +=
+          pin(action -> rows.forEachBetween(statement.period(), from, end, action), statement);
+      at = end;
+    }
+    return billed;
+  }
+
+  private static VersionVector towards(VersionVector from, VersionVector to, long versions) {
+    Map<Origin, Long> step = new HashMap<>();
+    to.above(from)
+        .forEach((origin, end) -> step.put(origin, Math.min(end, from.get(origin) + versions)));
+    return from.merge(VersionVector.of(step));
+  }
+
   private boolean compare(VersionVector from) {
     VersionVector next = upTo;
     if (!chain.all().isEmpty() && (rows.hasRivals() || !history.lacking().isEmpty())) {
-      Map<Origin, Long> step = new HashMap<>();
-      upTo.above(from)
-          .forEach(
-              (origin, end) -> step.put(origin, Math.min(end, from.get(origin) + STEP_VERSIONS)));
-      next = VersionVector.of(step);
-      pin(action -> rows.forEachBetween(from, VersionVector.of(step), action), null);
+      VersionVector end = towards(from, upTo, STEP_VERSIONS);
+      pin(action -> rows.forEachBetween(from, end, action), null);
+      next = end;
     }
     target.accept(new Ruling.Compared(from, from.merge(next)));
     return true;

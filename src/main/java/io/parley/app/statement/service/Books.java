@@ -8,6 +8,7 @@ import io.parley.app.view.EventTime;
 import io.parley.app.view.Period;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
@@ -171,7 +172,7 @@ public final class Books implements VisibleBooks {
   }
 
   <T> T read(long until, Function<ViewReader, T> query) {
-    return ledger.read(chain, false, until, query).value();
+    return ledger.read(chain, false, Tolerance.before(until), query).value();
   }
 
   private long now() {

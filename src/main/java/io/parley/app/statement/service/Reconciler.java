@@ -5,6 +5,7 @@ import io.parley.app.statement.History;
 import io.parley.app.statement.Reconciliation;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.Ruling;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /** Runs the {@link Reconciliation} of one view, in one thread at a time. Thread-safe. */
 final class Reconciler {
@@ -44,21 +46,47 @@ final class Reconciler {
       // No statement can disagree with the log's order.
       return;
     }
-    Map<String, Boolean> whole = new HashMap<>();
-    Reconciliation work =
-        new Reconciliation(
-            history,
-            issued,
-            rows,
-            upTo,
-            one -> whole.computeIfAbsent(one.id(), id -> reader.opening(one).isPresent()),
-            ruling -> view.apply(read, ruling));
+    Reconciliation work = work(read, history, issued, upTo, ruling -> view.apply(read, ruling));
     long deadline = System.nanoTime() + CATCH_UP.toNanos();
     while (step(work)) {
       if (!background && System.nanoTime() - deadline > 0) {
         throw behind();
       }
     }
+  }
+
+  /** Settles the last statement, while readers go on comparing new rows with the earlier ones. */
+  void settleAside(ViewReader read, History history, Chain issued, VersionVector upTo) {
+    long serial = history.chain().last().orElseThrow().summary().serial();
+    work(
+            read,
+            history,
+            issued,
+            upTo,
+            ruling -> {
+              running.lock();
+              try {
+                // A reader that could not wait may have settled it.
+                if (new PeriodRows(read).state().serial() < serial) {
+                  view.apply(read, ruling);
+                }
+              } finally {
+                running.unlock();
+              }
+            })
+        .step();
+  }
+
+  private Reconciliation work(
+      ViewReader read, History history, Chain issued, VersionVector upTo, Consumer<Ruling> target) {
+    Map<String, Boolean> whole = new HashMap<>();
+    return new Reconciliation(
+        history,
+        issued,
+        new PeriodRows(read),
+        upTo,
+        one -> whole.computeIfAbsent(one.id(), id -> reader.opening(one).isPresent()),
+        target);
   }
 
   private boolean step(Reconciliation work) {

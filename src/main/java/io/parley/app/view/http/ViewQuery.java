@@ -10,6 +10,7 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.QueryParser;
@@ -252,7 +253,8 @@ public final class ViewQuery {
   }
 
   private <T> View.Result<T> read(Selection selection, Function<ViewReader, T> query) {
-    return type.caughtUp(() -> statements.read(view, allowsPartial(), selection.to(), query));
+    return type.caughtUp(
+        () -> statements.read(view, allowsPartial(), Tolerance.of(selection), query));
   }
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */

@@ -41,11 +41,6 @@ public final class Indexer {
   /** A query waits for the step that is under way; see {@link RowWriter#weightOf}. */
   private static final int STEP_WEIGHT = 16_384;
 
-  /**
-   * The time {@code until} of a reader that must see no row of an earlier definition or release.
-   */
-  public static final long ALL_ROWS = Long.MAX_VALUE;
-
   static final int PAGE_ENTRIES = 1024;
 
   private static final long STEP_BYTES = 1 << 20;
@@ -138,15 +133,11 @@ public final class Indexer {
   }
 
   public Step step(VersionVector target) {
-    return step(target, ALL_ROWS);
+    return step(target, Tolerance.NONE);
   }
 
-  /**
-   * Adds, removes or replaces some rows. Removals go first, so they never wait for the archive.
-   *
-   * @param until the rows from this time on need not be read again yet; see {@link Rereading}
-   */
-  public Step step(VersionVector target, long until) {
+  /** Adds, removes or replaces some rows. Removals go first, so they never wait for the archive. */
+  public Step step(VersionVector target, Tolerance accepted) {
     if (retired) {
       return Step.WAITING;
     }
@@ -178,9 +169,12 @@ public final class Indexer {
     }
     now.removals.take(removals, now.counts.keySet());
     if (!now.removals.isEmpty()) {
-      now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
-      doubtful = false;
-      return Step.MORE;
+      // Rows that wait for their removal cannot be read again.
+      return remove(
+          now,
+          removals,
+          target,
+          now.rereading.allows(accepted.until()) ? accepted.backlog() : Backlog.NONE);
     }
     now.show(traces);
     reportCoverage(now, removals, now.cursor);
@@ -189,7 +183,9 @@ public final class Indexer {
     // A read of the log that fails changes nothing.
     doubtful = false;
     Step step = add(now, removals, target);
-    return step == Step.DONE && !now.rereading.allows(until) ? reread(now, removals) : step;
+    return step == Step.DONE && !now.rereading.allows(accepted.until())
+        ? reread(now, removals)
+        : step;
   }
 
   private Step reread(Build now, RemovalSet removals) {
@@ -203,13 +199,43 @@ public final class Indexer {
     return Step.MORE;
   }
 
+  /** A large removal takes many steps, during which the view goes on reading the log if it can. */
+  private Step remove(Build now, RemovalSet removals, VersionVector target, Backlog accepted) {
+    if (!filled
+        || now.hidden == null
+        || now.backlog == Backlog.NONE
+        || !accepted.includes(now.updateBacklog())) {
+      now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
+    }
+    Backlog left = now.updateBacklog();
+    if (!filled || now.hidden == null || left == Backlog.NONE || left == Backlog.ANY) {
+      doubtful = false;
+      return Step.MORE;
+    }
+    if (left == Backlog.EXPIRED) {
+      reportCoverage(now, removals, now.cursor);
+      now.share();
+      now.hidden = removals.erasures();
+    }
+    doubtful = false;
+    if (accepted.includes(left)) {
+      return add(now, removals, target);
+    }
+    add(now, removals, source.state().get().version());
+    return Step.MORE;
+  }
+
   private long unguarded() {
     return view.period() == null ? 0 : source.unguarded().applyAsLong(name);
   }
 
   private void reportCoverage(Build now, RemovalSet removals, VersionVector cursor) {
-    if (view.period() != null) {
-      now.tracing.applied(removals, view, cursor, source.state().get());
+    if (view.period() != null && Backlog.EXPIRED.includes(now.backlog)) {
+      RemovalSet applied =
+          now.backlog == Backlog.NONE
+              ? removals
+              : new RemovalSet(removals.erasures(), RemovalSet.Expiries.NONE);
+      now.tracing.applied(applied, view, cursor, source.state().get());
     }
   }
 
@@ -403,17 +429,28 @@ public final class Indexer {
   }
 
   /**
-   * Commits and purges as far as that is due, and returns whether more is.
+   * Commits as far as that is due. Call {@link #compact} next.
    *
    * @param endsRound see {@link Upkeep#step}
    */
-  public boolean maintain(boolean endsRound) {
+  public void maintain(boolean endsRound) {
     Build now = build;
     Erasures hidden = now == null ? null : now.hidden;
-    return now != null
-        && hidden != null
-        && isWritable(now)
-        && now.upkeep.step(now.cursor, hidden, endsRound, dataOf(now));
+    if (now != null && hidden != null && isWritable(now)) {
+      now.upkeep.step(now.cursor, hidden, endsRound, dataOf(now));
+    }
+  }
+
+  /** As {@link Upkeep#compact}. It can take seconds, so let other threads take steps meanwhile. */
+  public boolean compact() {
+    Build now = build;
+    return now != null && now.upkeep.compact();
+  }
+
+  /** Whether erased or expired rows were left after the last step. */
+  public boolean isRemoving() {
+    Build now = build;
+    return now != null && now.backlog != Backlog.NONE;
   }
 
   /**
@@ -502,7 +539,7 @@ public final class Indexer {
   }
 
   public Optional<ViewReader> reader(VersionVector reached) {
-    return reader(reached, ALL_ROWS);
+    return reader(reached, Tolerance.ALL_ROWS);
   }
 
   /**

@@ -298,6 +298,12 @@ public final class PeriodRows {
     between(after, upTo, Long.MIN_VALUE, Long.MAX_VALUE, action);
   }
 
+  /** The same for one period. */
+  public void forEachBetween(
+      Period period, VersionVector after, VersionVector upTo, Consumer<List<ViewRow>> action) {
+    between(after, upTo, period.start(), period.end(), action);
+  }
+
   private void between(
       VersionVector after, VersionVector upTo, long from, long to, Consumer<List<ViewRow>> action) {
     Map<Origin, Long> ends = upTo.above(after);

@@ -136,7 +136,7 @@ final class Rereading {
   }
 
   boolean isDone() {
-    return allows(Indexer.ALL_ROWS);
+    return allows(Tolerance.ALL_ROWS);
   }
 
   /** Whether the rows before this time may be read. */

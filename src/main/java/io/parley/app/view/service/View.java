@@ -8,6 +8,7 @@ import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.Indexer;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Ruling;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
@@ -34,8 +35,8 @@ public final class View {
   /** How long a reader works on the view, or waits for another thread that does. */
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  /** A query for changed periods waits for most of a client's default timeout. */
-  private static final Duration REREAD = Duration.ofSeconds(20);
+  /** The same for a query that waits for erased rows or changed periods. Clients wait for 30 s. */
+  private static final Duration LONG_WAIT = Duration.ofSeconds(25);
 
   /**
    * A query's result.
@@ -110,31 +111,25 @@ public final class View {
    * @throws ViewBehindException if the view does not reach the end of the log in time
    */
   public <T> Result<T> read(boolean partial, Function<ViewReader, T> query) {
-    return read(partial, Indexer.ALL_ROWS, query);
+    return read(partial, Tolerance.EXPIRED, query);
   }
 
-  /**
-   * The same for a user's query, which needs no row from this time on, and takes those of an
-   * earlier release.
-   */
-  public <T> Result<T> read(boolean partial, long until, Function<ViewReader, T> query) {
+  /** The same for a query that is right in spite of some unfinished work. */
+  public <T> Result<T> read(boolean partial, Tolerance accepted, Function<ViewReader, T> query) {
     Indexer indexer = served();
     VersionVector target = source.state().get().version();
     RemovalSet.Erasures erasures = source.removals().get().erasures();
     boolean complete =
         catchUp(
-            target, until, partial && isFilling(indexer, until) ? Duration.ofSeconds(1) : CATCH_UP);
-    if (!complete
-        && !partial
-        && until != Indexer.ALL_ROWS
-        && indexer.rereading(until).isPresent()) {
-      complete = catchUp(target, until, REREAD.minus(CATCH_UP));
-    }
-    // A partial result may lack entries, but must not show erased ones.
+            target,
+            accepted,
+            partial && isFilling(indexer, accepted.until())
+                ? Duration.ofSeconds(1)
+                : CATCH_UP); // A partial result may lack entries, but must not show erased ones.
     if (complete || (partial && indexer.hasApplied(erasures))) {
       ViewReader reader =
           (complete
-                  ? indexer.reader(target, until)
+                  ? indexer.reader(target, accepted.until())
                   : indexer.reader(VersionVector.EMPTY, Long.MIN_VALUE))
               .orElseThrow(this::behind);
       try {
@@ -160,7 +155,7 @@ public final class View {
 
   /** Works on the view for a few seconds. Empty unless it has then read the log this far. */
   public Optional<ViewReader> reach(VersionVector target) {
-    return catchUp(target, Indexer.ALL_ROWS, CATCH_UP) ? served().reader(target) : Optional.empty();
+    return catchUp(target, Tolerance.NONE, CATCH_UP) ? served().reader(target) : Optional.empty();
   }
 
   /** As {@link Indexer#keep}. */
@@ -237,13 +232,21 @@ public final class View {
                     .formatted((int) (100 * now.progress()))));
   }
 
-  private boolean catchUp(VersionVector target, long until, Duration timeout) {
-    long deadline = System.nanoTime() + timeout.toNanos();
+  private boolean catchUp(VersionVector target, Tolerance accepted, Duration timeout) {
+    long start = System.nanoTime();
+    long deadline = start + timeout.toNanos();
     Indexer.Step step = Indexer.Step.MORE;
     for (long left = timeout.toNanos();
         step == Indexer.Step.MORE && left > 0;
         left = deadline - System.nanoTime()) {
-      step = work(left, indexer -> step(indexer, target, until));
+      step = work(left, indexer -> step(indexer, target, accepted));
+      boolean waitsForChange =
+          timeout.equals(CATCH_UP)
+              && accepted.until() <= EventTime.MAX
+              && served().rereading(accepted.until()).isPresent();
+      if (waitsForChange || (!accepted.equals(Tolerance.NONE) && served().isRemoving())) {
+        deadline = start + LONG_WAIT.toNanos();
+      }
     }
     return step == Indexer.Step.DONE;
   }
@@ -251,8 +254,7 @@ public final class View {
   /** Takes one step of the background work, and returns whether more is due at once. */
   boolean advance() {
     VersionVector target = goal == null ? source.state().get().version() : goal;
-    Indexer.Step step =
-        work(CATCH_UP.toNanos(), indexer -> step(indexer, target, Indexer.ALL_ROWS));
+    Indexer.Step step = work(CATCH_UP.toNanos(), indexer -> step(indexer, target, Tolerance.NONE));
     // New entries go first while old ones are read again.
     goal = step == Indexer.Step.MORE && !cursor().covers(target) ? target : null;
     return step == Indexer.Step.MORE;
@@ -260,10 +262,18 @@ public final class View {
 
   /** As {@link Indexer#maintain}. It goes on while the log cannot be read, as an erasure must. */
   boolean maintain(boolean endsRound) {
-    return Indexer.Step.MORE
-        == work(
-            CATCH_UP.toNanos(),
-            indexer -> indexer.maintain(endsRound) ? Indexer.Step.MORE : Indexer.Step.WAITING);
+    work(
+        CATCH_UP.toNanos(),
+        indexer -> {
+          indexer.maintain(endsRound);
+          return Indexer.Step.DONE;
+        });
+    try {
+      return served != null && served.compact();
+    } catch (RuntimeException e) {
+      failed(e);
+      return false;
+    }
   }
 
   /** Commits what it has read, unless it is busy. */
@@ -276,8 +286,8 @@ public final class View {
         });
   }
 
-  private Indexer.Step step(Indexer indexer, VersionVector target, long until) {
-    Indexer.Step step = indexer.step(target, until);
+  private Indexer.Step step(Indexer indexer, VersionVector target, Tolerance accepted) {
+    Indexer.Step step = indexer.step(target, accepted);
     problem = null;
     return step;
   }
@@ -350,7 +360,7 @@ public final class View {
         failure == null ? working : ViewStatus.State.FAILING,
         lag,
         served == null ? passed : served.rereading(EventTime.MAX).orElse(passed),
-        served == null ? OptionalDouble.empty() : served.rereading(Indexer.ALL_ROWS),
+        served == null ? OptionalDouble.empty() : served.rereading(Tolerance.NONE.until()),
         served == null ? Counts.NONE : served.counts(streams),
         failure);
   }

@@ -93,7 +93,7 @@ final class GeneratedLog {
 
   /** Does only the work that a query up to this time needs. */
   ViewReader readBefore(long until) {
-    while (indexer.step(state.version(), until) == Indexer.Step.MORE) {
+    while (indexer.step(state.version(), Tolerance.before(until)) == Indexer.Step.MORE) {
       // The next rows.
     }
     return indexer.reader(state.version(), until).orElseThrow();
@@ -138,6 +138,11 @@ final class GeneratedLog {
     }
   }
 
+  boolean maintain(boolean endsRound) {
+    indexer.maintain(endsRound);
+    return indexer.compact();
+  }
+
   boolean isPurged() {
     return indexer.hasPurged(removals.erasures());
   }
@@ -149,7 +154,7 @@ final class GeneratedLog {
     state = new ReplicaState(ORIGIN, Map.of(ORIGIN, origin));
     for (boolean more = true; more; ) {
       Indexer.Step step = indexer.step(state.version());
-      more = indexer.maintain(step != Indexer.Step.MORE) || step == Indexer.Step.MORE;
+      more = maintain(step != Indexer.Step.MORE) || step == Indexer.Step.MORE;
     }
     return indexer.reader(state.version()).orElseThrow();
   }
