@@ -12,6 +12,7 @@ import io.parley.app.erasure.service.KeyRequest;
 import io.parley.app.statement.Heading;
 import io.parley.app.statement.Records;
 import io.parley.app.statement.Summary;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
 import io.parley.replica.Entry;
@@ -103,7 +104,7 @@ class ErasureImpactTest extends SalesFixture {
     sell("'who':'bob','n':'1,5'");
     a.advance();
     Selection link = Selection.of(stream -> true, new Slice(Set.of("annika"), Set.of()));
-    assertEquals(1, a.books().read(rows -> rows.omitted(link)).rejected());
+    assertEquals(1, a.books().read(EventTime.MAX, rows -> rows.omitted(link)).rejected());
   }
 
   @ParameterizedTest
