@@ -6,6 +6,7 @@ import io.parley.app.statement.History;
 import io.parley.app.statement.RowsChangedException;
 import io.parley.app.statement.SiteSummaries;
 import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
 import io.parley.app.statement.Unbilled;
 import io.parley.app.view.ClosedBounds;
 import io.parley.app.view.Fate;
@@ -15,6 +16,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.PeriodRows.Span;
 import io.parley.app.view.index.RemovalSet.Expiries;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.service.SiteReports;
@@ -47,6 +49,7 @@ final class Ledger {
   private static final long PAUSE = TimeUnit.MINUTES.toMicros(1);
 
   private static final long MAX_LOADING = TimeUnit.HOURS.toMicros(1);
+  static final int LARGE_STATEMENT = 20_000;
   private static final long OVERDUE = TimeUnit.HOURS.toMicros(1);
 
   /**
@@ -136,17 +139,46 @@ final class Ledger {
   void follow(ViewReader rows, Chain chain, boolean background) {
     if (Catalog.obstacle(chain, definition()) == null) {
       VersionVector upTo = view.cursor();
-      reconciler.follow(rows, history(chain.sealed()), chain, upTo, background);
+      Chain followed = chain.sealed();
+      long serial = new PeriodRows(rows).state().serial();
+      Statement slow =
+          followed
+              .last()
+              .filter(last -> last.summary().serial() == serial + 1 && maySettleLater(last))
+              .orElse(null);
+      if (slow != null && background) {
+        reconciler.settleAside(rows, history(followed), chain, upTo);
+      } else if (slow != null) {
+        followed = followed.before(slow);
+      }
+      reconciler.follow(rows, history(followed), chain, upTo, background);
     }
   }
 
+  /**
+   * To settle a large statement takes longer than a query may wait, so queries treat it as
+   * provisional until the background work has done that. Once its entries expire they must wait,
+   * because a repeat of one would count.
+   */
+  private boolean maySettleLater(Statement statement) {
+    Summary.Figures figures = statement.summary().figures();
+    return figures.entries() >= LARGE_STATEMENT && figures.earliest() > expiredUpTo(stream -> true);
+  }
+
   /** As {@link View#read}, with rows that follow the final statements. */
-  <T> View.Result<T> read(Chain chain, boolean partial, Function<ViewReader, T> query) {
+  <T> View.Result<T> read(
+      Chain chain, boolean partial, Tolerance accepted, Function<ViewReader, T> query) {
+    // A statement by a new definition must not be compared with rows of the old one.
+    long closed =
+        chain.all().stream().mapToLong(one -> one.period().end()).max().orElse(Long.MIN_VALUE);
     try {
       return view.read(
           partial,
+          accepted.needing(closed),
           rows -> {
-            follow(rows, chain, false);
+            if (rows.isRightBefore(closed)) {
+              follow(rows, chain, false);
+            }
             return query.apply(rows);
           });
     } catch (RowsChangedException e) {
