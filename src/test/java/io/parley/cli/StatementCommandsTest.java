@@ -245,7 +245,7 @@ class StatementCommandsTest extends CommandFixture {
     parley("erase --key zeta --reason asked").expect(0);
     Run.of(recompute).expect(0, "PARTLY CHECKED statement 1", "1 erased");
 
-    piped("{\"at\":\"2020-02-09\",\"tokens\":1}\n", "append usage.us").expect(0);
+    piped("{\"at\":\"2020-02-09\",\"model\":\"z\",\"tokens\":1}\n", "append usage.us").expect(0);
     parley("close usage 2020-02").expect(0);
     String both = Run.of(recompute).out();
     recompute[3] = "2020-02";

@@ -9,9 +9,9 @@ import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
@@ -57,19 +57,21 @@ public final class TileBodies {
         if (!entry.leaf().equals(selected.get(done++).leaf())) {
           throw SignedLogs.mismatch(next.origin());
         }
-        out.write(Json.bytes(json(entry)));
-        out.write('\n');
+        out.write(line(entry).getBytes(StandardCharsets.US_ASCII));
       }
     }
   }
 
-  private JsonObjectBuilder json(Entry entry) {
+  /** Nothing in it needs an escape, and an audit asks for millions of lines. */
+  private String line(Entry entry) {
     EntryAccess.requireVerified(entries.state(), entry);
-    JsonObjectBuilder json = Json.object().add("sequence", entry.sequence());
+    String start = "{\"sequence\":" + entry.sequence();
     Absence absence = entry.absence();
-    return absence != null
-        ? json.add("absent", Json.label(absence.cause()))
-        : json.add("prefix", Base64.getEncoder().encodeToString(entry.salt()))
-            .add("payload", Base64.getEncoder().encodeToString(entry.payload()));
+    if (absence != null) {
+      return start + ",\"absent\":\"" + Json.label(absence.cause()) + "\"}\n";
+    }
+    String prefix = Base64.getEncoder().encodeToString(entry.salt());
+    String payload = Base64.getEncoder().encodeToString(entry.payload());
+    return start + ",\"prefix\":\"" + prefix + "\",\"payload\":\"" + payload + "\"}\n";
   }
 }

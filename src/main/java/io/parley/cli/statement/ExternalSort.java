@@ -71,6 +71,7 @@ final class ExternalSort implements AutoCloseable {
      *
      * @param label of the progress bar; empty for none
      */
+    @SuppressWarnings("StreamToIterable") // A group may not fit in memory, so it is read once.
     void forEachGroup(String label, Consumer<Iterable<Bytes.Reader>> action) {
       while (sorted == null || (next != null && ByteBuffer.wrap(next.bytes).getInt() < number)) {
         advance();

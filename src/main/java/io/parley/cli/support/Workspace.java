@@ -33,7 +33,7 @@ public final class Workspace implements AutoCloseable {
 
   public synchronized Path folder() throws IOException {
     if (closed) {
-      throw new IOException("the command was stopped");
+      throw new CommandException(Exit.UNAVAILABLE, "interrupted");
     }
     if (folder == null) {
       folder = Files.createTempDirectory(parent, "parley-");

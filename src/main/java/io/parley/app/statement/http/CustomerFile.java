@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,7 +214,7 @@ public final class CustomerFile {
           row -> {
             batch.add(row);
             if (batch.size() == BATCH) {
-              Uncheck.run(() -> writeBatch(out, batch));
+              writeBatch(out, batch);
               batch.clear();
             }
           });
@@ -226,7 +225,7 @@ public final class CustomerFile {
     write(out, "\n  ]");
   }
 
-  private void writeBatch(OutputStream out, List<ViewRow> rows) throws IOException {
+  private void writeBatch(OutputStream out, List<ViewRow> rows) {
     Map<Origin, List<Long>> sequences = new HashMap<>();
     for (ViewRow row : rows) {
       sequences.computeIfAbsent(row.ref().origin(), first -> new ArrayList<>()).add(row.sequence());
@@ -238,7 +237,11 @@ public final class CustomerFile {
           unlessExpired(
               () -> request(batch, origin, row.sequence()).of(row.digest()).readWithBody());
       if (proof.isPresent()) {
-        write(out, separator, Json.PROVIDER.createValue(proof.get()));
+        try {
+          write(out, separator, Json.PROVIDER.createValue(proof.get()));
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
         separator = ",\n    ";
       }
     }
