@@ -61,7 +61,14 @@ public final class Overruns {
         && (before == null || !before.streams().equals(next.streams()))) {
       long expired = expiries.latestOf(next, stream -> true);
       // What had expired when the view was deleted had waited for its statements.
-      if (expired > 0 && expired != read(batch, deleted(view))) {
+      long deletion =
+          DefinitionService.present(batch, Views.CLOSING, deleted(view))
+              .map(Definition::time)
+              .orElse(0L);
+      // An older entry of another stream or log can expire later.
+      long since =
+          expiries.latest(cell -> cell.timestamp() > deletion && Expiries.isOf(next, cell));
+      if (since > 0 || (expired > 0 && expired != read(batch, deleted(view)))) {
         record(batch, view, expired);
       }
     }
