@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Closing periods, and reading their statements. A method returns null to respond later. */
@@ -61,7 +62,7 @@ public class StatementResource {
   @QueryNames({"limit", "after", "state"})
   public Response periods(
       @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {
-    return reads.json(request, query(view, uri, request)::periods);
+    return reads.json(request, read(view, uri, request, StatementQuery::periods));
   }
 
   @GET
@@ -71,8 +72,7 @@ public class StatementResource {
       @PathParam("period") String period,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
-    StatementQuery query = query(view, uri, request);
-    return reads.json(request, () -> query.period(period));
+    return reads.json(request, read(view, uri, request, query -> query.period(period)));
   }
 
   @GET
@@ -92,7 +92,7 @@ public class StatementResource {
         query.parameter("separator"),
         query.parameter("raw"),
         String.join("-", view, period, "unbilled"),
-        () -> query.unbilled(period),
+        read(view, uri, request, current -> current.unbilled(period)),
         () -> new StatementCsv(query).unbilled(period));
   }
 
@@ -103,8 +103,7 @@ public class StatementResource {
       @PathParam("period") String period,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
-    StatementQuery query = query(view, uri, request);
-    return reads.json(request, () -> query.statements(period));
+    return reads.json(request, read(view, uri, request, query -> query.statements(period)));
   }
 
   /** Makes the period's next statement. */
@@ -171,7 +170,7 @@ public class StatementResource {
         query.parameter("separator"),
         query.parameter("raw"),
         String.join("-", view, period, number),
-        () -> query.statement(period, number),
+        read(view, uri, request, current -> current.statement(period, number)),
         () -> new StatementCsv(query).statement(period, number));
   }
 
@@ -212,6 +211,11 @@ public class StatementResource {
     downloads.respondCompressed(
         request, new Download(MediaType.APPLICATION_JSON, file.name(), body, INCOMPLETE));
     return null;
+  }
+
+  private <T> Supplier<T> read(
+      String view, UriInfo uri, HttpServletRequest request, Function<StatementQuery, T> read) {
+    return () -> views.get().retrying(view, () -> read.apply(query(view, uri, request)));
   }
 
   private StatementQuery query(String view, UriInfo uri, HttpServletRequest request) {
