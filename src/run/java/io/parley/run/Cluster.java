@@ -86,7 +86,7 @@ public final class Cluster {
       }
       NodeSpec whole = new NodeSpec(spec.id(), spec.directory(), spec.ports(), own, false);
       String name = own.getOrDefault("parley.node-id", settings.name(index));
-      nodes.add(new NodeProcess(name, whole, product, launch));
+      nodes.add(new NodeProcess(name, whole, product, launch, specs.size() == 1));
     }
   }
 

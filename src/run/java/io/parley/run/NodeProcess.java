@@ -1,10 +1,12 @@
 package io.parley.run;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.parley.run.NodeSpec.JvmOptions;
 import io.parley.run.launch.Launch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +50,13 @@ final class NodeProcess {
   private final NodeSpec spec;
   private final ServerProduct product;
   private final Launch launch;
+  private final boolean alone;
   private @Nullable Process process;
   private long logStart;
 
   /** A node that was not started yet. */
-  NodeProcess(String id, NodeSpec spec, ServerProduct product, Launch launch) {
+  NodeProcess(String id, NodeSpec spec, ServerProduct product, Launch launch, boolean alone) {
+    this.alone = alone;
     this.id = id;
     this.spec = spec;
     this.product = product;
@@ -139,8 +144,8 @@ final class NodeProcess {
     Files.createDirectories(log().getParent());
     logStart = Files.exists(log()) ? Files.size(log()) : 0;
     List<String> command = new ArrayList<>(product.command(spec));
-    command.addAll(1, JvmOptions.COLLECTOR);
     // The last of two options counts, so these come after the server's own.
+    command.addAll(command.indexOf(ParentWatchdog.class.getName()), heap());
     command.addAll(command.indexOf(ParentWatchdog.class.getName()), launch.jvmOptions());
     ProcessBuilder builder = new ProcessBuilder(command);
     // A node would refuse this variable as an unknown setting.
@@ -154,6 +159,14 @@ final class NodeProcess {
     process = started;
     // Nobody types into a server.
     started.getOutputStream().close();
+  }
+
+  private List<String> heap() {
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    var variables = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    return JvmOptions.heap(
+        alone ? system.getTotalMemorySize() : 0,
+        launch.jvmOptions() + " " + variables.map(System::getenv).toList());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.parley.run;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -90,13 +91,27 @@ public record NodeSpec(
             "-XX:CompileCommand=quiet",
             "-XX:CompileCommand=CompileThresholdScaling,com/sun/crypto/provider/*.*,0.05");
 
-    /** Nodes that share processors have none to spare for a concurrent garbage collector. */
-    public static final List<String> COLLECTOR =
-        List.of("-XX:+UseSerialGC", "-Xms512m", "-XX:MetaspaceSize=256m");
-
     /** As in standalone.conf, which says why. */
     public static final String H2 = "-Dh2.objectCache=false";
 
     private JvmOptions() {}
+
+    /**
+     * Chooses the heap and the collector. A load allocates so fast that the serial collector stops
+     * a heap of 512 MB for a quarter of the time. So a node that has the machine to itself may grow
+     * to a quarter of its memory, and collects on all processors.
+     *
+     * @param memory of the machine or container, in bytes; 0 if the launcher runs other nodes too
+     * @param given the user's options, because a JVM with two collectors does not start
+     */
+    static List<String> heap(long memory, String given) {
+      long mebibytes = Math.max(512, Math.min(4096, (memory / 4) >> 20));
+      List<String> options =
+          new ArrayList<>(List.of("-XX:MetaspaceSize=256m", "-Xms512m", "-Xmx" + mebibytes + "m"));
+      if (!given.matches("(?s).*-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC.*")) {
+        options.add(mebibytes > 768 ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC");
+      }
+      return options;
+    }
   }
 }

@@ -39,9 +39,8 @@ public final class RestoreRun {
     RunSettings settings = Cluster.settings(properties, false);
     ServerProduct product = Cluster.product(settings, launch.server(), launch.scripts());
     product.configure(launch.scripts());
-    NodeProcess node =
-        new NodeProcess(
-            "the server", new Layout(settings, launch.data()).create().get(0), product, launch);
+    NodeSpec spec = new Layout(settings, launch.data()).create().get(0);
+    NodeProcess node = new NodeProcess("the server", spec, product, launch, true);
     System.out.println(
         "Restoring into " + (settings.databaseInUse() == Database.H2 ? "H2" : "PostgreSQL"));
     node.start();

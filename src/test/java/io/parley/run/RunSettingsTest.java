@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunSettingsTest {
   @Test
@@ -200,5 +202,18 @@ class RunSettingsTest {
       properties.setProperty(namesAndValues[i], namesAndValues[i + 1]);
     }
     return properties;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, '', -Xmx512m -XX:+UseSerialGC",
+    "2, '', -Xmx512m -XX:+UseSerialGC",
+    "8, -Xss1m, -Xmx2048m -XX:+UseParallelGC",
+    "64, -XX:-UseSerialGC -XX:+UseG1GC, -Xmx4096m"
+  })
+  void theHeapFitsTheMachineAndTheUsersCollectorIsTheOnlyOne(long gib, String given, String want) {
+    assertEquals(
+        "-XX:MetaspaceSize=256m -Xms512m " + want,
+        String.join(" ", NodeSpec.JvmOptions.heap(gib << 30, given)));
   }
 }
