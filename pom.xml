@@ -1926,6 +1926,11 @@
         <parley.bench.close>false</parley.bench.close>
         <parley.bench.kill>false</parley.bench.kill>
         <parley.bench.backup>false</parley.bench.backup>
+        <parley.bench.month>false</parley.bench.month>
+        <parley.bench.steps/>
+        <parley.bench.table>true</parley.bench.table>
+        <parley.bench.folder/>
+        <parley.bench.limit>PT1H</parley.bench.limit>
       </properties>
       <build>
         <plugins>
@@ -1962,6 +1967,11 @@
                     <argument>-Dparley.bench.close=${parley.bench.close}</argument>
                     <argument>-Dparley.bench.kill=${parley.bench.kill}</argument>
                     <argument>-Dparley.bench.backup=${parley.bench.backup}</argument>
+                    <argument>-Dparley.bench.month=${parley.bench.month}</argument>
+                    <argument>-Dparley.bench.steps=${parley.bench.steps}</argument>
+                    <argument>-Dparley.bench.table=${parley.bench.table}</argument>
+                    <argument>-Dparley.bench.folder=${parley.bench.folder}</argument>
+                    <argument>-Dparley.bench.limit=${parley.bench.limit}</argument>
                     <argument>-Dit.maven.home=${maven.home}</argument>
                     <argument>-Dparley.bench.wildfly=${wildfly.home}</argument>
                     <argument>-classpath</argument>

@@ -150,7 +150,7 @@ public final class ServerNode implements AutoCloseable {
     return new String(Files.readAllBytes(file), UTF_8);
   }
 
-  private static String tool(String name) {
+  public static String tool(String name) {
     return Path.of(System.getProperty("java.home"), "bin", name).toString();
   }
 
@@ -159,7 +159,7 @@ public final class ServerNode implements AutoCloseable {
     return "http://127.0.0.1:" + port + "/parley";
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
@@ -212,7 +212,8 @@ public final class ServerNode implements AutoCloseable {
     }
   }
 
-  private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+  /** Sends a request once, and fails unless it succeeds. */
+  public String send(HttpRequest.Builder request) throws IOException, InterruptedException {
     return body(http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
   }
 

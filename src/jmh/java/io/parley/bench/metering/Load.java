@@ -25,6 +25,7 @@ final class Load {
 
   private final UsageEvents events;
   private final Target target;
+  private final long countedBefore;
   private final AtomicInteger next = new AtomicInteger();
   private final AtomicLong sent = new AtomicLong();
 
@@ -33,7 +34,8 @@ final class Load {
 
   private final NavigableMap<Long, Double> counted = new TreeMap<>(Map.of(0L, 0.0));
 
-  private Load(UsageEvents events, Target target) {
+  private Load(UsageEvents events, Target target) throws Exception {
+    this.countedBefore = target.counted();
     this.events = events;
     this.target = target;
   }
@@ -82,7 +84,7 @@ final class Load {
       if (acknowledged.lastKey() == events.count()
           || (isLong() && secondsSince(start) - sampled >= SAMPLE_SECONDS)) {
         boolean first = counted.lastKey() < MILLION;
-        long count = target.counted();
+        long count = target.counted() - countedBefore;
         sampled = secondsSince(start);
         counted.putIfAbsent(count, sampled);
         if (isLong() && first && count >= MILLION) {

@@ -16,7 +16,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.YearMonth;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 /** Parley with the view {@code usage}. Events and queries go to the first node. */
 record MeteredCluster(ServerNode server, Path folder, Database database, int nodes)
     implements Target, AutoCloseable {
-  private static final String VIEW = "/views/usage";
+  static final String VIEW = "/views/usage";
   private static final Pattern JDBC_URL = Pattern.compile("(?<!jdbc/dwh: )jdbc:postgresql:\\S+");
   private static final Pattern SINKS_URL = Pattern.compile("(?<=jdbc/dwh: )[^,]+");
 
@@ -43,6 +45,51 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
     settings.put("parley.run.database", database.name().toLowerCase(Locale.ROOT));
     settings.put("parley.run.nodes", Integer.toString(nodes));
     return new MeteredCluster(ServerNode.launch(folder, war, settings), folder, database, nodes);
+  }
+
+  /** Starts a further node with a folder of its own, and returns before it is ready. */
+  MeteredCluster join(String id) throws IOException {
+    Path home = Files.createDirectories(folder.resolve(id));
+    for (String secret : List.of("secret", "admin-password")) {
+      Files.copy(folder.resolve(secret), home.resolve(secret));
+    }
+    return launch(
+        home,
+        ServerNode.WAR,
+        database,
+        1,
+        Map.of(
+            "parley.node-id",
+            id,
+            "parley.hazelcast.members",
+            "127.0.0.1:" + (server.port() + 2 * nodes),
+            "parley.archive.url",
+            folder.resolve("archive").toAbsolutePath().toString()));
+  }
+
+  /** Runs the command with a small heap in the cluster's folder, and returns its output. */
+  String command(String arguments) throws IOException, InterruptedException {
+    String jar = ServerNode.WAR.resolveSibling("parley-cli.jar").toAbsolutePath().toString();
+    Path log = folder.resolve("command.log");
+    ProcessBuilder builder = new ProcessBuilder(ServerNode.tool("java"), "-Xmx256m", "-jar", jar);
+    builder.command().addAll(List.of(arguments.split(" ", -1)));
+    builder.environment().put("PARLEY_URL", url());
+    builder.environment().put("PARLEY_USER", "admin");
+    builder.environment().put("PARLEY_PASSWORD_FILE", "admin-password");
+    builder.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+    Process process = builder.start();
+    try {
+      if (process.waitFor() != 0) {
+        throw new IOException("parley " + arguments + ": " + Files.readString(log));
+      }
+      return Files.readString(log);
+    } finally {
+      process.destroy();
+    }
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.port();
   }
 
   static String label(Database database) {
@@ -110,8 +157,8 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
     for (String after = ""; ; ) {
       JsonObject page = get(0, VIEW + "/totals?window=month&by=key&limit=1000" + after);
       for (JsonObject item : page.getJsonArray("items").getValuesAs(JsonObject.class)) {
-        Total total = new Total(value(item, "calls"), value(item, "tokens"), value(item, "users"));
-        if (totals.put(item.getString("key"), total) != null) {
+
+        if (totals.put(item.getString("key"), total(item)) != null) {
           throw new AssertionError("A key has two totals: " + item);
         }
       }
@@ -122,13 +169,17 @@ record MeteredCluster(ServerNode server, Path folder, Database database, int nod
     }
   }
 
-  private static long value(JsonObject total, String name) {
+  static Total total(JsonObject item) {
+    return new Total(value(item, "calls"), value(item, "tokens"), value(item, "users"));
+  }
+
+  static long value(JsonObject total, String name) {
     return Long.parseLong(total.getJsonObject("values").getString(name));
   }
 
   /** Returns once the month has a statement with this many events. */
-  void closeMonth(long events) throws IOException, InterruptedException {
-    String path = VIEW + "/periods/" + UsageEvents.MONTH + "/statements";
+  void closeMonth(YearMonth month, long events) throws IOException, InterruptedException {
+    String path = VIEW + "/periods/" + month + "/statements";
     JsonObject statement =
         ServerNode.json(
             server.sendUntilDone(server.request(0, path).POST(BodyPublishers.noBody())));

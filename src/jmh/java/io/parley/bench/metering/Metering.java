@@ -31,7 +31,9 @@ public final class Metering {
   private Metering() {}
 
   public static List<Row> measure(Path folder) throws Exception {
-    return new Metering().run(folder);
+    return Boolean.parseBoolean(Options.get("month", "false"))
+        ? OrdinaryMonth.measure(folder)
+        : new Metering().run(folder);
   }
 
   private List<Row> run(Path folder) throws Exception {
@@ -171,7 +173,7 @@ public final class Metering {
         compare("totals after the restart", cluster.timeTotals(expected), table.totals(), " s");
         if (options.close()) {
           long closing = System.nanoTime();
-          cluster.closeMonth(events.count());
+          cluster.closeMonth(events.month(), events.count());
           alone("closing the month", Load.secondsSince(closing), " s");
           compare("disk for an event after closing", bytes(cluster), table.bytes(), " B");
         }

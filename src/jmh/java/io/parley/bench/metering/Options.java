@@ -43,7 +43,7 @@ record Options(
         Boolean.parseBoolean(get("backup", "false")));
   }
 
-  private static String get(String name, String otherwise) {
+  static String get(String name, String otherwise) {
     return System.getProperty("parley.bench." + name, otherwise);
   }
 
@@ -68,7 +68,7 @@ record Options(
     return Path.of(name);
   }
 
-  private static IllegalArgumentException invalid(String name, Object got, String want) {
+  static IllegalArgumentException invalid(String name, Object got, String want) {
     return new IllegalArgumentException(
         "parley.bench.%s: got %s, want %s".formatted(name, got, want));
   }

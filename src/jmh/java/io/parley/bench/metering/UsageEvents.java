@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.Map;
@@ -16,9 +17,11 @@ import java.util.TreeMap;
  *
  * @param notes whether each event also has one of the {@link Notes}, which adds 51 bytes
  * @param keys at most 10,000
+ * @param seed that of the first event; ranges of seeds that do not overlap give different ids
  */
-record UsageEvents(int count, boolean notes, int keys) {
+record UsageEvents(int count, boolean notes, int keys, YearMonth month, long seed) {
   static final int BATCH = 1000;
+  static final int KEYS = 2000;
   static final String MONTH = "2026-01";
 
   static final String VIEW =
@@ -30,7 +33,6 @@ record UsageEvents(int count, boolean notes, int keys) {
       """;
 
   private static final int USERS = 50_000;
-  private static final long MONTH_MILLIS = Duration.ofDays(31).toMillis();
 
   private static final String TEMPLATE =
       "{\"specversion\":\"1.0\",\"id\":\"00000000-0000-4000-8000-000000000000\","
@@ -67,7 +69,11 @@ record UsageEvents(int count, boolean notes, int keys) {
   }
 
   UsageEvents(int count, boolean notes) {
-    this(count, notes, 2000);
+    this(count, notes, KEYS, YearMonth.parse(MONTH), 0);
+  }
+
+  UsageEvents(int count, YearMonth month, long seed) {
+    this(count, false, KEYS, month, seed);
   }
 
   UsageEvents(int count) {
@@ -79,11 +85,11 @@ record UsageEvents(int count, boolean notes, int keys) {
   }
 
   Instant time(int number) {
-    return Instant.parse(MONTH + "-01T00:00:00Z").plusMillis(millis(number));
+    return Instant.parse(month + "-01T00:00:00Z").plusMillis(millis(number));
   }
 
   private long millis(int number) {
-    return MONTH_MILLIS * number / count;
+    return Duration.ofDays(month.lengthOfMonth()).toMillis() * number / count;
   }
 
   private static int after(String text) {
@@ -108,7 +114,7 @@ record UsageEvents(int count, boolean notes, int keys) {
 
   private void write(int number, byte[] json, int at) {
     System.arraycopy(template(), 0, json, at, template().length);
-    SplittableRandom random = new SplittableRandom(number);
+    SplittableRandom random = new SplittableRandom(seed + number);
     Usage usage = Usage.of(keys, random);
     digits(json, at + KEY, 4, usage.key());
     digits(json, at + USER, 5, usage.user());
@@ -122,6 +128,8 @@ record UsageEvents(int count, boolean notes, int keys) {
       }
     }
     long millis = millis(number);
+    digits(json, at + DAY - 8, 4, month.getYear());
+    digits(json, at + DAY - 3, 2, month.getMonthValue());
     digits(json, at + DAY, 2, 1 + millis / 86_400_000);
     digits(json, at + DAY + 3, 2, millis / 3_600_000 % 24);
     digits(json, at + DAY + 6, 2, millis / 60_000 % 60);
@@ -148,7 +156,7 @@ record UsageEvents(int count, boolean notes, int keys) {
     long[] tokens = new long[keys];
     BitSet users = new BitSet(keys * USERS);
     for (int number = 0; number < count; number++) {
-      Usage usage = Usage.of(keys, new SplittableRandom(number));
+      Usage usage = Usage.of(keys, new SplittableRandom(seed + number));
       calls[usage.key()]++;
       tokens[usage.key()] += usage.tokens();
       users.set(usage.key() * USERS + usage.user());
