@@ -98,16 +98,19 @@ public record NodeSpec(
 
     /**
      * Chooses the heap and the collector. A load allocates so fast that the serial collector stops
-     * a heap of 512 MB for a quarter of the time. So a node that has the machine to itself may grow
-     * to a quarter of its memory, and collects on all processors.
+     * a heap of 512 MB for a quarter of the time. So a node that has the machine to itself takes a
+     * quarter of its memory, and collects on all processors.
      *
      * @param memory of the machine or container, in bytes; 0 if the launcher runs other nodes too
      * @param given the user's options, because a JVM with two collectors does not start
      */
     static List<String> heap(long memory, String given) {
       long mebibytes = Math.max(512, Math.min(4096, (memory / 4) >> 20));
+      // A heap that grows needs more full collections, but none may begin above the user's limit.
+      String initial = given.matches("(?s).*(-Xmx|MaxHeapSize).*") ? "512m" : mebibytes + "m";
       List<String> options =
-          new ArrayList<>(List.of("-XX:MetaspaceSize=256m", "-Xms512m", "-Xmx" + mebibytes + "m"));
+          new ArrayList<>(
+              List.of("-XX:MetaspaceSize=256m", "-Xms" + initial, "-Xmx" + mebibytes + "m"));
       if (!given.matches("(?s).*-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC.*")) {
         options.add(mebibytes > 768 ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC");
       }

@@ -206,14 +206,14 @@ class RunSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, '', -Xmx512m -XX:+UseSerialGC",
-    "2, '', -Xmx512m -XX:+UseSerialGC",
-    "8, -Xss1m, -Xmx2048m -XX:+UseParallelGC",
-    "64, -XX:-UseSerialGC -XX:+UseG1GC, -Xmx4096m"
+    "0, '', -Xms512m -Xmx512m -XX:+UseSerialGC",
+    "2, '', -Xms512m -Xmx512m -XX:+UseSerialGC",
+    "8, -Xmx1g, -Xms512m -Xmx2048m -XX:+UseParallelGC",
+    "64, -XX:-UseSerialGC -XX:+UseG1GC, -Xms4096m -Xmx4096m"
   })
   void theHeapFitsTheMachineAndTheUsersCollectorIsTheOnlyOne(long gib, String given, String want) {
     assertEquals(
-        "-XX:MetaspaceSize=256m -Xms512m " + want,
+        "-XX:MetaspaceSize=256m " + want,
         String.join(" ", NodeSpec.JvmOptions.heap(gib << 30, given)));
   }
 }
