@@ -196,6 +196,6 @@ final class Restores {
     RemovalSet removals = log.removals();
     return row.version() < log.expiredAfter(ref.origin(), Math.max(seen, row.appended()))
         && (removals.expiries().covers(ref, row.stream())
-            || removals.erasures().latest > row.appended());
+            || removals.erasures().all().stream().anyMatch(row::isErasedBy));
   }
 }
