@@ -57,6 +57,11 @@ mv "$target.new" "$target"
 systemctl ${INSTALL_ROOT:+"--root=$INSTALL_ROOT"} --quiet enable parley
 if [ -d "$booted" ]; then
     systemctl daemon-reload
+    # A node that joins a large cluster takes long, so its progress is shown.
+    journalctl -u parley -f -n 0 -o cat --grep 'is catching up' 2> /dev/null &
+    follower=$!
+    trap 'kill "$follower" 2> /dev/null || true' EXIT
+    trap 'exit 130' INT
     systemctl start parley || { journalctl -u parley -n 15 -o cat --no-pager >&2; fail 'the service did not start, and keeps trying'; }
     echo "The node is ready, and starts at boot. Its commands are in $target/bin"
 else

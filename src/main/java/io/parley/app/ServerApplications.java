@@ -58,6 +58,7 @@ public class ServerApplications implements Plugin {
             new ServerSinkPorts(
                 platform.data().settings(), platform.time(), new WebhookBodies(), server.threads()),
             ServerLinkPorts.open(platform, server));
+    applications.views().reportLagOf(server.lag());
     installed = applications;
     return applications.components();
   }

@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.Changes;
 import io.parley.replica.WriteBatch;
@@ -13,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ public final class Component {
   Runnable tick = () -> {};
   Supplier<List<String>> problems = List::of;
   Supplier<List<String>> warnings = List::of;
+  ToLongFunction<VersionVector> unread = version -> 0;
   Consumer<Duration> stop = unused -> {};
   @Nullable BooleanSupplier work;
   @Nullable Consumer<Changes> committed;
@@ -99,6 +102,12 @@ public final class Component {
    */
   public Component erasure(ErasureStep step) {
     erasureSteps.add(step);
+    return this;
+  }
+
+  /** Counts the writes up to a version that it has yet to read. Any thread may ask. */
+  public Component unread(ToLongFunction<VersionVector> step) {
+    unread = step;
     return this;
   }
 

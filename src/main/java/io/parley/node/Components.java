@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.Changes;
 import io.parley.replica.WriteBatch;
@@ -88,6 +89,10 @@ public final class Components {
 
   public List<ErasureStep> erasureSteps() {
     return all.stream().flatMap(one -> one.erasureSteps.stream()).toList();
+  }
+
+  public long unread(VersionVector version) {
+    return all.stream().mapToLong(one -> one.unread.applyAsLong(version)).sum();
   }
 
   List<String> problems() {

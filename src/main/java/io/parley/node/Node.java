@@ -15,6 +15,7 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.HeadService;
 import io.parley.node.monitor.DiskUsage;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.oidc.SignOn;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
@@ -176,6 +177,12 @@ public class Node implements NodeStatus {
   public boolean ready() {
     RunningNode node = running;
     return node != null && node.monitor.problems().isEmpty();
+  }
+
+  @Override
+  public Optional<ReplicaLag> lag() {
+    RunningNode node = running;
+    return node == null ? Optional.empty() : node.monitor.lastLag();
   }
 
   @Override

@@ -189,6 +189,11 @@ final class NodeGauges {
   static void registerMonitor(Metrics metrics, NodeMonitor monitor) {
     metrics.gauge(
         "parley.ready", "1 while this node is ready", () -> monitor, m -> m.ready() ? 1 : 0);
+    metrics.gauge(
+        "parley.behind.writes",
+        "Writes that this node lacks while it is far behind its peers; otherwise 0",
+        monitor::lastLag,
+        lag -> lag.map(one -> (double) one.writes()).orElse(0.0));
   }
 
   static void registerTransport(Metrics metrics, HazelcastTransport transport) {

@@ -1,6 +1,8 @@
 package io.parley.node;
 
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.replica.ReplicaState;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -33,6 +35,11 @@ public interface NodeStatus {
   /** The same for views. Nodes of one release always do. */
   default boolean acceptsViews() {
     return true;
+  }
+
+  /** Empty unless the node is running, and was far behind its peers at the last check. */
+  default Optional<ReplicaLag> lag() {
+    return Optional.empty();
   }
 
   /** The state as of the last commit. */

@@ -1,10 +1,12 @@
 package io.parley.node;
 
 import io.parley.head.HeadsState;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -22,7 +24,8 @@ public interface Plugin {
       LogReader logReader,
       NamedCellReader cellReader,
       Supplier<HeadsState> heads,
-      BooleanSupplier erased) {}
+      BooleanSupplier erased,
+      Supplier<Optional<ReplicaLag>> lag) {}
 
   /** Creates the services, and starts nothing. An exception fails the deployment. */
   Components install(Platform platform, Server server);

@@ -135,7 +135,7 @@ final class RunningNode implements AutoCloseable {
     return new RunningNode(settings, clock, database, executor, plugin);
   }
 
-  private RunningNode(
+  RunningNode(
       Settings settings, NodeClock clock, NodeDatabase database, Workers executor, Plugin plugin) {
     this.settings = settings;
     this.clock = clock;
@@ -178,6 +178,7 @@ final class RunningNode implements AutoCloseable {
             clock,
             executor,
             settings.get(Settings.READY_CAUGHT_UP),
+            this::unread,
             this::problems,
             this::warnings,
             integrity::damage,
@@ -268,7 +269,8 @@ final class RunningNode implements AutoCloseable {
                 logReader,
                 cellReader,
                 settings.get(LinkSettings.URL).isPresent() ? this::sendableHeads : heads::state,
-                this::hasFinishedErasures));
+                this::hasFinishedErasures,
+                monitor::lag));
     cleaning.holdFor(applications.holds());
     this.checkpoints =
         new NodeCheckpoints(
@@ -363,6 +365,10 @@ final class RunningNode implements AutoCloseable {
 
   private boolean hasFinishedErasures() {
     return erasures.status().finished();
+  }
+
+  private long unread(VersionVector version) {
+    return components.unread(version);
   }
 
   private List<String> problems() {

@@ -220,6 +220,8 @@ public final class Cluster {
   private void awaitReady(List<NodeProcess> awaited) throws InterruptedException, RunFailure {
     long start = System.nanoTime();
     long reported = start;
+    Duration deadline = settings.deadline();
+    Map<String, String> fetched = new HashMap<>();
     while (true) {
       List<NodeProcess.State> states = awaited.stream().map(NodeProcess::state).toList();
       Duration taken = Duration.ofNanos(System.nanoTime() - start);
@@ -233,8 +235,7 @@ public final class Cluster {
           endedEarly(awaited.get(i));
         } else if (states.get(i) == NodeProcess.State.REFUSED && !isStopping()) {
           throw new RunFailure(awaited.get(i).refusal());
-        } else if (taken.compareTo(settings.deadline()) > 0
-            && states.get(i) != NodeProcess.State.READY) {
+        } else if (taken.compareTo(deadline) > 0 && states.get(i) != NodeProcess.State.READY) {
           System.out.println(awaited.get(i).tail());
           throw new RunFailure(
               "%s is still %s after %s (%s)"
@@ -248,6 +249,14 @@ public final class Cluster {
       if (System.nanoTime() - reported >= REPORT_EVERY.toNanos()) {
         reported += REPORT_EVERY.toNanos();
         System.out.println(progress(taken, awaited, states));
+        for (NodeProcess node : awaited) {
+          String now = node.progress().orElse(null);
+          if (now != null && !now.equals(fetched.put(node.id(), now))) {
+            System.out.println("        " + node.id() + " is catching up: " + now);
+            // A large log can take hours, so only the time without progress counts.
+            deadline = taken.plus(settings.deadline());
+          }
+        }
       }
       pause();
     }

@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.node.monitor.NodeMonitor;
 import io.parley.run.NodeSpec.JvmOptions;
 import io.parley.run.launch.Launch;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -232,6 +234,15 @@ final class NodeProcess {
         .filter(parts -> parts.length == 2)
         .map(parts -> parts[1])
         .toList();
+  }
+
+  /** How far the node has caught up with its peers, as it last logged that. */
+  Optional<String> progress() {
+    return lines().stream()
+        .map(line -> line.split(NodeMonitor.CATCHING_UP, 2))
+        .filter(parts -> parts.length == 2)
+        .map(parts -> parts[1])
+        .reduce((earlier, later) -> later);
   }
 
   private List<String> lines() {

@@ -5,6 +5,8 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
+import io.parley.node.NodeStatus;
+import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Context;
@@ -18,6 +20,7 @@ import jakarta.ws.rs.ext.Provider;
 @Provider
 public class ProblemMapper implements ExceptionMapper<Throwable> {
 
+  @Inject private NodeStatus node;
   @Context private UriInfo uri;
 
   @Context private HttpServletRequest request;
@@ -34,7 +37,8 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
       return Problem.of(ProblemKind.INVALID_REQUEST, String.valueOf(failure.getMessage()))
           .response(Paths.of(uri));
     }
-    return Problems.of(failure).response(Paths.of(uri));
+    Problem problem = Problems.of(failure);
+    return node.lag().map(problem::at).orElse(problem).response(Paths.of(uri));
   }
 
   /** Builds the problem and keeps the server's headers, such as Allow. */

@@ -6,16 +6,19 @@ import io.parley.api.body.BufferedBody;
 import io.parley.api.body.BufferedRequest;
 import io.parley.api.http.Framing;
 import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.ServletProblems;
 import io.parley.api.route.RequestContext;
 import io.parley.api.route.Route;
 import io.parley.api.server.AnsweredListener;
 import io.parley.api.server.PayaraConnections;
+import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ParleyException;
+import io.parley.node.monitor.ReplicaLag;
 import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.FilterChain;
@@ -55,6 +58,7 @@ public class RequestGuard extends HttpFilter {
   @Inject private transient BodyBuffers bodies;
 
   @Inject private transient Service<Settings> settings;
+  @Inject private transient NodeStatus node;
 
   /** Who may call. These steps come first, so that a stranger learns nothing from the others. */
   private transient List<Step> accessSteps = List.of();
@@ -122,7 +126,7 @@ public class RequestGuard extends HttpFilter {
         }
         ServletProblems.send(
             readers.watched(response, "", () -> true, () -> {}),
-            problem.get(),
+            unlessBehind(request, problem.get()),
             request.getRequestURI());
       } else {
         admit(request, response, chain, context);
@@ -133,6 +137,19 @@ public class RequestGuard extends HttpFilter {
       }
     }
     bodies.passOver(request, response);
+  }
+
+  /** A token's record or its issuer may not have arrived yet, and a client gives up after a 401. */
+  private Problem unlessBehind(HttpServletRequest request, Problem problem) {
+    return problem.status() == HttpServletResponse.SC_UNAUTHORIZED
+            && String.valueOf(request.getHeader("Authorization"))
+                .regionMatches(true, 0, "Bearer ", 0, 7)
+            && node.lag().filter(ReplicaLag::starting).isPresent()
+        ? Problem.of(
+            ProblemKind.REPLICATION,
+            problem.detail()
+                + " (this node is far behind its peers; try again later, or ask another node)")
+        : problem;
   }
 
   private List<String> embedders() {

@@ -1,6 +1,7 @@
 package io.parley.api.problem;
 
 import io.parley.api.text.Json;
+import io.parley.node.monitor.ReplicaLag;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -38,6 +39,13 @@ public record Problem(
 
   static Problem of(ProblemKind kind, String detail, Map<String, JsonValue> members) {
     return new Problem(kind.type(), kind.title(), kind.status(), detail, Map.of(), members);
+  }
+
+  /** Adds that an unknown name may only not have arrived yet. Other problems stay as they are. */
+  public Problem at(ReplicaLag lag) {
+    return type.equals(ProblemKind.UNKNOWN_NAME.type())
+        ? new Problem(type, title, status, detail + " (" + lag.text() + ")", headers, members)
+        : this;
   }
 
   /** A copy with one more header. */

@@ -23,6 +23,7 @@ public final class SessionResponse extends HttpServletResponseWrapper {
     if (!isCommitted()) {
       try {
         setHeader(Target.SERVED_BY, sessions.origin());
+        sessions.lag().ifPresent(one -> setHeader("Parley-Behind", Long.toString(one.writes())));
         // A failure shows no cell, and must not wait for a failing store again.
         boolean cellsRead =
             route.is(Route.Trait.CELL_READ) && getStatus() < SC_INTERNAL_SERVER_ERROR;

@@ -15,6 +15,7 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.CellService;
 import io.parley.node.writer.Bulkhead;
 import io.parley.replica.OriginState;
@@ -103,6 +104,10 @@ public class Sessions {
     } catch (RequestException | ReplicationException e) {
       return Optional.of(Problems.of(e));
     }
+  }
+
+  Optional<ReplicaLag> lag() {
+    return node.lag();
   }
 
   /** The origin under which this node writes. */

@@ -45,6 +45,8 @@ public final class Api {
   private final HttpClient client;
   private final @Nullable String authorization;
   private final ConnectionOptions options;
+  private final Terminal terminal;
+  private volatile boolean warnedOfLag;
   private volatile long lastActive;
   private volatile boolean reached;
 
@@ -63,6 +65,7 @@ public final class Api {
     }
     this.node = URI.create(given.getScheme() + "://" + given.getRawAuthority() + path);
     this.options = options;
+    this.terminal = terminal;
     options.defaultsFrom(terminal);
     this.authorization = options.authorization(terminal);
     if (authorization != null && !authorization.matches("\\p{Print}+")) {
@@ -265,6 +268,7 @@ public final class Api {
             return receiver(bytes -> collect(problem, bytes), result);
           }
           reached = true;
+          head.headers().firstValue("Parley-Behind").ifPresent(this::warnOfLag);
           headers.accept(head.headers());
           return receiver(sink, result);
         };
@@ -280,6 +284,13 @@ public final class Api {
     } finally {
       result.cancel(true);
       call.cancel(true);
+    }
+  }
+
+  private void warnOfLag(String writes) {
+    if (!warnedOfLag) {
+      warnedOfLag = true;
+      terminal.warn("this node is far behind its peers, and lacks " + writes + " writes");
     }
   }
 

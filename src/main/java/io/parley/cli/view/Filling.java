@@ -46,14 +46,20 @@ final class Filling {
       if (!e.is("behind")) {
         throw e;
       }
-      Fields status = api.send(api.request(view)).body();
+      Api.Reply reply = api.send(api.request(view));
+      Fields status = reply.body();
       // Waiting longer would hide the problem, which the response names.
       if (status.text("state").equals("failing")) {
         throw e;
       }
       String progress =
-          "the view %s has read %s of the log"
-              .formatted(status.text("name"), ViewTables.percent(status));
+          reply
+              .headers()
+              .firstValue("Parley-Behind")
+              .map(writes -> "the node has yet to fetch " + writes + " writes from its peers")
+              .orElse(
+                  "the view %s has read %s of the log"
+                      .formatted(status.text("name"), ViewTables.percent(status)));
       if (!progress.equals(shown) && !limit.isZero()) {
         terminal.error("waiting: " + progress);
         shown = progress;

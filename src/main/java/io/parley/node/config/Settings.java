@@ -45,7 +45,8 @@ public final class Settings {
           "parley.ready.caught-up",
           false,
           "A node that starts is not ready until it has fetched what its live peers had then."
-              + " Otherwise it is ready at once, and warns in its status.");
+              + " Otherwise it is ready at once, and warns in its status."
+              + " The launcher, the systemd units and the images set it.");
 
   /** Every setting. */
   public static final List<Setting<?>> ALL =

@@ -5,37 +5,132 @@ import io.parley.gossip.Peer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds when a node that has started has fetched what its live peers had when it first heard them.
- * Later writes do not count, or a busy cluster would never let it finish. Thread-safe.
+ * Finds how far a node is behind its peers. Thread-safe.
+ *
+ * <p>After its start, a node's <em>goal</em> is what its live peers had when it first heard them.
+ * Later writes do not count, or a busy cluster would never let it finish. If the goal was far away,
+ * the applications must then read what was fetched. Otherwise they are not awaited, so that the
+ * rebuild of a view keeps no writer out.
+ *
+ * <p>The wait pauses while it makes no progress, because a fork or a peer's wrong clock can put the
+ * goal out of reach (I5).
+ *
+ * <p>A node can also fall far behind later, or lose its peers halfway. It then only reports its
+ * {@link ReplicaLag}: after a split both sides have one, and neither may stop serving.
  */
 final class CatchUp {
-  private final Map<String, VersionVector> goals = new HashMap<>();
-  private boolean done;
+  /** A node that lacks this many writes is far behind, unless they were reported a moment ago. */
+  private static final long FAR = 10_000;
+
+  /** This many suffice for a starting node that has less than half of all writes. */
+  private static final long FAR_IF_NEW = 1_000;
+
+  private static final long MOMENT = TimeUnit.SECONDS.toMicros(10);
+  private static final long STALLED = TimeUnit.MINUTES.toMicros(2);
 
   /**
-   * How many writes are still to be fetched. Once that is 0 beside a live peer, it stays so.
-   *
-   * @param peers as they are known after this node has joined
+   * @param waiting what a starting node has yet to do, for its status
    */
-  synchronized long lacking(VersionVector here, List<Peer> peers) {
-    if (done) {
-      return 0;
+  record State(Optional<String> waiting, Optional<ReplicaLag> lag) {
+    static final State NONE = new State(Optional.empty(), Optional.empty());
+  }
+
+  private final ToLongFunction<VersionVector> unread;
+  private final Map<String, VersionVector> goals = new HashMap<>();
+
+  /** The goal, once it is reached beside a live peer. */
+  private @Nullable VersionVector fetched;
+
+  private boolean wasFar;
+  private long lastRemaining;
+  private long progressed;
+
+  /** What the peers had reported one to two moments ago. */
+  private VersionVector overdue = VersionVector.EMPTY;
+
+  private VersionVector sample = VersionVector.EMPTY;
+  private long sampled;
+
+  /**
+   * @param unread counts the writes up to a version that the applications have yet to read
+   */
+  CatchUp(ToLongFunction<VersionVector> unread) {
+    this.unread = unread;
+  }
+
+  /**
+   * @param elapsed monotonic time in microseconds
+   * @param joined whether the node accepts writes. Until then it may not have heard all peers
+   */
+  synchronized State look(long elapsed, VersionVector here, List<Peer> peers, boolean joined) {
+    Optional<ReplicaLag> lag = lag(elapsed, here, peers);
+    VersionVector goal = fetched == null ? goal(here, peers, joined) : VersionVector.EMPTY;
+    long lacking = here.lacks(goal);
+    wasFar |= lacking >= FAR || lacking >= Math.max(FAR_IF_NEW, VersionVector.EMPTY.lacks(here));
+    long remaining = lacking;
+    if (fetched != null && wasFar) {
+      remaining = unread.applyAsLong(fetched);
+      wasFar = remaining > 0;
     }
+    if (remaining != lastRemaining) {
+      lastRemaining = remaining;
+      progressed = elapsed;
+    }
+    if (remaining == 0 || elapsed - progressed >= STALLED) {
+      return new State(Optional.empty(), lag);
+    }
+    if (lacking == 0) {
+      return new State(Optional.of("its views have yet to read " + remaining + " writes"), lag);
+    }
+    ReplicaLag left = ReplicaLag.of(here, goal, true);
+    return new State(
+        Optional.of(
+            "still fetches what its peers had when it started (%s %%, %s writes left)"
+                .formatted(left.percent(), lacking)),
+        wasFar ? Optional.of(left) : lag);
+  }
+
+  private VersionVector goal(VersionVector here, List<Peer> peers, boolean joined) {
     VersionVector goal = VersionVector.EMPTY;
     boolean heard = false;
     for (Peer peer : peers) {
       if (peer.state() == Peer.State.LIVE
           && (peer.report().isPresent() || peer.known().size() > 0)) {
         heard = true;
-        goal = goal.merge(goals.computeIfAbsent(peer.node(), node -> peer.known()));
+        goal =
+            goal.merge(
+                joined ? goals.computeIfAbsent(peer.node(), node -> peer.known()) : peer.known());
       }
     }
-    done = heard && here.covers(goal);
-    if (done) {
+    if (joined && heard && here.covers(goal)) {
+      fetched = goal;
       goals.clear();
     }
-    return here.lacks(goal);
+    return goal;
+  }
+
+  private Optional<ReplicaLag> lag(long elapsed, VersionVector here, List<Peer> peers) {
+    VersionVector reported =
+        peers.stream()
+            .filter(peer -> peer.state() != Peer.State.REMOVED)
+            .map(Peer::known)
+            .reduce(VersionVector.EMPTY, VersionVector::merge);
+    if (sample.size() == 0 || elapsed - sampled >= MOMENT) {
+      overdue = sample;
+      sample = reported;
+      sampled = elapsed;
+    }
+    long lacking = here.lacks(reported);
+    boolean far =
+        (wasFar && fetched == null && lacking > 0)
+            || lacking >= 10 * FAR
+            || here.lacks(overdue.minimum(reported)) >= FAR;
+    return far ? Optional.of(ReplicaLag.of(here, reported, false)) : Optional.empty();
   }
 }

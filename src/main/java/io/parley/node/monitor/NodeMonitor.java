@@ -23,12 +23,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Checks this node and its peers once a second and caches the result for any number of readers.
  * Thread-safe.
  */
 public final class NodeMonitor {
+  /** Begins the lines in the server log from which the launcher takes a node's progress. */
+  public static final String CATCHING_UP = "Catching up: ";
+
+  private static final System.Logger LOG = System.getLogger(NodeMonitor.class.getName());
+  private static final int LOG_EVERY_CHECKS = 5;
+
   private final Writer writer;
   private final HazelcastTransport transport;
   private final StoredSettings database;
@@ -39,7 +46,7 @@ public final class NodeMonitor {
   private final EventJournal journal;
   private final ClusterWatch watch;
   private final PeerWatch peers = new PeerWatch();
-  private final CatchUp catchUp = new CatchUp();
+  private final CatchUp catchUp;
   private final boolean awaitsCatchUp;
   private final Supplier<List<String>> storeProblems;
   private final Supplier<List<String>> storeWarnings;
@@ -50,12 +57,15 @@ public final class NodeMonitor {
   private Hash stateDigest = Digest.EMPTY.stateDigest();
   private volatile ClusterView cluster;
   private volatile boolean ready;
+  private volatile CatchUp.State behind = CatchUp.State.NONE;
+  private long checks;
 
   /**
    * Starts monitoring.
    *
    * @param executor runs the checks
    * @param awaitsCatchUp whether the node is not ready while it fetches what it has missed
+   * @param unread counts the writes up to a version that the applications have yet to read
    */
   public NodeMonitor(
       Writer writer,
@@ -65,10 +75,12 @@ public final class NodeMonitor {
       NodeClock clock,
       Executor executor,
       boolean awaitsCatchUp,
+      ToLongFunction<VersionVector> unread,
       Supplier<List<String>> storeProblems,
       Supplier<List<String>> storeWarnings,
       Supplier<List<String>> damage,
       Supplier<ErasureReport> erasures) {
+    this.catchUp = new CatchUp(unread);
     this.erasures = erasures;
     this.damage = damage;
     this.storeProblems = storeProblems;
@@ -94,6 +106,9 @@ public final class NodeMonitor {
   private void look() {
     List<String> problems = problems();
     ready = problems.isEmpty();
+    if (++checks % LOG_EVERY_CHECKS == 0) {
+      behind.waiting().ifPresent(text -> LOG.log(System.Logger.Level.INFO, CATCHING_UP + text));
+    }
     // In this order, no peer has reported more of this node's writes than the state holds.
     GossipStatus status = writer.status();
     ReplicaState state = writer.state();
@@ -169,7 +184,10 @@ public final class NodeMonitor {
   /** What keeps this node from being ready, in sentences. */
   public List<String> problems() {
     List<String> problems = ReadinessProblems.of(writer, transport, database, clock);
-    catchingUp().filter(text -> awaitsCatchUp).ifPresent(problems::add);
+    catchingUp()
+        .waiting()
+        .filter(text -> awaitsCatchUp)
+        .ifPresent(text -> problems.add("replica: " + text));
     problems.addAll(storeProblems.get());
     return problems;
   }
@@ -177,7 +195,13 @@ public final class NodeMonitor {
   /** Warnings that do not affect readiness. */
   public List<String> warnings() {
     List<String> warnings = ReadinessProblems.warnings(writer.status(), transport);
-    catchingUp().filter(text -> !awaitsCatchUp).ifPresent(warnings::add);
+    CatchUp.State now = catchingUp();
+    now.waiting()
+        .filter(text -> !awaitsCatchUp)
+        .ifPresent(text -> warnings.add("replica: " + text));
+    now.lag()
+        .filter(one -> !one.starting())
+        .ifPresent(one -> warnings.add("replica: " + one.text()));
     warnings.addAll(storeWarnings.get());
     damage.get().stream()
         .findFirst()
@@ -210,11 +234,22 @@ public final class NodeMonitor {
     return damage.get().size();
   }
 
-  private Optional<String> catchingUp() {
+  private CatchUp.State catchingUp() {
     GossipStatus status = writer.status();
-    return status.writable() && catchUp.lacking(writer.state().version(), status.peers()) > 0
-        ? Optional.of("replica: still fetches what its peers had when it started")
-        : Optional.empty();
+    CatchUp.State now =
+        catchUp.look(clock.elapsed(), writer.state().version(), status.peers(), status.writable());
+    behind = now;
+    return now;
+  }
+
+  /** Empty unless this node is far behind its peers. */
+  public Optional<ReplicaLag> lag() {
+    return catchingUp().lag();
+  }
+
+  /** As {@link #lag} at the last check. It is cheap enough for every request. */
+  public Optional<ReplicaLag> lastLag() {
+    return behind.lag();
   }
 
   /** This node and all known peers, by node id, as of the last check; empty before the first. */

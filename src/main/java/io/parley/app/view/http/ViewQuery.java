@@ -21,6 +21,7 @@ import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
@@ -28,6 +29,7 @@ import io.parley.replica.EntryFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -51,6 +53,7 @@ public final class ViewQuery {
   private final ViewType type;
   private final BilledPeriods statements;
   private final View view;
+  private final Optional<ReplicaLag> lag;
   private final Slice slice;
   private final boolean hasPeriods;
   private final WholeLog log;
@@ -83,12 +86,13 @@ public final class ViewQuery {
     this.type = new ViewType(views, statements, rights).within(scope);
     this.views = views;
     this.statements = statements;
-    this.view = type.get(name);
+    this.parameters = parameters;
+    this.lag = views.nodeLag();
+    this.view = type.get(name, allowsPartial());
     this.slice = type.slice(view, parameters);
     this.hasPeriods = view.definition().period() != null;
     this.log = log;
     this.rights = rights;
-    this.parameters = parameters;
   }
 
   /** The JSON of a page of totals. */
@@ -123,6 +127,7 @@ public final class ViewQuery {
     Selection selection = searchSelection();
     int limit = Paging.limit(parameter("limit"));
     List<String> warnings = new ArrayList<>(VersionWarnings.of(definition(), selection));
+    lagWarning().forEach(warnings::add);
     View.Result<ResultPage<ViewRow>> rows =
         read(
             reader -> {
@@ -198,14 +203,26 @@ public final class ViewQuery {
         closed == null ? read(action) : type.caughtUp(() -> closed.read(allowsPartial(), action));
     Read value = read.value();
     return new Totals(
-        new View.Result<>(value.page(), read.partial() || (closed != null && closed.isPartial())),
+        new View.Result<>(
+            value.page(),
+            read.partial() || lacksWrites() || (closed != null && closed.isPartial())),
         new Omissions(
             value.omitted().rejected(),
             value.omitted().conflicts(),
             value.expired(),
             closed != null && closed.includesErased()),
-        Stream.concat(VersionWarnings.of(definition(), query).stream(), value.warnings().stream())
+        Stream.of(lagWarning(), VersionWarnings.of(definition(), query), value.warnings())
+            .flatMap(List::stream)
             .toList());
+  }
+
+  private List<String> lagWarning() {
+    return lag.stream().map(one -> "Entries may be missing, because " + one.text()).toList();
+  }
+
+  /** Unless a client has asked for a partial result, it takes that flag for expired entries. */
+  private boolean lacksWrites() {
+    return lag.isPresent() && allowsPartial();
   }
 
   /** An event is not appended before its own time, so older expiries have taken none of these. */
@@ -254,7 +271,7 @@ public final class ViewQuery {
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */
   View.Result<ResultPage<Found>> withEntries(View.Result<ResultPage<ViewRow>> rows) {
-    return new View.Result<>(withEntries(rows.value()), rows.partial());
+    return new View.Result<>(withEntries(rows.value()), rows.partial() || lacksWrites());
   }
 
   private ResultPage<Found> withEntries(ResultPage<ViewRow> rows) {

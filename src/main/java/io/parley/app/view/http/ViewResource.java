@@ -65,6 +65,7 @@ public class ViewResource {
   @GET
   @Path("{view}")
   public Response one(@PathParam("view") String view, @Context HttpServletRequest request) {
+    type(request, null).requireFetched(view, true);
     return Responses.json(definitions(request).one(view));
   }
 

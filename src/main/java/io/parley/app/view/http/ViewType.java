@@ -7,6 +7,7 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewRights;
 import io.parley.app.view.index.Counts;
@@ -20,6 +21,7 @@ import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.ViewStatus;
 import io.parley.app.view.service.Views;
 import io.parley.archive.format.Layout;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import io.parley.replica.EntryFilter;
@@ -139,7 +141,29 @@ public final class ViewType implements DefinitionType {
 
   /** Fails with an {@link io.parley.node.error.UnknownNameException} if it is absent or hidden. */
   public View get(String name) {
+    return get(name, false);
+  }
+
+  View get(String name, boolean partial) {
+    requireFetched(name, partial);
     return Definitions.find(kind(), shown(), name).view;
+  }
+
+  /**
+   * Refuses while a starting node is far behind. Released clients know this problem from a view
+   * that is filling, by the detail's first word, and ask another node.
+   *
+   * @param partial whether it is enough that the view's definition has arrived
+   */
+  void requireFetched(String name, boolean partial) {
+    ReplicaLag lag = views.nodeLag().filter(ReplicaLag::starting).orElse(null);
+    if (lag != null
+        && !(partial && shown().stream().anyMatch(one -> one.view.name().equals(name)))) {
+      throw new RequestException(
+          ProblemKind.BEHIND,
+          "view %s: %s; try again later, or ask another node"
+              .formatted(Quoted.of(name), lag.text()));
+    }
   }
 
   /**
@@ -193,6 +217,8 @@ public final class ViewType implements DefinitionType {
   }
 
   private Redefinition change(String name, String json, @Nullable String period) {
+    // The peers may have a definition and statements that this one would contradict.
+    requireFetched(name, false);
     return new Redefinition(views, statements, name, json, period);
   }
 

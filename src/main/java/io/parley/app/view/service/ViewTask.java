@@ -1,13 +1,16 @@
 package io.parley.app.view.service;
 
 import io.parley.concurrent.SerialTask;
+import io.parley.crdt.VersionVector;
 import io.parley.node.Component;
 import io.parley.node.Metrics;
 import io.parley.node.Platform;
 import io.parley.node.erasure.ErasureStep;
+import io.parley.replica.StoreException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /** Advances the views in the background. Thread-safe. */
 public final class ViewTask {
@@ -41,8 +44,22 @@ public final class ViewTask {
                 "views",
                 "The node is removing the rows of views.",
                 views::hasApplied))
+        .unread(task::unread)
         .warnings(views::warnings)
         .stop(task::stop);
+  }
+
+  /** A failing view is left out, because waiting would not help it. */
+  private long unread(VersionVector version) {
+    try {
+      return Stream.concat(views.all().stream(), views.ofStatements().stream())
+          .filter(view -> view.warning().isEmpty())
+          .mapToLong(view -> view.cursor().lacks(version))
+          .sum();
+    } catch (StoreException e) {
+      // Readiness reports the store itself.
+      return VersionVector.EMPTY.lacks(version);
+    }
   }
 
   private void run() {

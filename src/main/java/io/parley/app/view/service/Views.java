@@ -8,6 +8,7 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.concurrent.CachedCells;
 import io.parley.crdt.VersionVector;
 import io.parley.json.DefinitionJson;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ public final class Views {
   private final Indexer.Source source;
   private final FreshEntries fresh;
   private final TraceRecords traces;
+  private volatile Supplier<Optional<ReplicaLag>> nodeLag = Optional::empty;
   private volatile Runnable onBacklog = () -> {};
   private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
 
@@ -248,6 +251,15 @@ public final class Views {
   public Optional<View> ofStatements() {
     refresh();
     return Optional.ofNullable(views.get(STATEMENTS.name()));
+  }
+
+  public void reportLagOf(Supplier<Optional<ReplicaLag>> node) {
+    nodeLag = node;
+  }
+
+  /** Empty unless the log that the views read is far behind those of the node's peers. */
+  public Optional<ReplicaLag> nodeLag() {
+    return nodeLag.get();
   }
 
   public DefinitionService definitions() {

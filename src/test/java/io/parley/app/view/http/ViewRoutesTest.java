@@ -28,6 +28,7 @@ import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.DefinitionService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -396,5 +397,30 @@ class ViewRoutesTest {
     assertTrue(csv(ViewCsv::entries, "site=paris").contains(";acme;usage.a;paris;x;100;"));
     assertTrue(csv(ViewCsv::rejected).contains(";acme;usage.a;paris;rejected;"));
     assertProblem(400, "site: got \"\"", () -> query("site=").totals());
+  }
+
+  @Test
+  void aNodeThatIsFarBehindRefusesWhileItStartsAndWarnsLater() {
+    call("usage.a", "acme", "'model':'m','tokens':1");
+    views.reportLagOf(() -> Optional.of(new ReplicaLag(95_000, 5, true)));
+    ViewType type = new ViewType(views, statements, rights);
+    assertProblem(503, "view \"usage\": this node is far behind", () -> query().totals());
+    assertProblem(503, "has 5 %", () -> type.requireFetched("unknown", true));
+    assertProblem(503, "lacks 95000", () -> type.ifAbsent("true").putting("unknown", "{}"));
+    assertTrue(parse(query("partial=true").totals()).getBoolean("partial"));
+    assertTrue(parse(query("partial=true").entries()).getBoolean("partial"));
+
+    views.reportLagOf(() -> Optional.of(new ReplicaLag(95_000, 5, false)));
+    JsonObject totals = parse(query().totals());
+    assertFalse(totals.containsKey("partial"));
+    assertTrue(totals.getJsonArray("warnings").getString(0).contains("far behind"));
+  }
+
+  @Test
+  void aNewNodeWaitsUntilItsViewsHaveReadTheLog() {
+    call("usage.a", "acme", "'model':'m','tokens':1");
+    assertTrue(apps.components().unread(writes.state().version()) > 0);
+    query().totals();
+    assertEquals(0, apps.components().unread(writes.state().version()));
   }
 }
