@@ -3,6 +3,7 @@ package io.parley.node;
 import io.parley.access.Users;
 import io.parley.head.NodeKeys;
 import io.parley.node.export.NodeExports;
+import io.parley.node.retention.CutWarnings;
 import io.parley.node.token.TokenTask;
 import io.parley.node.token.Tokens;
 import io.parley.segment.Segments;
@@ -101,7 +102,15 @@ final class NodeComponents {
             .tick(node.archive::tick)
             .warnings(node.archive::warnings)
             .stop(node.archive::stop),
-        new Component("the cleaner").tick(node.cleaner::tick),
+        new Component("the cleaner")
+            .tick(node.cleaner::tick)
+            .warnings(
+                () ->
+                    CutWarnings.of(
+                        node.cleaner.status(),
+                        node.writer.state(),
+                        node.data.retention().policies(),
+                        node.archive.view().url() != null)),
         new Component("checkpoints")
             .metrics(all -> NodeGauges.registerCheckpoints(all, node.checkpoints, node.transport))
             .tick(node.checkpoints::beat)

@@ -26,6 +26,7 @@ final class ArchiveJson {
                 rights.readsAllStreams()
                     || !(one.startsWith("view \"")
                         || one.startsWith("restore: ")
+                        || one.startsWith("retention: ")
                         || one.startsWith("erasure at site ")
                         || one.startsWith("hard limit of ")))
         .map(one -> Layout.hidingStreams(one, rights::mayReadStream))

@@ -1,0 +1,115 @@
+package io.parley.node;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.parley.app.Applications;
+import io.parley.app.view.EventTime;
+import io.parley.it.server.Ports;
+import io.parley.it.support.Eventually;
+import io.parley.node.config.Settings;
+import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Write;
+import io.parley.persistence.Address;
+import io.parley.persistence.Database;
+import io.parley.persistence.LocalTransactions;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import io.parley.run.Secrets;
+import jakarta.persistence.EntityManagerFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * A server's node in the test's JVM, on H2 and with an archive folder. Its time can be moved, and
+ * its timers beat only while a test waits.
+ */
+final class EmbeddedNode implements AutoCloseable, Plugin {
+
+  final RunningNode node;
+  Applications apps;
+  private final AtomicLong skipped = new AtomicLong();
+  private final Workers workers = new Workers(Thread::new);
+  private final HikariDataSource pool;
+  private final EntityManagerFactory factory;
+
+  EmbeddedNode(Path folder) throws IOException {
+    Map<String, String> given =
+        Map.of(
+            "parley.hazelcast.bind", "127.0.0.1",
+            "parley.hazelcast.port", Integer.toString(Ports.reserved()),
+            "parley.hazelcast.members", "",
+            "parley.admin-password-file", Secrets.file(folder.resolve("password")).toString(),
+            "parley.tlog.key-file", folder.resolve("key").toString(),
+            "parley.archive.url", Files.createDirectory(folder.resolve("archive")).toString());
+    pool = Database.pool(Address.h2(folder));
+    factory = LocalTransactions.open(pool);
+    long began = System.nanoTime();
+    LongSupplier elapsed = () -> (System.nanoTime() - began) / 1000 + skipped.get();
+    long start = EventTime.micros(Instant.parse("2027-01-01T06:00:00Z"));
+    node =
+        new RunningNode(
+            Settings.read(name -> Optional.ofNullable(given.get(name)), "n1"),
+            new NodeClock(() -> start + elapsed.getAsLong(), elapsed),
+            NodeDatabase.open(pool, factory, new LocalTransactions(factory), false),
+            workers,
+            this);
+    node.listen();
+    await("it is ready", node.monitor::ready);
+  }
+
+  @Override
+  public Components install(Platform platform, Plugin.Server server) {
+    apps = new Applications(platform);
+    return apps.components();
+  }
+
+  @Override
+  public void isolateCopy(WriteBatch batch, Store store) {
+    throw new UnsupportedOperationException();
+  }
+
+  void skip(Duration time) {
+    skipped.addAndGet(TimeUnit.MICROSECONDS.convert(time));
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    Eventually.eventually(
+        what,
+        () -> {
+          beat();
+          return condition.getAsBoolean();
+        },
+        done -> done);
+  }
+
+  /** Lets a second pass, and waits for the work that this starts. */
+  void beat() {
+    skip(Duration.ofSeconds(1));
+    node.writer.roundDue();
+    node.beat();
+    Eventually.eventually(
+        "it is idle",
+        () -> workers.getQueue().size() + workers.getActiveCount(),
+        busy -> busy == 0);
+  }
+
+  void commit(Write<?> write) {
+    node.data.log().submit(write).join();
+  }
+
+  @Override
+  public void close() {
+    node.close();
+    workers.shutdown();
+    factory.close();
+    pool.close();
+  }
+}
