@@ -58,8 +58,11 @@ final class Filling {
               .firstValue("Parley-Behind")
               .map(writes -> "the node has yet to fetch " + writes + " writes from its peers")
               .orElse(
-                  "the view %s has read %s of the log"
-                      .formatted(status.text("name"), ViewTables.percent(status)));
+                  "the view %s has read %s of %s"
+                      .formatted(
+                          status.text("name"),
+                          ViewTables.percent(status),
+                          status.has("rebuilding") ? "its changed periods" : "the log"));
       if (!progress.equals(shown) && !limit.isZero()) {
         terminal.error("waiting: " + progress);
         shown = progress;

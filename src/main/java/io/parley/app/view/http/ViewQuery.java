@@ -10,6 +10,7 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.QueryParser;
@@ -130,6 +131,7 @@ public final class ViewQuery {
     lagWarning().forEach(warnings::add);
     View.Result<ResultPage<ViewRow>> rows =
         read(
+            selection,
             reader -> {
               ResultPage<ViewRow> page = reader.search(selection, parameter("after"), limit);
               warnings.addAll(QueryWarnings.of(definition(), selection, reader, page));
@@ -200,7 +202,9 @@ public final class ViewQuery {
               QueryWarnings.of(definition(), selection, rows, page));
         };
     View.Result<Read> read =
-        closed == null ? read(action) : type.caughtUp(() -> closed.read(allowsPartial(), action));
+        closed == null
+            ? read(selection, action)
+            : type.caughtUp(() -> closed.read(allowsPartial(), action));
     Read value = read.value();
     return new Totals(
         new View.Result<>(
@@ -249,7 +253,7 @@ public final class ViewQuery {
 
   View.Result<ResultPage<ViewRow>> search(@Nullable String after, int limit) {
     Selection selection = searchSelection();
-    return read(reader -> reader.search(selection, after, limit));
+    return read(selection, reader -> reader.search(selection, after, limit));
   }
 
   private Selection searchSelection() {
@@ -262,11 +266,12 @@ public final class ViewQuery {
 
   View.Result<ResultPage<ViewRow>> listed(@Nullable String after, int limit) {
     Selection selection = parser().selection(rights);
-    return read(reader -> reader.rejected(selection, after, limit));
+    return read(selection, reader -> reader.rejected(selection, after, limit));
   }
 
-  private <T> View.Result<T> read(Function<ViewReader, T> query) {
-    return type.caughtUp(() -> statements.read(view, allowsPartial(), query));
+  private <T> View.Result<T> read(Selection selection, Function<ViewReader, T> query) {
+    return type.caughtUp(
+        () -> statements.read(view, allowsPartial(), Tolerance.of(selection), query));
   }
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */
