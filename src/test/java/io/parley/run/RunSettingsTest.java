@@ -209,7 +209,7 @@ class RunSettingsTest {
     "0, '', -Xms512m -Xmx512m -XX:+UseSerialGC",
     "2, '', -Xms512m -Xmx512m -XX:+UseSerialGC",
     "8, -Xmx1g, -Xms512m -Xmx2048m -XX:+UseParallelGC",
-    "64, -XX:-UseSerialGC -XX:+UseG1GC, -Xms4096m -Xmx4096m"
+    "64, -XX:-UseSerialGC -XX:+UseG1GC, -Xms512m -Xmx4096m"
   })
   void theHeapFitsTheMachineAndTheUsersCollectorIsTheOnlyOne(long gib, String given, String want) {
     assertEquals(

@@ -46,17 +46,23 @@ final class Filling {
       if (!e.is("behind")) {
         throw e;
       }
-      Fields status = api.send(api.request(view)).body();
+      Api.Reply reply = api.send(api.request(view));
+      Fields status = reply.body();
       // Waiting longer would hide the problem, which the response names.
       if (status.text("state").equals("failing")) {
         throw e;
       }
       String progress =
-          "the view %s has read %s of %s"
-              .formatted(
-                  status.text("name"),
-                  ViewTables.percent(status),
-                  status.has("rebuilding") ? "its changed periods" : "the log");
+          reply
+              .headers()
+              .firstValue("Parley-Behind")
+              .map(writes -> "the node has yet to fetch " + writes + " writes from its peers")
+              .orElse(
+                  "the view %s has read %s of %s"
+                      .formatted(
+                          status.text("name"),
+                          ViewTables.percent(status),
+                          status.has("rebuilding") ? "its changed periods" : "the log"));
       if (!progress.equals(shown) && !limit.isZero()) {
         terminal.error("waiting: " + progress);
         shown = progress;

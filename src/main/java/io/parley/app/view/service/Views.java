@@ -8,6 +8,7 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.concurrent.CachedCells;
 import io.parley.crdt.VersionVector;
 import io.parley.json.DefinitionJson;
+import io.parley.node.monitor.ReplicaLag;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
@@ -65,6 +66,7 @@ public final class Views {
   private final Indexer.Source source;
   private final FreshEntries fresh;
   private final TraceRecords traces;
+  private volatile Supplier<Optional<ReplicaLag>> nodeLag = Optional::empty;
   private volatile Runnable onBacklog = () -> {};
   private volatile BiConsumer<WriteBatch, String> onDeleting = (batch, name) -> {};
 
@@ -250,6 +252,15 @@ public final class Views {
   public Optional<View> ofStatements() {
     refresh();
     return Optional.ofNullable(views.get(STATEMENTS.name()));
+  }
+
+  public void reportLagOf(Supplier<Optional<ReplicaLag>> node) {
+    nodeLag = node;
+  }
+
+  /** Empty unless the log that the views read is far behind those of the node's peers. */
+  public Optional<ReplicaLag> nodeLag() {
+    return nodeLag.get();
   }
 
   public DefinitionService definitions() {
