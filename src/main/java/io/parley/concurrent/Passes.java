@@ -27,6 +27,11 @@ public final class Passes {
     return asked.get() > begun;
   }
 
+  /** Whether somebody waits for the next pass, and nobody for the one under way. */
+  public boolean isOvertaken() {
+    return begun == ended && isAskedAgain();
+  }
+
   public void begin() {
     begun = asked.get();
   }

@@ -48,7 +48,12 @@ public final class Pruner {
 
   /** Drops committed bodies that an erasure covers, and returns whether none are left. */
   public boolean erase(ErasureCell erasure) {
-    int room = MAX_ERASED - writeSet.attached(BodyChange.class).size();
+    return erase(erasure, MAX_ERASED);
+  }
+
+  /** The same, until the batch has changed {@code max} bodies. */
+  public boolean erase(ErasureCell erasure, int max) {
+    int room = max - writeSet.attached(BodyChange.class).size();
     if (room <= 0) {
       return false;
     }

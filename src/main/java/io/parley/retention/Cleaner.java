@@ -54,6 +54,9 @@ public final class Cleaner {
   /** The streams that one step reads in order to plan their expiries. */
   private static final int STREAMS = 256;
 
+  /** The bodies that one step erases. Each may rewrite a block of its own, while writes wait. */
+  private static final int ERASED_BODIES = 256;
+
   /** What the jobs remember holds only until the replica is reloaded. */
   private record Jobs(
       Removals loaded,
@@ -252,7 +255,11 @@ public final class Cleaner {
     Collection<ErasureCell> pending = step.removals().pendingErasures();
     boolean more = false;
     for (ErasureCell erasure : pending.stream().limit(QUERIES).toList()) {
-      more |= attempt(step, () -> !step.batch().pruner().erase(erasure) || pending.remove(erasure));
+      more |=
+          attempt(
+              step,
+              () ->
+                  !step.batch().pruner().erase(erasure, ERASED_BODIES) || pending.remove(erasure));
     }
     return more && !pending.isEmpty();
   }

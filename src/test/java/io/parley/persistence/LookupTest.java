@@ -112,7 +112,7 @@ class LookupTest {
     int killed = 0;
     for (int round = 0; round < ROUNDS; round++) {
       both.anything(A).anything(B).commit();
-      lifetime.set(round % 8);
+      lifetime.set(round % 16);
       try {
         keeper().step();
       } catch (StoreException e) {
@@ -282,6 +282,19 @@ class LookupTest {
     assertTrue(isStored("k0"));
     assertTrue(keeper().purge().getAsBoolean());
     assertFalse(isStored("k0"));
+  }
+
+  @Test
+  void theWriterCommitsBesideAPurge() throws IOException {
+    makeRare("k0");
+    keeper().batch(10);
+    erase("k0");
+    CompletableFuture<?> purge = CompletableFuture.runAsync(keeper()::purge);
+    IntStream.range(0, 5).forEach(i -> both.append(B, 40, one -> one.without(EXPIRED)).commit());
+    purge.join();
+    steps(1);
+    assertFalse(keeper().holdsErased() || isStored("k0"));
+    both.checkLookup();
   }
 
   @Test

@@ -21,7 +21,7 @@ public final class FileWipe {
   /** Erasures that follow a pass wait this many steps, and share the next one. */
   private static final int STEPS_BETWEEN_PASSES = 10;
 
-  private static final int STEP_BYTES = 64 << 20;
+  private static final int STEP_BYTES = 256 << 20;
 
   /** Ends a step early on a slow disk. */
   private static final long STEP_NANOS = Duration.ofMillis(300).toNanos();
@@ -60,6 +60,10 @@ public final class FileWipe {
     String due = WipeMark.FILES.token(reads).orElse("");
     if (due.isEmpty() && !passes.isAwaited()) {
       return;
+    }
+    if (passes.isOvertaken()) {
+      // The erasure needs a whole new pass, which also does the rest of this one.
+      dead = null;
     }
     if (dead == null && (!swept || !due.equals(token) || passes.isAskedAgain())) {
       passes.begin();

@@ -42,6 +42,7 @@ public final class LookupKeeper {
 
   private static final int COMMIT_EVERY_STEPS = 60;
   private static final int PURGE_EVERY_STEPS = 10;
+  private static final int BUSY_PURGE_EVERY_STEPS = 300;
   private static final int MERGE_EVERY_STEPS = 3600;
   private static final int READ_ATTEMPTS = 4;
   private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
@@ -197,6 +198,10 @@ public final class LookupKeeper {
       if (steps >= nextPurge && maintain(Indexes::needsPurge)) {
         nextPurge = steps + PURGE_EVERY_STEPS;
         purge(true);
+        if (maintain(Indexes::needsPurge)) {
+          // A large erasure is still dropping bodies, and asks for a purge when it is done.
+          nextPurge = steps + BUSY_PURGE_EVERY_STEPS;
+        }
       } else if (steps % MERGE_EVERY_STEPS == 0 && maintain(Indexes::hasDeletions)) {
         purge(false);
       } else {

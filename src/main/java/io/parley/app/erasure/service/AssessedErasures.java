@@ -65,6 +65,8 @@ public record AssessedErasures(
   /** The erasure of a key and, if the request says so, of its mentions. */
   public Assessed ofKey(KeyRequest request, String reason, @Nullable String by) {
     request.check();
+    // For a large key, this would use up the time of the search.
+    List<Entry> withKey = retention.stored(request.key());
     Search search = new Search(request.mentions() ? TO_ERASE : TO_REPORT);
     Mentions mentions = new Mentions(request, retention.policies().all(), log, search);
     Map<View, BillingImpact> billing =
@@ -72,7 +74,7 @@ public record AssessedErasures(
             search,
             view -> true,
             row -> request.key().equals(row.reading().key()) && mentions.reaches(row.stream()));
-    List<Entry> withKey = retention.stored(request.key());
+
     Map<EntryRef, Entry> erased = new LinkedHashMap<>();
     withKey.stream()
         .filter(one -> mentions.reaches(one.stream()))

@@ -10,6 +10,7 @@ import io.parley.app.view.PeriodRange;
 import io.parley.app.view.columns.IndexClosedException;
 import io.parley.app.view.index.Observations;
 import io.parley.app.view.index.Sums;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Total;
@@ -52,6 +53,7 @@ public final class ClosingNotes {
         .read(
             chain,
             false,
+            Tolerance.EXPIRED,
             rows ->
                 chain.of(period).isEmpty()
                     ? totals(rows, period, values)
@@ -97,6 +99,7 @@ public final class ClosingNotes {
         .read(
             chain,
             false,
+            Tolerance.EXPIRED,
             rows ->
                 new OwedCredits(ledger.history(chain), rows, ledger.view.cursor()).before(period))
         .value()

@@ -10,6 +10,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.ErasureCell;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ final class CellScan {
   private final List<Dictionary<List<String>>> fields = new ArrayList<>();
   private final List<List<String>> noFields;
   private final Dictionary<List<ErasureCell>> erasures;
+  private final BitSet unmaskedKeys = new BitSet();
   private final CellTable cells;
   private final @Nullable FilterScan filter;
   private final Map<Integer, String> failures = new HashMap<>();
@@ -92,9 +94,10 @@ final class CellScan {
 
   private boolean isErased(int doc, NumericDocValues timestamps) throws IOException {
     int key = shape.masked().isEmpty() ? -1 : erasures.ordinal(doc);
-    if (key < 0 || erasures.get(key).isEmpty() || !timestamps.advanceExact(doc)) {
+    if (key < 0 || unmaskedKeys.get(key) || !timestamps.advanceExact(doc)) {
       return false;
     }
+    unmaskedKeys.set(key, erasures.get(key).isEmpty());
     String stream = sources.get(sources.ordinal(doc)).stream();
     long timestamp = timestamps.longValue();
     return erasures.get(key).stream().anyMatch(one -> one.coversKeyAt(stream, timestamp));

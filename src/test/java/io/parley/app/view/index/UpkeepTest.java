@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.view.index.GeneratedLog.Event;
+import io.parley.segment.Pages;
 import io.parley.segment.SegmentIndex;
 import io.parley.segment.Segments;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.StoredFields;
 import org.apache.lucene.util.BytesRef;
@@ -121,5 +126,57 @@ class UpkeepTest {
     assertEquals(24, keys.size());
     assertEquals(ROWS - 2 * 80, count());
     assertEquals(ROWS, log.entriesRead);
+  }
+
+  @Test
+  void aKeyThatAnotherThreadRemovesDuringAMergeGetsItsOwnPurge() throws IOException {
+    AtomicBoolean armed = new AtomicBoolean();
+    Pages pages =
+        (Pages)
+            Proxy.newProxyInstance(
+                Pages.class.getClassLoader(),
+                new Class<?>[] {Pages.class},
+                (proxy, method, arguments) -> {
+                  if (StackWalker.getInstance()
+                      .walk(
+                          all ->
+                              armed.get()
+                                  && all.anyMatch(
+                                      one -> one.getClassName().endsWith("SegmentMerger")))) {
+                    armed.set(false);
+                    log.erase("k11");
+                    CompletableFuture.runAsync(log::hide)
+                        .thenRunAsync(log.indexer::flush)
+                        .get(1, TimeUnit.MINUTES);
+                  }
+                  return method.invoke(log.pages, arguments);
+                });
+    log.restart(new Segments(pages, 0));
+    log.readUpTo(ROWS);
+    log.indexer.flush();
+    log.erase("k10");
+    log.hide();
+    armed.set(true);
+    assertTrue(log.maintain(true));
+    assertFalse(armed.get());
+    assertTrue(log.maintain(true));
+    assertFalse(log.isPurged() || storedKeys().contains("k10"));
+    assertEquals(ROWS - 2 * 80, count());
+    assertTrue(log.isPurged());
+    assertFalse(storedKeys().contains("k11"));
+  }
+
+  @Test
+  void aQueryTakesOnlyOneStepOfALargeExpiry() {
+    log.readUpTo(9000);
+    log.expire(8990);
+    for (int query = 0; query < 3; query++) {
+      assertEquals(
+          Indexer.Step.DONE,
+          log.indexer.step(log.indexer.cursor(), new Tolerance(Backlog.EXPIRED, Long.MAX_VALUE)));
+      assertTrue(log.indexer.counts(stream -> true).entries() > 4000);
+    }
+    log.hide();
+    assertEquals(10, log.indexer.counts(stream -> true).entries());
   }
 }

@@ -100,6 +100,9 @@ public final class ViewNode implements Writes {
   /** Runs before each read of the log's entries. */
   public Runnable reading = () -> {};
 
+  /** Runs before the views delete files of their indexes. */
+  Runnable sweeping = () -> {};
+
   /** Null unless the node is in memory. */
   MemoryPages pages;
 
@@ -208,6 +211,9 @@ public final class ViewNode implements Writes {
   }
 
   private Object onPages(Object proxy, Method method, Object[] arguments) throws Throwable {
+    if (method.getName().equals("write") && ((List<?>) arguments[2]).isEmpty()) {
+      sweeping.run();
+    }
     Failure failure = Failure.NONE;
     if (failing == null && method.getName().equals("write")) {
       failure = next;
