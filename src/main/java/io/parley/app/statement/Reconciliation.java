@@ -65,6 +65,7 @@ public final class Reconciliation {
   /** A later change follows removals that this history does not know. */
   private final Rechecks.Due rechecks;
 
+  private final boolean defersCorrections;
   private boolean rechecked;
 
   /**
@@ -89,6 +90,7 @@ public final class Reconciliation {
     this.hasIdentityList = hasIdentityList;
     this.target = target;
     this.rechecks = rows.rechecks();
+    this.defersCorrections = !history.lacking().isEmpty() && rows.hasManyCorrections();
   }
 
   /** Returns whether there is more to do. */
@@ -106,24 +108,42 @@ public final class Reconciliation {
         return reached;
       }
     }
-    // Another thread may have followed a newer chain than this one.
-    long last = chain.last().map(statement -> statement.summary().serial()).orElse(0L);
-    return last == state.serial()
+
+    return isLatest(state)
         && (recheck() || (!state.compared().covers(upTo) && compare(state.compared())));
   }
 
+  /** Another thread may have followed a newer chain than this one. */
+  private boolean isLatest(PeriodState state) {
+    return chain.last().map(one -> one.summary().serial()).orElse(0L) == state.serial();
+  }
+
+  /**
+   * Rechecks the corrections if they were too many for a step. Other threads may take steps
+   * meanwhile, because whatever outdates its verdicts also asks for another recheck.
+   */
+  public void recheckDeferred() {
+    if (defersCorrections && rechecks.corrections() && isLatest(rows.state())) {
+      pin(rows::forEachRevised, null);
+      target.accept(new Ruling.Rechecked(rechecks));
+    }
+  }
+
   private boolean recheck() {
-    if (rechecked || rechecks.isEmpty()) {
+    var due =
+        new Rechecks.Due(
+            rechecks.corrections() && !defersCorrections, rechecks.copies(), rechecks.serial());
+    if (rechecked || due.isEmpty()) {
       return false;
     }
     if (!chain.all().isEmpty()) {
       List<ViewRow> copies = rows.rowsOf(rechecks.copies());
       pin(action -> action.accept(copies), null);
-      if (rechecks.corrections() && !history.lacking().isEmpty()) {
+      if (due.corrections() && !history.lacking().isEmpty()) {
         pin(rows::forEachRevised, null);
       }
     }
-    target.accept(new Ruling.Rechecked(rechecks));
+    target.accept(new Ruling.Rechecked(due));
     rechecked = true;
     return true;
   }
@@ -138,7 +158,7 @@ public final class Reconciliation {
         compared = VersionVector.EMPTY;
       }
     }
-    if (statement.summary().figures().credited() > 0 && rows.hasConflicts()) {
+    if (statement.summary().figures().credited() > 0 && rows.hasConflicts() && !defersCorrections) {
       // A correction may have been held back while its credit was provisional.
       pin(rows::forEachRevised, null);
     }
@@ -190,6 +210,9 @@ public final class Reconciliation {
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> all = rows.copies(chunk);
+          if (!history.lacking().isEmpty()) {
+            rows.prefetchVersions(chunk);
+          }
           for (ViewRow row : chunk) {
             List<ViewRow> copies = all.getOrDefault(row.identity(), List.of());
             boolean readByThisStatement = settling != null && billing.isReadBy(settling, row);

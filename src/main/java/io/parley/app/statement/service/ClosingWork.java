@@ -161,7 +161,8 @@ final class ClosingWork {
   private void review(Ledger ledger, Chain chain, Reports reports) {
     long now = parts.time().getAsLong();
     String view = ledger.view.name();
-    if (now < nextReview.getOrDefault(ledger, 0L)) {
+    boolean pausing = now < nextReview.getOrDefault(ledger, 0L);
+    if (pausing && problems.containsKey(view)) {
       return;
     }
     try {
@@ -172,7 +173,11 @@ final class ClosingWork {
           .reached(read)
           .ifPresent(
               rows -> {
+                // This never pauses, or the next query would have to compare all new rows.
                 ledger.follow(rows, chain, true);
+                if (pausing) {
+                  return;
+                }
                 Ledger.Review review = ledger.review(rows, read, chain, now, reports.unreachable());
                 ledger.view.secure(rows);
                 if (rows.isCurrent()) {

@@ -20,8 +20,11 @@ import java.util.function.Consumer;
 
 /** Runs the {@link Reconciliation} of one view, in one thread at a time. Thread-safe. */
 final class Reconciler {
-  /** How long a reader works on it, or waits for another thread that does. */
-  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  /**
+   * How long a reader works on it, or waits for another thread that does. The first comparison of a
+   * correction reads the identities of statements, which can take seconds.
+   */
+  private static final Duration CATCH_UP = Duration.ofSeconds(20);
 
   private final View view;
   private final StatementReader reader;
@@ -52,6 +55,9 @@ final class Reconciler {
       if (!background && System.nanoTime() - deadline > 0) {
         throw behind();
       }
+    }
+    if (background) {
+      work.recheckDeferred();
     }
   }
 

@@ -208,17 +208,19 @@ public final class Indexer {
       now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
     }
     Backlog left = now.updateBacklog();
-    if (!filled || now.hidden == null || left == Backlog.NONE || left == Backlog.ANY) {
+    // While new expiries keep arriving, no later step would get to read the log.
+    boolean ended = left == Backlog.NONE && removals.equals(source.removals().get());
+    if (!filled || now.hidden == null || ended || left == Backlog.ANY) {
       doubtful = false;
       return Step.MORE;
     }
-    if (left == Backlog.EXPIRED) {
+    if (left != Backlog.MASKED) {
       reportCoverage(now, removals, now.cursor);
       now.share();
       now.hidden = removals.erasures();
     }
     doubtful = false;
-    if (accepted.includes(left)) {
+    if (accepted != Backlog.NONE && accepted.includes(left)) {
       return add(now, removals, target);
     }
     add(now, removals, source.state().get().version());

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeriodRows {
   private static final int CHUNK = 8192;
+  private static final int MANY_REVISED = 4000;
 
   /**
    * The rows of one origin, stream and site in one period. A removal does not narrow the bounds.
@@ -145,6 +146,9 @@ public final class PeriodRows {
   /** While a scan is under way, all reads see the rows that it sees. */
   private @Nullable Snapshot scanned;
 
+  /** By event, for the current chunk of that scan. */
+  private final Map<Key, List<ViewRow>> versions = new HashMap<>();
+
   public PeriodRows(ViewReader reader) {
     this.build = reader.build;
   }
@@ -167,6 +171,9 @@ public final class PeriodRows {
           });
     } finally {
       scanned = outer;
+      if (outer == null) {
+        versions.clear();
+      }
     }
   }
 
@@ -200,17 +207,41 @@ public final class PeriodRows {
     return build.counts(stream -> true).conflicts() > 0;
   }
 
+  /** Whether comparing them all with the statements takes too long for a query. */
+  public boolean hasManyCorrections() {
+    Counts all = build.counts(stream -> true);
+    return all.voided() + all.corrections() >= MANY_REVISED;
+  }
+
   public boolean hasCorrections() {
     return build.hasCorrections;
   }
 
   /** The rows with the {@link ViewRow#event} of a correction, which is among them. */
   public List<ViewRow> versionsOf(ViewRow correction) {
-    long[] hash = {Keys.bits(correction.event())};
+    Key event = correction.event();
+    return (versions.containsKey(event) ? versions : withEvents(Set.of(event)))
+        .getOrDefault(event, List.of());
+  }
+
+  /** During a scan, looks up {@link #versionsOf} for all corrections of a chunk together. */
+  public void prefetchVersions(List<ViewRow> chunk) {
+    versions.clear();
+    Set<Key> events =
+        chunk.stream()
+            .filter(row -> row.correction() != null)
+            .map(ViewRow::event)
+            .collect(Collectors.toSet());
+    if (scanned != null && !events.isEmpty()) {
+      versions.putAll(withEvents(events));
+    }
+  }
+
+  private Map<Key, List<ViewRow>> withEvents(Set<Key> events) {
+    long[] hashes = events.stream().mapToLong(Keys::bits).toArray();
     List<ViewRow> found = new ArrayList<>();
-    read(snapshot -> found.addAll(build.rows(snapshot.withIdentities(hash))));
-    found.removeIf(row -> !row.event().equals(correction.event()));
-    return found;
+    read(snapshot -> found.addAll(build.rows(snapshot.withIdentities(hashes))));
+    return found.stream().collect(Collectors.groupingBy(ViewRow::event));
   }
 
   /** Of all periods, the earliest first. */

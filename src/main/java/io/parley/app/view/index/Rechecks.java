@@ -46,7 +46,7 @@ public final class Rechecks {
   }
 
   synchronized void done(Due compared) {
-    corrections = corrections <= compared.serial() ? 0 : corrections;
+    corrections = compared.corrections() && corrections <= compared.serial() ? 0 : corrections;
     copies.values().removeIf(added -> added <= compared.serial());
   }
 }

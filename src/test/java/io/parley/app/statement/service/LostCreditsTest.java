@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.app.view.Correction;
 import io.parley.app.view.service.ViewNode;
+import io.parley.it.Tier;
 import io.parley.replica.Entry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.IdWindow;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +82,24 @@ class LostCreditsTest extends SalesFixture {
     assertEquals("billed 1", account(FEBRUARY));
     assertEquals("8", total(a));
     assertFalse(a.close(JANUARY, true).created());
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void manyCorrectionsAreRecheckedInTheBackground() {
+    Entry wrong = sale(a, "use.a", "ann", "wrong", "2027-01-05", 7);
+    close(JANUARY);
+    correct(wrong, "ann", null);
+    for (int i = 0; i < 2000; i++) {
+      Entry undone = sale("id" + i, "2027-02-05", 1);
+      a.node.correct(
+          Correction.of(undone, new IdWindow(60_000_000, Map.of())), undone, "acme", null);
+    }
+    pass(Duration.ZERO);
+    a.node.erase("ann");
+    assertFalse(totals(a, "values=n").containsKey("omitted"));
+    a.advance();
+    assertEquals(1, totals(a, "values=n").getJsonObject("omitted").getInt("conflicts"));
   }
 
   private List<String> issuedBy(String period) {

@@ -51,6 +51,7 @@ final class GeneratedLog {
   Indexer indexer;
   ViewReader.ClosedPeriods closed = ViewReader.ClosedPeriods.NONE;
   LongFunction<String> streams = sequence -> "s";
+  Runnable meanwhile = () -> {};
   long entriesRead;
   long nanosReading;
 
@@ -79,7 +80,10 @@ final class GeneratedLog {
                 () -> 0,
                 generation -> true,
                 () -> state,
-                () -> removals,
+                () -> {
+                  meanwhile.run();
+                  return removals;
+                },
                 space -> traces,
                 name -> 0));
   }

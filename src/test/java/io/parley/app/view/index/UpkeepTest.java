@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.StoredFields;
 import org.apache.lucene.util.BytesRef;
@@ -171,12 +172,18 @@ class UpkeepTest {
     log.readUpTo(9000);
     log.expire(8990);
     for (int query = 0; query < 3; query++) {
-      assertEquals(
-          Indexer.Step.DONE,
-          log.indexer.step(log.indexer.cursor(), new Tolerance(Backlog.EXPIRED, Long.MAX_VALUE)));
+      assertEquals(Indexer.Step.DONE, log.indexer.step(log.indexer.cursor(), Tolerance.EXPIRED));
       assertTrue(log.indexer.counts(stream -> true).entries() > 4000);
     }
     log.hide();
     assertEquals(10, log.indexer.counts(stream -> true).entries());
+  }
+
+  @Test
+  void expiriesThatKeepArrivingDoNotStarveAQuery() {
+    log.readUpTo(100);
+    AtomicLong expired = new AtomicLong();
+    log.meanwhile = () -> log.expire(expired.incrementAndGet());
+    assertEquals(Indexer.Step.DONE, log.indexer.step(log.indexer.cursor(), Tolerance.EXPIRED));
   }
 }
