@@ -29,6 +29,8 @@ public record Reads(
   /** A reader at the start of a log may lose against several cuts in a row. */
   private static final int ATTEMPTS = 32;
 
+  private static final int REPEATS_OF_DAMAGE = 3;
+
   /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
     this(factory, null, e -> {}, () -> 0, Deferred.NONE);
@@ -57,16 +59,20 @@ public record Reads(
     }
   }
 
-  /** Rows that go between two statements look damaged, but only damage fails the same way twice. */
+  /**
+   * Rows that go between two statements look damaged, but only damage keeps failing the same way.
+   */
   private <T> T retrying(EntityManager em, Function<EntityManager, T> read) {
     String failure = null;
+    int repeats = 0;
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       long before = prunings.getAsLong();
       try {
         return counter == null ? read.apply(em) : counter.read(em, read);
       } catch (StoreException e) {
         boolean raced = before % 2 != 0 || before != prunings.getAsLong();
-        if (!raced || Objects.equals(failure, e.getMessage())) {
+        repeats = Objects.equals(failure, e.getMessage()) ? repeats + 1 : 0;
+        if (!raced || repeats == REPEATS_OF_DAMAGE) {
           throw e;
         }
         failure = e.getMessage();

@@ -6,25 +6,17 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.PeriodRows.Span;
 import io.parley.app.view.index.RemovalSet.Erasures;
-import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.VersionVector;
-import io.parley.merkle.Hash;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.LogHead;
-import io.parley.replica.OriginState;
-import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -34,21 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view's index, and what is known beside its documents. That is kept in memory and in the data of
- * each commit. After any failure, both are read again from the last commit.
+ * A view's index, and what is known beside its documents. That is kept in memory and in the {@link
+ * CommitData}. After any failure, both are read again from the last commit.
  */
 final class Build {
-  private static final String FINGERPRINT = "fingerprint";
-  private static final String LOGS = "logs";
-  private static final String PURGED = "purged";
-  private static final String PROGRESS = "progress";
-  private static final String OBSERVATIONS = "observations";
-
-  private static final String TRACING = "tracing";
-  private static final String RECIPE = "recipe";
-  private static final String REREADING = "rereading";
-  private static final String SKIPPED = "skipped";
-  private static final String PERIODS = "periods";
 
   /** A change of any of these outdates what was read. */
   record Basis(long generation, long narrowed, int zoneRules) {}
@@ -91,8 +72,8 @@ final class Build {
   /** Whether the build of another definition has taken the index over. */
   volatile boolean superseded;
 
-  private final Recipe recipe;
-  private final Key fingerprint;
+  final Recipe recipe;
+  final Key fingerprint;
 
   private final NavigableMap<Long, Period> periods = new TreeMap<>();
   private boolean hasNewTraces;
@@ -126,59 +107,22 @@ final class Build {
     this.basis = basis;
     this.state = PeriodState.initial(view.closed());
     Map<String, String> data = index.committed();
-    if (!data.isEmpty()) {
-      read(reader(data, PROGRESS));
-    }
-    tracingIn(data).ifPresent(tracing::read);
-    if (data.containsKey(OBSERVATIONS)) {
-      observations.restore(reader(data, OBSERVATIONS));
-    }
-    Erasures purged =
-        Long.toString(erasures.hash).equals(data.get(PURGED)) ? erasures : Erasures.NONE;
+    CommitData.restore(this, data);
+    Erasures purged = CommitData.isPurgedOf(data, erasures) ? erasures : Erasures.NONE;
     this.removals = new PendingRemovals(index, purged);
     this.upkeep = new Upkeep(index, cursor, purged);
     this.view = view.with(state.bounds());
-    if (data.containsKey(RECIPE)) {
-      rereading.restore(reader(data, REREADING));
-      for (Bytes.Reader in = reader(data, SKIPPED); in.hasMore(); ) {
-        observations.skippedAfter(in.fixed(), in.vector());
-      }
-    } else if (!data.isEmpty()) {
-      // Release 1.0.0 may have skipped any entry.
-      observations.skippedAfter(Long.MAX_VALUE, VersionVector.EMPTY);
-    }
   }
 
-  /** That of a commit, which may be of another definition or release than the wanted one. */
-  static Recipe recipeIn(Map<String, String> data, Recipe wanted) {
-    return data.containsKey(RECIPE) ? Recipe.read(reader(data, RECIPE)) : wanted.assumed();
-  }
-
-  /** Plans what must be read again. Returns false if the stored rows are of no use. */
-  boolean resume() {
-    Map<String, String> data = index.committed();
-    if (data.isEmpty()) {
-      return true;
-    }
-    Recipe before = recipeIn(data, recipe);
-    if (!rereading.plan(before, recipe)) {
-      return false;
-    }
-    if (!before.equals(recipe) || !data.containsKey(RECIPE)) {
-      upkeep.traced();
-    }
-    return periodBounds().equals(data.get(PERIODS)) || before.zoneRules() == recipe.zoneRules();
-  }
-
-  /** A hash of the bounds of the periods that have rows. Other rules of the zone may move them. */
-  private String periodBounds() {
-    Bytes.Writer out = new Bytes.Writer();
-    spans.all().stream()
-        .map(Span::period)
-        .distinct()
-        .map(this::periodAt)
-        .forEach(period -> out.fixed(period.start()).fixed(period.end()));
-    return out.toHash(Keys.LONG_HASH).toString();
+  /**
+   * Shows what the build whose index it has taken over has shown, so that readers need not wait for
+   * a large removal.
+   */
+  void continueFrom(Build before) {
+    show(before.traces());
+    backlog = before.backlog;
+    masked = before.masked;
+    hidden = before.hidden;
   }
 
   /** Decodes rows, and gives them the fields and values that later definitions have added. */
@@ -188,117 +132,6 @@ final class Build {
 
   Copies.Copy copyOf(byte[] content) {
     return Copies.Copy.stored(Documents.row(content).padded(view), Documents.pinned(content));
-  }
-
-  /** Whether a commit was made with this fingerprint, and from logs that these ones continue. */
-  static boolean fits(Map<String, String> data, Key fingerprint, ReplicaState logs) {
-    if (!data.getOrDefault(FINGERPRINT, "").startsWith(fingerprint.toString())) {
-      return false;
-    }
-    for (Bytes.Reader in = reader(data, LOGS); in.hasMore(); ) {
-      OriginState now = logs.of(in.origin());
-      long version = in.natural();
-      long size = in.natural();
-      Hash root = Hash.of(in.key().bytes());
-      if (now.version() < version
-          || now.log().size() < size
-          || (now.log().size() == size && !now.log().root().equals(root))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Empty for a new index, and for one of 1.0.0. */
-  static Optional<Bytes.Reader> tracingIn(Map<String, String> data) {
-    return data.containsKey(TRACING) ? Optional.of(reader(data, TRACING)) : Optional.empty();
-  }
-
-  /** See {@link TraceMigration}. */
-  boolean needsMigration() {
-    return !index.committed().isEmpty() && !index.committed().containsKey(TRACING);
-  }
-
-  private static Bytes.Reader reader(Map<String, String> data, String name) {
-    return new Bytes.Reader(Base64.getDecoder().decode(Objects.requireNonNull(data.get(name))));
-  }
-
-  private static String text(Bytes.Writer out) {
-    return Base64.getEncoder().encodeToString(out.toBytes());
-  }
-
-  /**
-   * The data of a commit.
-   *
-   * @param purged the erasures of which its files hold nothing
-   */
-  Map<String, String> data(ReplicaState logs, Erasures purged) {
-    Bytes.Writer heads = new Bytes.Writer();
-    cursor
-        .asMap()
-        .forEach(
-            (origin, version) -> {
-              LogHead head = logs.of(origin).head();
-              heads.origin(origin).natural(version).natural(head.size()).bytes(head.root().bytes());
-            });
-    return Map.of(
-        FINGERPRINT,
-        // After a downgrade, 1.0.0 must build the view again, because it would not miss the traces,
-        // and knows no rows of another recipe.
-        fingerprint
-            + (traces().isEmpty() && rereading.isDone() && view.earlier().isEmpty()
-                ? ""
-                : " traced"),
-        RECIPE,
-        text(recipe.write()),
-        REREADING,
-        text(rereading.encode()),
-        SKIPPED,
-        text(observations.encodeSkipped()),
-        PERIODS,
-        periodBounds(),
-        LOGS,
-        text(heads),
-        TRACING,
-        text(tracing.write()),
-        OBSERVATIONS,
-        text(observations.encode()),
-        PURGED,
-        Long.toString(purged.hash),
-        PROGRESS,
-        text(progress()));
-  }
-
-  private Bytes.Writer progress() {
-    // A restart forgets which comparison was due, and so must repeat all of them.
-    PeriodState stored = rechecks.due().isEmpty() ? state : state.uncompared();
-    Bytes.Writer out = new Bytes.Writer().vector(cursor).bytes(stored.encode());
-    out.natural(counts.size());
-    counts.forEach((part, its) -> part.write(out).bytes(its.encode()));
-    out.natural(settled.size());
-    settled.forEach((period, upTo) -> out.fixed(period).vector(upTo));
-    out.natural(hasCorrections ? 1 : 0).natural(corrected.size());
-    corrected.forEach((period, upTo) -> out.fixed(period).vector(upTo));
-    spans.all().forEach(span -> out.bytes(span.encode()));
-    return out;
-  }
-
-  private void read(Bytes.Reader in) {
-    cursor = in.vector();
-    state = PeriodState.decode(in.key().bytes());
-    for (int left = in.count(); left > 0; left--) {
-      counts.put(Part.read(in), Counts.decode(in.key().bytes()));
-    }
-    for (int left = in.count(); left > 0; left--) {
-      settled.put(in.fixed(), in.vector());
-    }
-    hasCorrections = in.count() == 1;
-    for (int left = in.count(); left > 0; left--) {
-      corrected.put(in.fixed(), in.vector());
-    }
-    while (in.hasMore()) {
-      spans.change(List.of(Span.decode(in.key().bytes())));
-    }
   }
 
   /**

@@ -16,9 +16,7 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -39,11 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Indexer {
   /** A query waits for the step that is under way; see {@link RowWriter#weightOf}. */
-  private static final int STEP_WEIGHT = 16_384;
+  static final int STEP_WEIGHT = 16_384;
 
   static final int PAGE_ENTRIES = 1024;
-
-  private static final long STEP_BYTES = 1 << 20;
 
   /** Port: the entries of the latest commits, from memory. */
   @FunctionalInterface
@@ -153,10 +149,13 @@ public final class Indexer {
       // A database that was opened again may lack the pages that were not committed.
       outdated |= now != null && now.index.isDamaged() && now.basis.generation() == generation;
       now = load(basis, removals.erasures(), outdated);
-      if (now != null && view.period() != null && !removals.isEmpty() && now.needsMigration()) {
+      if (now != null
+          && view.period() != null
+          && !removals.isEmpty()
+          && CommitData.needsMigration(now.index.committed())) {
         TraceMigration.run(now);
       }
-      if (now != null && !(hasBounds(now) && now.resume())) {
+      if (now != null && !(hasBounds(now) && CommitData.resume(now))) {
         now = load(basis, removals.erasures(), true);
       }
       if (now == null) {
@@ -266,7 +265,7 @@ public final class Indexer {
   private @Nullable Build load(Build.Basis basis, Erasures erasures, boolean fresh) {
     Recipe recipe = new Recipe(Keys.FORMAT, view.stored(), defined, basis.zoneRules());
     long rewrites = source.rewrites().getAsLong();
-    ViewIndex inherited = inherit(basis);
+    Build inherited = inherit(basis);
     ReplicaState logs = source.state().get();
     String space = Tracing.spaceOf(name, view, erasures.narrowed);
     Tracing tracing = new Tracing(space, source.traces().apply(space));
@@ -275,14 +274,15 @@ public final class Indexer {
             .directory()
             .open(
                 name,
-                inherited,
+                inherited == null ? null : inherited.index,
                 data -> {
-                  Build.tracingIn(data).ifPresent(tracing::recover);
-                  Recipe stored = Build.recipeIn(data, recipe);
+                  CommitData.tracingIn(data).ifPresent(tracing::recover);
+                  Recipe stored = CommitData.recipeIn(data, recipe);
                   return !fresh
                       && Keys.OLDEST_FORMAT <= stored.format()
                       && stored.format() <= Keys.FORMAT
-                      && Build.fits(data, stored.fingerprint(rewrites, erasures.narrowed), logs);
+                      && CommitData.fits(
+                          data, stored.fingerprint(rewrites, erasures.narrowed), logs);
                 },
                 () -> retired);
     if (index == null) {
@@ -297,14 +297,18 @@ public final class Indexer {
       }
     }
     Key fingerprint = recipe.fingerprint(rewrites, erasures.narrowed);
-    return new Build(index, recipe, fingerprint, basis, definition(), erasures, tracing);
+    Build opened = new Build(index, recipe, fingerprint, basis, definition(), erasures, tracing);
+    if (inherited != null && inherited.index.equals(index)) {
+      opened.continueFrom(inherited);
+    }
+    return opened;
   }
 
   /**
-   * Commits the previous definition's index and returns it, because opening it again would empty
-   * its caches.
+   * Commits the previous definition's build and returns it, because opening its index again would
+   * empty its caches.
    */
-  private @Nullable ViewIndex inherit(Build.Basis basis) {
+  private @Nullable Build inherit(Build.Basis basis) {
     Indexer before = predecessor;
     predecessor = null;
     Build last = before == null ? null : before.build;
@@ -314,7 +318,8 @@ public final class Indexer {
     boolean usable = before.isWritable(last) && last.basis.equals(basis);
     before.flush();
     last.superseded = true;
-    return usable ? last.index : null;
+    filled = usable && before.filled;
+    return usable ? last : null;
   }
 
   private Step add(Build now, RemovalSet removals, VersionVector target) {
@@ -323,41 +328,10 @@ public final class Indexer {
         now.cursor.merge(source.log().cuts(state, filter).minimum(state.version()));
     // A resolved fork can leave the log shorter than the target.
     VersionVector end = target.minimum(state.version());
-    Map<Origin, Long> passed = new HashMap<>();
+
     Intake intake =
         new Intake(now, removals, new Deduplicator(source.log()).windows(), this::unguarded);
-    if (!now.cursor.covers(start)) {
-      intake.passCut(start);
-    }
-    boolean waiting = false;
-    int weightLeft = STEP_WEIGHT;
-    long bytesLeft = STEP_BYTES;
-    for (Origin origin : end.above(start).keySet()) {
-      if (weightLeft <= 0 || bytesLeft <= 0) {
-        break;
-      }
-      int max = Math.min(PAGE_ENTRIES, weightLeft--);
-      List<Entry> page =
-          source.page(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
-      if (page.isEmpty()) {
-        passed.put(origin, end.get(origin));
-      }
-      for (Entry entry : page) {
-        if (!entry.hasBody()
-            && filter.matches(entry)
-            && state.of(origin).pruning().isUnverified(entry)) {
-          waiting = true;
-          break;
-        }
-        passed.put(origin, entry.version());
-        bytesLeft -= entry.weight();
-        weightLeft -= filter.matches(entry) ? intake.take(entry) : 0;
-        if (weightLeft <= 0 || bytesLeft <= 0) {
-          break;
-        }
-      }
-    }
-    VersionVector cursor = start.merge(VersionVector.of(passed));
+    VersionVector cursor = intake.read(source, filter, state, start, end);
     doubtful = true;
     RowWriter writer = new RowWriter(now);
     intake.writeTo(writer);
@@ -376,7 +350,7 @@ public final class Indexer {
       filled = true;
       return Step.DONE;
     }
-    return waiting && passed.isEmpty() ? Step.WAITING : Step.MORE;
+    return intake.isWaiting() && cursor.equals(start) ? Step.WAITING : Step.MORE;
   }
 
   /** Returns false if the ruling has not taken effect. It lasts from the next commit on. */
@@ -427,7 +401,7 @@ public final class Indexer {
   }
 
   private Upkeep.Data dataOf(Build now) {
-    return purged -> now.data(source.state().get(), purged);
+    return purged -> CommitData.of(now, source.state().get(), purged);
   }
 
   /**

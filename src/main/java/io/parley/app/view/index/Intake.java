@@ -5,14 +5,18 @@ import io.parley.app.view.EntryReader;
 import io.parley.app.view.Reading;
 import io.parley.app.view.rows.Part;
 import io.parley.app.view.trace.Coverage;
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,8 @@ import java.util.function.LongSupplier;
 
 /** Turns the entries of one step into rows, and takes note of those that are gone already. */
 final class Intake {
+  private static final long STEP_BYTES = 1 << 20;
+
   private final Build build;
   private final RemovalSet removals;
   private final Function<Entry, IdWindow> windows;
@@ -30,6 +36,7 @@ final class Intake {
   private final List<ViewRow> added = new ArrayList<>();
   private final Map<ViewRow, ErasureCell> erased = new LinkedHashMap<>();
   private boolean uncounted;
+  private boolean waiting;
 
   /**
    * @param unguarded see {@link Indexer.Source#unguarded}
@@ -43,11 +50,57 @@ final class Intake {
     this.reader = new EntryReader(build.view);
   }
 
+  /** Takes the first entries between two cursors, and returns how far it has got. */
+  VersionVector read(
+      Indexer.Source source,
+      EntryFilter filter,
+      ReplicaState state,
+      VersionVector start,
+      VersionVector end) {
+    if (!build.cursor.covers(start)) {
+      passCut(start);
+    }
+    Map<Origin, Long> passed = new HashMap<>();
+    int weightLeft = Indexer.STEP_WEIGHT;
+    long bytesLeft = STEP_BYTES;
+    for (Origin origin : end.above(start).keySet()) {
+      if (weightLeft <= 0 || bytesLeft <= 0) {
+        break;
+      }
+      int max = Math.min(Indexer.PAGE_ENTRIES, weightLeft--);
+      List<Entry> page =
+          source.page(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
+      if (page.isEmpty()) {
+        passed.put(origin, end.get(origin));
+      }
+      for (Entry entry : page) {
+        if (!entry.hasBody()
+            && filter.matches(entry)
+            && state.of(origin).pruning().isUnverified(entry)) {
+          waiting = true;
+          break;
+        }
+        passed.put(origin, entry.version());
+        bytesLeft -= entry.weight();
+        weightLeft -= filter.matches(entry) ? take(entry) : 0;
+        if (weightLeft <= 0 || bytesLeft <= 0) {
+          break;
+        }
+      }
+    }
+    return start.merge(VersionVector.of(passed));
+  }
+
+  /** Whether it has stopped before an entry whose body may yet come. */
+  boolean isWaiting() {
+    return waiting;
+  }
+
   /**
    * Takes an entry of the view's streams, and returns the {@link RowWriter#weightOf weight} of its
    * row.
    */
-  int take(Entry entry) {
+  private int take(Entry entry) {
     if (!entry.hasBody() || removals.covers(entry)) {
       takeGone(entry);
       return 0;
@@ -91,7 +144,7 @@ final class Intake {
   }
 
   /** Takes note that the logs begin here, after what the view has read. */
-  void passCut(VersionVector start) {
+  private void passCut(VersionVector start) {
     removals
         .expiries()
         .byPart

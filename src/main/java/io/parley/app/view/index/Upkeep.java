@@ -47,7 +47,7 @@ final class Upkeep {
   /** Once these segments are gone, the index holds nothing of these erasures. */
   private record Purge(Set<String> segments, Erasures erasures, boolean erasing) {}
 
-  /** Gives the data of a commit; see {@link Build#data}. */
+  /** Gives the data of a commit; see {@link CommitData}. */
   @FunctionalInterface
   interface Data extends Function<Erasures, Map<String, String>> {}
 

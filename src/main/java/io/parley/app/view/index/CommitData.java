@@ -1,0 +1,201 @@
+package io.parley.app.view.index;
+
+import io.parley.app.view.index.PeriodRows.Span;
+import io.parley.app.view.index.RemovalSet.Erasures;
+import io.parley.app.view.rows.Bytes;
+import io.parley.app.view.rows.Key;
+import io.parley.app.view.rows.Part;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.LogHead;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Writes and reads what a {@link Build} stores with each commit of its index. */
+final class CommitData {
+  private static final String FINGERPRINT = "fingerprint";
+  private static final String LOGS = "logs";
+  private static final String PURGED = "purged";
+  private static final String PROGRESS = "progress";
+  private static final String OBSERVATIONS = "observations";
+
+  private static final String TRACING = "tracing";
+  private static final String RECIPE = "recipe";
+  private static final String REREADING = "rereading";
+  private static final String SKIPPED = "skipped";
+  private static final String PERIODS = "periods";
+  private static final String RECHECKS = "rechecks";
+
+  private CommitData() {}
+
+  /** That of a commit, which may be of another definition or release than the wanted one. */
+  static Recipe recipeIn(Map<String, String> data, Recipe wanted) {
+    return data.containsKey(RECIPE) ? Recipe.read(reader(data, RECIPE)) : wanted.assumed();
+  }
+
+  /** Whether a commit was made with this fingerprint, and from logs that these ones continue. */
+  static boolean fits(Map<String, String> data, Key fingerprint, ReplicaState logs) {
+    if (!data.getOrDefault(FINGERPRINT, "").startsWith(fingerprint.toString())) {
+      return false;
+    }
+    for (Bytes.Reader in = reader(data, LOGS); in.hasMore(); ) {
+      OriginState now = logs.of(in.origin());
+      long version = in.natural();
+      long size = in.natural();
+      Hash root = Hash.of(in.key().bytes());
+      if (now.version() < version
+          || now.log().size() < size
+          || (now.log().size() == size && !now.log().root().equals(root))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Empty for a new index, and for one of 1.0.0. */
+  static Optional<Bytes.Reader> tracingIn(Map<String, String> data) {
+    return data.containsKey(TRACING) ? Optional.of(reader(data, TRACING)) : Optional.empty();
+  }
+
+  private static Bytes.Reader reader(Map<String, String> data, String name) {
+    return new Bytes.Reader(Base64.getDecoder().decode(Objects.requireNonNull(data.get(name))));
+  }
+
+  private static String text(Bytes.Writer out) {
+    return Base64.getEncoder().encodeToString(out.toBytes());
+  }
+
+  /** See {@link TraceMigration}. */
+  static boolean needsMigration(Map<String, String> data) {
+    return !data.isEmpty() && !data.containsKey(TRACING);
+  }
+
+  static boolean isPurgedOf(Map<String, String> data, Erasures erasures) {
+    return Long.toString(erasures.hash).equals(data.get(PURGED));
+  }
+
+  static void restore(Build build, Map<String, String> data) {
+    if (!data.isEmpty()) {
+      read(build, reader(data, PROGRESS));
+    }
+    tracingIn(data).ifPresent(build.tracing::read);
+    if (data.containsKey(OBSERVATIONS)) {
+      build.observations.restore(reader(data, OBSERVATIONS));
+    }
+    if (data.containsKey(RECIPE)) {
+      build.rereading.restore(reader(data, REREADING));
+      for (Bytes.Reader in = reader(data, SKIPPED); in.hasMore(); ) {
+        build.observations.skippedAfter(in.fixed(), in.vector());
+      }
+    } else if (!data.isEmpty()) {
+      // Release 1.0.0 may have skipped any entry.
+      build.observations.skippedAfter(Long.MAX_VALUE, VersionVector.EMPTY);
+    }
+    if (data.containsKey(RECHECKS)) {
+      build.rechecks.add(true, List.of());
+    }
+  }
+
+  /** Plans what must be read again. Returns false if the stored rows are of no use. */
+  static boolean resume(Build build) {
+    Map<String, String> data = build.index.committed();
+    if (data.isEmpty()) {
+      return true;
+    }
+    Recipe before = recipeIn(data, build.recipe);
+    if (!build.rereading.plan(before, build.recipe)) {
+      return false;
+    }
+    if (!before.equals(build.recipe) || !data.containsKey(RECIPE)) {
+      build.upkeep.traced();
+    }
+    return periodBounds(build).equals(data.get(PERIODS))
+        || before.zoneRules() == build.recipe.zoneRules();
+  }
+
+  /** A hash of the bounds of the periods that have rows. Other rules of the zone may move them. */
+  private static String periodBounds(Build build) {
+    Bytes.Writer out = new Bytes.Writer();
+    build.spans.all().stream()
+        .map(Span::period)
+        .distinct()
+        .map(build::periodAt)
+        .forEach(period -> out.fixed(period.start()).fixed(period.end()));
+    return out.toHash(Keys.LONG_HASH).toString();
+  }
+
+  /**
+   * The data of a commit.
+   *
+   * @param purged the erasures of which its files hold nothing
+   */
+  static Map<String, String> of(Build build, ReplicaState logs, Erasures purged) {
+    Bytes.Writer heads = new Bytes.Writer();
+    build
+        .cursor
+        .asMap()
+        .forEach(
+            (origin, version) -> {
+              LogHead head = logs.of(origin).head();
+              heads.origin(origin).natural(version).natural(head.size()).bytes(head.root().bytes());
+            });
+    // After a downgrade, 1.0.0 must build the view again, because it would not miss the traces,
+    // and knows no rows of another recipe.
+    boolean plain =
+        build.traces().isEmpty() && build.rereading.isDone() && build.view.earlier().isEmpty();
+    Map<String, String> data = new HashMap<>();
+    data.put(FINGERPRINT, build.fingerprint + (plain ? "" : " traced"));
+    data.put(RECIPE, text(build.recipe.write()));
+    data.put(REREADING, text(build.rereading.encode()));
+    data.put(SKIPPED, text(build.observations.encodeSkipped()));
+    data.put(PERIODS, periodBounds(build));
+    data.put(LOGS, text(heads));
+    data.put(TRACING, text(build.tracing.write()));
+    data.put(OBSERVATIONS, text(build.observations.encode()));
+    data.put(PURGED, Long.toString(purged.hash));
+    data.put(PROGRESS, text(progress(build)));
+    if (build.rechecks.due().corrections()) {
+      data.put(RECHECKS, "");
+    }
+    return data;
+  }
+
+  private static Bytes.Writer progress(Build build) {
+    // A restart forgets which copies were due, and so must compare all rows again.
+    PeriodState stored =
+        build.rechecks.due().copies().isEmpty() ? build.state : build.state.uncompared();
+    Bytes.Writer out = new Bytes.Writer().vector(build.cursor).bytes(stored.encode());
+    out.natural(build.counts.size());
+    build.counts.forEach((part, its) -> part.write(out).bytes(its.encode()));
+    out.natural(build.settled.size());
+    build.settled.forEach((period, upTo) -> out.fixed(period).vector(upTo));
+    out.natural(build.hasCorrections ? 1 : 0).natural(build.corrected.size());
+    build.corrected.forEach((period, upTo) -> out.fixed(period).vector(upTo));
+    build.spans.all().forEach(span -> out.bytes(span.encode()));
+    return out;
+  }
+
+  private static void read(Build build, Bytes.Reader in) {
+    build.cursor = in.vector();
+    build.state = PeriodState.decode(in.key().bytes());
+    for (int left = in.count(); left > 0; left--) {
+      build.counts.put(Part.read(in), Counts.decode(in.key().bytes()));
+    }
+    for (int left = in.count(); left > 0; left--) {
+      build.settled.put(in.fixed(), in.vector());
+    }
+    build.hasCorrections = in.count() == 1;
+    for (int left = in.count(); left > 0; left--) {
+      build.corrected.put(in.fixed(), in.vector());
+    }
+    while (in.hasMore()) {
+      build.spans.change(List.of(Span.decode(in.key().bytes())));
+    }
+  }
+}
