@@ -61,6 +61,16 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
         .knowing(this, all);
   }
 
+  /** With only these of its statements. */
+  public History within(Chain first) {
+    long last = first.last().map(one -> one.summary().serial()).orElse(0L);
+    return new History(
+        view,
+        first,
+        lacking.stream().filter(one -> one.summary().serial() <= last).toList(),
+        source);
+  }
+
   private IdentitySet identitiesOf(Chunks rows) {
     IdentitySet identities = new IdentitySet();
     rows.forEach(

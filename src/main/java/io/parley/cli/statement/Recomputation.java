@@ -77,7 +77,8 @@ public final class Recomputation {
     Chain chain = statements.chain();
     if (periods.isEmpty()) {
       Stream.concat(
-              chain.all().stream(), chain.superseded().stream().filter(other -> !other.intact()))
+              chain.all().stream(),
+              chain.superseded().stream().filter(other -> other.isSealed() || !other.intact()))
           .forEach(statement -> names.add(statement.period().name()));
     }
     Map<ViewDefinition, List<List<Statement>>> passes = new LinkedHashMap<>();
@@ -89,7 +90,7 @@ public final class Recomputation {
             passes.computeIfAbsent(definition, first -> new ArrayList<>()).add(closed);
           });
     }
-    passes.forEach((definition, closed) -> pass(definition, closed, number));
+    passes.forEach((definition, closed) -> attempt(() -> pass(definition, closed, number)));
     return exit;
   }
 

@@ -46,23 +46,7 @@ final class Filling {
       if (!e.is("behind")) {
         throw e;
       }
-      Api.Reply reply = api.send(api.request(view));
-      Fields status = reply.body();
-      // Waiting longer would hide the problem, which the response names.
-      if (status.text("state").equals("failing")) {
-        throw e;
-      }
-      String progress =
-          reply
-              .headers()
-              .firstValue("Parley-Behind")
-              .map(writes -> "the node has yet to fetch " + writes + " writes from its peers")
-              .orElse(
-                  "the view %s has read %s of %s"
-                      .formatted(
-                          status.text("name"),
-                          ViewTables.percent(status),
-                          status.has("rebuilding") ? "its changed periods" : "the log"));
+      String progress = progress(e);
       if (!progress.equals(shown) && !limit.isZero()) {
         terminal.error("waiting: " + progress);
         shown = progress;
@@ -73,5 +57,32 @@ final class Filling {
       }
       return Optional.empty();
     }
+  }
+
+  private String progress(ApiException behind) {
+    Api.Reply reply;
+    try {
+      reply = api.send(api.request(view));
+    } catch (ApiException e) {
+      if (!e.is("behind")) {
+        throw e;
+      }
+      return "the node has yet to fetch the view from its peers";
+    }
+    Fields status = reply.body();
+    // Waiting longer would hide the problem, which the response names.
+    if (status.text("state").equals("failing")) {
+      throw behind;
+    }
+    return reply
+        .headers()
+        .firstValue("Parley-Behind")
+        .map(writes -> "the node has yet to fetch " + writes + " writes from its peers")
+        .orElse(
+            "the view %s has read %s of %s"
+                .formatted(
+                    status.text("name"),
+                    ViewTables.percent(status),
+                    status.has("rebuilding") ? "its changed periods" : "the log"));
   }
 }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * the applications must then read what was fetched. Otherwise they are not awaited, so that the
  * rebuild of a view keeps no writer out.
  *
- * <p>The wait pauses while it makes no progress, because a fork or a peer's wrong clock can put the
- * goal out of reach (I5).
+ * <p>The start ends after two minutes without progress, because the node may be cut off, and a fork
+ * or a peer's wrong clock can put the goal out of reach (I5).
  *
  * <p>A node can also fall far behind later, or lose its peers halfway. It then only reports its
  * {@link ReplicaLag}: after a split both sides have one, and neither may stop serving.
@@ -48,7 +48,8 @@ final class CatchUp {
   private @Nullable VersionVector fetched;
 
   private boolean wasFar;
-  private long lastRemaining;
+  private boolean stalled;
+  private long lastRemaining = -1;
   private long progressed;
 
   /** What the peers had reported one to two moments ago. */
@@ -78,11 +79,12 @@ final class CatchUp {
       remaining = unread.applyAsLong(fetched);
       wasFar = remaining > 0;
     }
-    if (remaining != lastRemaining) {
+    if (remaining != lastRemaining || (!joined && remaining == 0)) {
       lastRemaining = remaining;
       progressed = elapsed;
     }
-    if (remaining == 0 || elapsed - progressed >= STALLED) {
+    stalled |= elapsed - progressed >= STALLED;
+    if (remaining == 0 || stalled) {
       return new State(Optional.empty(), lag);
     }
     if (lacking == 0) {
@@ -105,7 +107,9 @@ final class CatchUp {
         heard = true;
         goal =
             goal.merge(
-                joined ? goals.computeIfAbsent(peer.node(), node -> peer.known()) : peer.known());
+                joined
+                    ? goals.computeIfAbsent(peer.node(), node -> peer.known()).minimum(peer.known())
+                    : peer.known());
       }
     }
     if (joined && heard && here.covers(goal)) {

@@ -87,4 +87,12 @@ class CatchUpTest {
   private static CatchUp.State warned(long writes, int percent) {
     return new CatchUp.State(Optional.empty(), Optional.of(new ReplicaLag(writes, percent, false)));
   }
+
+  @Test
+  void aNodeThatHasStartedDuringALongSplitKeepsServingAfterIt() {
+    assertEquals(NONE, look(10, STALE, 10));
+    seconds += 120;
+    assertEquals(NONE, look(10, STALE, 10));
+    assertEquals(warned(199_990, 0), look(10, LIVE, 200_000));
+  }
 }

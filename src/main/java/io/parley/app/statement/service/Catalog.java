@@ -9,6 +9,7 @@ import io.parley.app.statement.Summary;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Counts;
+import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.query.ResultPage;
@@ -46,6 +47,9 @@ import org.jspecify.annotations.Nullable;
 final class Catalog {
   private static final int PAGE = 1024;
 
+  /** An upgrade must not keep the statements from being found. */
+  private static final Tolerance ANY_RELEASE = Tolerance.before(EventTime.MAX);
+
   /** Statements are read again when any of these changes. */
   private record Version(View index, Counts counts, long generation, MovedRanges moved) {}
 
@@ -80,7 +84,7 @@ final class Catalog {
   Map<String, Chain> chains() {
     return views
         .ofStatements()
-        .map(index -> index.read(false, reader -> chains(index, reader)).value())
+        .map(index -> index.read(false, ANY_RELEASE, reader -> chains(index, reader)).value())
         .orElse(Map.of());
   }
 
@@ -253,7 +257,7 @@ final class Catalog {
             keyless ? Set.of(Selection.KEY) : Set.of());
     return views
         .ofStatements()
-        .map(index -> index.read(false, reader -> search(reader, selection)).value())
+        .map(index -> index.read(false, ANY_RELEASE, reader -> search(reader, selection)).value())
         .orElse(List.of())
         .stream()
         .map(ViewRow::ref)
@@ -279,7 +283,9 @@ final class Catalog {
             Map.of(0, Records.OPENING),
             Set.of());
     views.ofStatements().stream()
-        .flatMap(index -> index.read(false, reader -> search(reader, openings)).value().stream())
+        .flatMap(
+            index ->
+                index.read(false, ANY_RELEASE, reader -> search(reader, openings)).value().stream())
         .filter(row -> !finished.contains(row.ref()))
         .flatMap(row -> entry(row.ref()).filter(Catalog::isOwn).stream())
         .forEach(

@@ -49,7 +49,7 @@ final class Ledger {
   private static final long PAUSE = TimeUnit.MINUTES.toMicros(1);
 
   private static final long MAX_LOADING = TimeUnit.HOURS.toMicros(1);
-  static final int LARGE_STATEMENT = 20_000;
+
   private static final long OVERDUE = TimeUnit.HOURS.toMicros(1);
 
   /**
@@ -139,30 +139,18 @@ final class Ledger {
   void follow(ViewReader rows, Chain chain, boolean background) {
     if (Catalog.obstacle(chain, definition()) == null) {
       VersionVector upTo = view.cursor();
-      Chain followed = chain.sealed();
-      long serial = new PeriodRows(rows).state().serial();
-      Statement slow =
-          followed
-              .last()
-              .filter(last -> last.summary().serial() == serial + 1 && maySettleLater(last))
-              .orElse(null);
-      if (slow != null && background) {
-        reconciler.settleAside(rows, history(followed), chain, upTo);
-      } else if (slow != null) {
-        followed = followed.before(slow);
-      }
-      reconciler.follow(rows, history(followed), chain, upTo, background);
+
+      reconciler.follow(rows, history(chain.sealed()), chain, upTo, background, this::isWhole);
     }
   }
 
-  /**
-   * To settle a large statement takes longer than a query may wait, so queries treat it as
-   * provisional until the background work has done that. Once its entries expire they must wait,
-   * because a repeat of one would count.
-   */
-  private boolean maySettleLater(Statement statement) {
-    Summary.Figures figures = statement.summary().figures();
-    return figures.entries() >= LARGE_STATEMENT && figures.earliest() > expiredUpTo(stream -> true);
+  /** Whether no entry that a statement has billed can be gone. */
+  private boolean isWhole(Statement statement) {
+    Summary summary = statement.summary();
+    return (summary.figures().entries() == 0
+            || summary.figures().earliest() > expiredUpTo(stream -> true))
+        && views.removals().erasures().all().stream()
+            .allMatch(one -> one.version() <= summary.cursor().get(one.origin()));
   }
 
   /** As {@link View#read}, with rows that follow the final statements. */

@@ -12,11 +12,13 @@ import io.parley.app.view.service.ViewBehindException;
 import io.parley.crdt.VersionVector;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Runs the {@link Reconciliation} of one view, in one thread at a time. Thread-safe. */
 final class Reconciler {
@@ -25,6 +27,8 @@ final class Reconciler {
    * correction reads the identities of statements, which can take seconds.
    */
   private static final Duration CATCH_UP = Duration.ofSeconds(20);
+
+  static final int LARGE_STATEMENT = 20_000;
 
   private final View view;
   private final StatementReader reader;
@@ -36,10 +40,38 @@ final class Reconciler {
   }
 
   /**
+   * To settle a large statement takes longer than a query may wait, so queries treat it as
+   * provisional until the background work has done that. They must wait if it is no longer whole,
+   * because the repeat of a billed entry that is gone would count.
+   *
    * @param background whether to go on however long it takes
    * @throws ViewBehindException if it has not finished
    */
   void follow(
+      ViewReader read,
+      History history,
+      Chain issued,
+      VersionVector upTo,
+      boolean background,
+      Predicate<Statement> isWhole) {
+    long serial = new PeriodRows(read).state().serial();
+    List<Statement> unsettled =
+        history.chain().all().stream().filter(one -> one.summary().serial() > serial).toList();
+    for (Statement one : unsettled) {
+      if (one.summary().figures().entries() >= LARGE_STATEMENT
+          && unsettled.stream().allMatch(isWhole)) {
+        Chain before = history.chain().before(one);
+        followAll(read, history.within(before), issued, upTo, background);
+        if (!background) {
+          return;
+        }
+        settleAside(read, history.within(before.followedBy(one)), issued, upTo);
+      }
+    }
+    followAll(read, history, issued, upTo, background);
+  }
+
+  private void followAll(
       ViewReader read, History history, Chain issued, VersionVector upTo, boolean background) {
     PeriodRows rows = new PeriodRows(read);
     if (!background
@@ -62,7 +94,7 @@ final class Reconciler {
   }
 
   /** Settles the last statement, while readers go on comparing new rows with the earlier ones. */
-  void settleAside(ViewReader read, History history, Chain issued, VersionVector upTo) {
+  private void settleAside(ViewReader read, History history, Chain issued, VersionVector upTo) {
     long serial = history.chain().last().orElseThrow().summary().serial();
     work(
             read,

@@ -169,7 +169,9 @@ final class Build {
   Backlog updateBacklog() {
     List<ErasureCell> pending = removals.erasures();
     // The index does not tell an entry's own key from one in its payload.
-    boolean ownKeys = Versions.byRange(view).values().stream().allMatch(one -> one.key() == null);
+    boolean ownKeys =
+        !pending.isEmpty()
+            && Versions.byRange(view).values().stream().allMatch(one -> one.key() == null);
     masked = pending.stream().filter(one -> ownKeys && one.entry() == null).toList();
     if (masked.size() < pending.size() || !removals.expiresOnlyWithin(cursor)) {
       backlog = Backlog.ANY;

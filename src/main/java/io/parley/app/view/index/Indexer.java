@@ -172,9 +172,11 @@ public final class Indexer {
       return remove(
           now,
           removals,
+          traces,
           target,
           now.rereading.allows(accepted.until()) ? accepted.backlog() : Backlog.NONE);
     }
+    now.updateBacklog();
     now.show(traces);
     reportCoverage(now, removals, now.cursor);
     now.share();
@@ -199,17 +201,22 @@ public final class Indexer {
   }
 
   /** A large removal takes many steps, during which the view goes on reading the log if it can. */
-  private Step remove(Build now, RemovalSet removals, VersionVector target, Backlog accepted) {
-    if (!filled
-        || now.hidden == null
+  private Step remove(
+      Build now, RemovalSet removals, Traces traces, VersionVector target, Backlog accepted) {
+    if (now.hidden == null
         || now.backlog == Backlog.NONE
         || !accepted.includes(now.updateBacklog())) {
       now.remove(4 * STEP_WEIGHT, removals, unguarded(), dataOf(now));
     }
     Backlog left = now.updateBacklog();
+    if (now.hidden == null && left != Backlog.NONE && left != Backlog.ANY) {
+      // A restart has interrupted a large removal.
+      now.show(traces);
+      now.hidden = Erasures.NONE;
+    }
     // While new expiries keep arriving, no later step would get to read the log.
     boolean ended = left == Backlog.NONE && removals.equals(source.removals().get());
-    if (!filled || now.hidden == null || ended || left == Backlog.ANY) {
+    if (now.hidden == null || ended || left == Backlog.ANY) {
       doubtful = false;
       return Step.MORE;
     }

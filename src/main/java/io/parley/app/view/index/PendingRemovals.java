@@ -105,24 +105,37 @@ final class PendingRemovals {
         snapshot -> {
           boolean more = false;
           for (int left = weight; left > 0 && !more && !isEmpty(); left -= SEARCH_WEIGHT) {
-            ErasureCell erasure = erasures.peekFirst();
+            ErasureCell erasure = nextErasure();
             int max = left / (erasure == null ? ROW_WEIGHT : SCATTERED_ROW_WEIGHT) + 1;
             List<ViewRow> rows =
-                erasure == null ? expire(snapshot, max) : erase(snapshot, max, spared);
+                erasure == null ? expire(snapshot, max) : erase(snapshot, erasure, max, spared);
             for (ViewRow row : rows) {
               found.putIfAbsent(row.stamp(), new Removal(row, erasure));
               left -= RowWriter.weightOf(row.reading());
             }
             // A search would find the same rows again until they are removed.
-            more = rows.size() == max || erasing != null;
+            more =
+                rows.size() == max
+                    || (erasing != null && (erasure == null || erasure.entry() == null));
           }
           return found.values();
         });
   }
 
-  private List<ViewRow> erase(Snapshot snapshot, int max, BiConsumer<ViewRow, ErasureCell> spared)
+  /** No query can mask a single entry, so its erasure does not wait for that of a large key. */
+  private @Nullable ErasureCell nextErasure() {
+    return erasing == null
+        ? erasures.peekFirst()
+        : erasures.stream()
+            .filter(one -> one.entry() != null)
+            .findFirst()
+            .orElseGet(erasures::getFirst);
+  }
+
+  private List<ViewRow> erase(
+      Snapshot snapshot, ErasureCell erasure, int max, BiConsumer<ViewRow, ErasureCell> spared)
       throws IOException {
-    ErasureCell erasure = erasures.getFirst();
+
     EntryRef entry = erasure.entry();
     List<ViewRow> rows;
     if (entry != null) {
@@ -135,8 +148,8 @@ final class PendingRemovals {
       rows = Documents.rows(Newest.find(snapshot, query, start, max));
       erasing = rows.size() < max ? null : rows.get(max - 1).position().next();
     }
-    if (erasing == null) {
-      erasures.removeFirst();
+    if (entry != null || erasing == null) {
+      erasures.remove(erasure);
     }
     Map<Boolean, List<ViewRow>> erased =
         rows.stream().collect(Collectors.partitioningBy(row -> row.isErasedBy(erasure)));

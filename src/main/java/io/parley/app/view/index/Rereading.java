@@ -108,6 +108,11 @@ final class Rereading {
   }
 
   private void begin(DefinitionChange change, long usableUntil) {
+    if (change.reach() == Reach.ROWS
+        && build.spans.all().stream().allMatch(span -> span.period() < change.from())) {
+      // There is nothing to add to what is under way.
+      return;
+    }
     end = build.cursor;
     start = change.reach() == Reach.LOG ? VersionVector.EMPTY : isDone() ? end : start;
     from = Math.min(from, change.from());

@@ -50,8 +50,8 @@ class UninterruptedQueriesTest extends SalesFixture {
   void aQueryLeavesALargeStatementToTheBackground() {
     define(DATED);
     // The last one is a repeat, so that the rows must be compared with the statement.
-    IntStream.rangeClosed(0, Ledger.LARGE_STATEMENT)
-        .forEach(i -> sale("id" + i % Ledger.LARGE_STATEMENT, "2027-01-05", 1));
+    IntStream.rangeClosed(0, Reconciler.LARGE_STATEMENT)
+        .forEach(i -> sale("id" + i % Reconciler.LARGE_STATEMENT, "2027-01-05", 1));
     String billed = billed(JANUARY);
     StatementNode b = join("b");
     b.node.finishViews();

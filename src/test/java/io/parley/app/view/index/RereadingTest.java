@@ -103,6 +103,8 @@ class RereadingTest {
     }
     log.restart();
     assertEquals("4500 4500", months(log.readBefore(EventTime.MAX), ""));
+    log.change(price(3, CALLS), "2027-03");
+    assertEquals("4500 4500", months(log.readBefore(EventTime.MAX), ""));
     assertEquals(0, log.entriesRead);
     assertTrue(log.indexer.reader(VersionVector.EMPTY).isEmpty());
     assertEquals("4500 9000", months(finish(), ""));

@@ -9,6 +9,7 @@ import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Selection;
 import io.parley.local.LocalNetwork;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,5 +98,18 @@ class LargeRemovalsTest {
     assertEquals(List.of("[21, 1]"), seen);
     assertTrue(node.views.hasApplied(node.data.retention().erasures().get(0)));
     assertFalse(node.stores("secret"));
+  }
+
+  @Test
+  void neitherARestartNorAnErasedEntryMakesQueriesWait() {
+    fill("'period':'month',", 4000, 3);
+    Entry single = node.append("s.a", "bob", null, "{'u':'x'}");
+    node.finishViews();
+    node.views.flush();
+    node.erase("ann");
+    node.eraseAlone(single);
+    node.restartViews();
+    assertEquals("[3, 1]", totals(""));
+    assertTrue(rows() > 1000, "The query has not waited");
   }
 }
