@@ -49,6 +49,7 @@ final class CatchUp {
 
   private boolean wasFar;
   private boolean stalled;
+  private boolean servedAlone;
   private long lastRemaining = -1;
   private long progressed;
 
@@ -79,6 +80,9 @@ final class CatchUp {
       remaining = unread.applyAsLong(fetched);
       wasFar = remaining > 0;
     }
+    // Nobody may have looked while the node was cut off.
+    stalled |= servedAlone && elapsed - progressed >= STALLED;
+    servedAlone = joined && remaining == 0;
     if (remaining != lastRemaining || (!joined && remaining == 0)) {
       lastRemaining = remaining;
       progressed = elapsed;

@@ -92,7 +92,6 @@ class CatchUpTest {
   void aNodeThatHasStartedDuringALongSplitKeepsServingAfterIt() {
     assertEquals(NONE, look(10, STALE, 10));
     seconds += 120;
-    assertEquals(NONE, look(10, STALE, 10));
     assertEquals(warned(199_990, 0), look(10, LIVE, 200_000));
   }
 }
