@@ -154,7 +154,7 @@ public final class ReceiptRequest {
   }
 
   /** Whether there is no further signature to wait for. */
-  boolean isComplete() {
+  public boolean isComplete() {
     if (witnesses.isPresent()) {
       return isSigned();
     }

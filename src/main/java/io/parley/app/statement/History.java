@@ -125,10 +125,17 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
       Consumer<ViewRow> action) {
     Chunks chunks =
         each -> all.forEach(chunk -> each.accept(chunk.stream().filter(wanted).toList()));
+    // Settling has compared such a row with the statement's lists, which are costly to read.
+    boolean settled = statement.isSealed() && rows.state().serial() >= statement.summary().serial();
+    Predicate<ViewRow> known =
+        row -> settled && row.status() == Status.COUNTED && !row.copied() && row.revision() == null;
+    Chunks doubtful =
+        each ->
+            chunks.forEach(chunk -> each.accept(chunk.stream().filter(known.negate()).toList()));
     // A row that a statement has read counts only if it lists the row, whatever others have lost.
     Billing billing =
         new History(view, chain, List.of(), source)
-            .billing(rows, chunks, statement.summary().cursor());
+            .billing(rows, doubtful, statement.summary().cursor());
     chunks.forEach(
         chunk -> {
           Map<Key, List<ViewRow>> copies = rows.copies(chunk);
@@ -136,8 +143,11 @@ public record History(ViewDefinition view, Chain chain, List<Statement> lacking,
               .filter(row -> billing.isReadBy(statement, row))
               .filter(
                   row ->
-                      billing.judge(row, copies.getOrDefault(row.identity(), List.of())).status()
-                          == Status.COUNTED)
+                      known.test(row)
+                          || billing
+                                  .judge(row, copies.getOrDefault(row.identity(), List.of()))
+                                  .status()
+                              == Status.COUNTED)
               .forEach(action);
         });
   }

@@ -86,7 +86,7 @@ public final class CustomerFile {
     if (statement.isSealed()) {
       add("seal", entries.seal(statement));
     }
-    if (withEntries) {
+    if (withEntries && !(line.line().entries() > BATCH && areLogsSigned())) {
       Map<Origin, Long> last = new HashMap<>();
       Consumer<ViewRow> note = row -> last.merge(row.stamp().origin(), row.sequence(), Math::max);
       query.forEachEntry(statement, key, note);
@@ -96,6 +96,19 @@ public final class CustomerFile {
               unlessExpired(() -> Optional.of(request(logs, origin, sequence)))
                   .ifPresent(lastEntries::add));
     }
+  }
+
+  /**
+   * Whether all that the statement has read is signed, which spares a pass over the key's entries.
+   */
+  private boolean areLogsSigned() {
+    return statement.summary().logs().stream()
+        .filter(log -> log.size() > 0)
+        .allMatch(
+            log ->
+                unlessExpired(() -> Optional.of(request(logs, log.origin(), log.size() - 1)))
+                    .map(ReceiptRequest::isComplete)
+                    .orElse(true));
   }
 
   private static String requireKey(@Nullable String key) {
