@@ -7,6 +7,7 @@ import io.parley.it.server.Ports;
 import io.parley.it.support.Eventually;
 import io.parley.node.config.Settings;
 import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -94,6 +95,8 @@ final class EmbeddedNode implements AutoCloseable, Plugin {
   void beat() {
     skip(Duration.ofSeconds(1));
     node.writer.roundDue();
+    // Otherwise many seconds could pass before the writer has had a turn.
+    node.writer.submit(Operation.local(batch -> true), 0).join();
     node.beat();
     Eventually.eventually(
         "it is idle",
