@@ -59,9 +59,17 @@ public final class ViewsCommand extends ViewList {
 
     /** The latest comes first, so that they continue backwards from the present definition. */
     private void printEarlier(List<Fields> earlier) {
+      String bound = null;
       for (int i = earlier.size() - 1; i >= 0; i--) {
+        String until = earlier.get(i).text("until");
+        bound = bound == null || until.compareTo(bound) < 0 ? until : bound;
+        String from = i == 0 ? "" : earlier.get(i - 1).text("until");
         terminal().print("");
-        terminal().print("Before %s:".formatted(earlier.get(i).text("until")));
+        terminal()
+            .print(
+                from.compareTo(bound) < 0
+                    ? "Before %s:".formatted(bound)
+                    : "Defined from %s on, but dropped by a later change:".formatted(from));
         Json.write(earlier.get(i).object("definition").json()).lines().forEach(terminal()::json);
       }
     }

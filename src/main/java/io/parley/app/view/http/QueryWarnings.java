@@ -19,6 +19,10 @@ final class QueryWarnings {
   static List<String> of(
       ViewDefinition view, Selection selection, ViewReader rows, ResultPage<?> page) {
     List<String> warnings = new ArrayList<>();
+    if (!rows.isRightBefore(selection.to())) {
+      warnings.add(
+          "the view is still reading its changed periods, so they mix the old and the new definition");
+    }
     if (page.items().isEmpty() && page.next() == null) {
       new TreeMap<>(selection.fields())
           .forEach(
