@@ -1,13 +1,11 @@
 package io.parley.run;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.run.NodeSpec.JvmOptions;
 import io.parley.run.launch.Launch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
-import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -164,11 +162,11 @@ final class NodeProcess {
   }
 
   private List<String> heap() {
-    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    // The launcher has the JVM's default heap limit, which is a quarter of the available memory.
+    long memory = 4 * Runtime.getRuntime().maxMemory();
     var variables = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     return JvmOptions.heap(
-        alone ? system.getTotalMemorySize() : 0,
-        launch.jvmOptions() + " " + variables.map(System::getenv).toList());
+        alone ? memory : 0, launch.jvmOptions() + " " + variables.map(System::getenv).toList());
   }
 
   /**

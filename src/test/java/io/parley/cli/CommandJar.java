@@ -12,6 +12,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import picocli.CommandLine;
 
 /** Packs enough of the command for help and totals, because unit tests run before packaging. */
@@ -23,7 +24,8 @@ public final class CommandJar {
     Attributes attributes = manifest.getMainAttributes();
     attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
     attributes.put(Attributes.Name.MAIN_CLASS, Main.class.getName());
-    attributes.put(Attributes.Name.CLASS_PATH, "picocli.jar gson.jar");
+    attributes.put(Attributes.Name.CLASS_PATH, "picocli.jar gson.jar commons-io.jar");
+    Files.copy(source(IOUtils.class), folder.resolve("commons-io.jar"));
     Files.copy(source(CommandLine.class), folder.resolve("picocli.jar"));
     Files.copy(source(Gson.class), folder.resolve("gson.jar"));
     Path jar = folder.resolve("parley-cli.jar");
