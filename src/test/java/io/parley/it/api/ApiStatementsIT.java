@@ -36,6 +36,7 @@ class ApiStatementsIT extends ApiTest {
 
   @Test
   void aMonthIsClosedAuditedAndGivenToACustomer() throws IOException {
+    removeAbsentMembers();
     String definition =
         "{'streams':['%s'],'time':'/at','key':'/k','period':'month','values':{'n':{'sum':'/n'}}}"
             .formatted(id);
