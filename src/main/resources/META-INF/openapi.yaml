@@ -6166,10 +6166,10 @@ paths:
       - $ref: '#/components/parameters/missing'
       - $ref: '#/components/parameters/viewFilter'
       - $ref: '#/components/parameters/words'
-      - {name: sort, in: query, description: 'Names of values, names in `by`, and `start`, separated by commas, each with `-` in front for descending. It ranks all totals, so `limit` gives the top ones. A later page gets 400 if new entries have moved a total across its beginning', schema: {type: string, example: -revenue}}
+      - {name: sort, in: query, description: 'Names of values and formulas, names in `by`, and `start`, separated by commas, each with `-` in front for descending. It ranks all totals, so `limit` gives the top ones. A later page gets 400 if new entries have moved a total across its beginning', schema: {type: string, example: -revenue}}
       - {name: window, in: query, description: 'A calendar unit in the view''s time zone. Default: one total for all time', schema: {type: string, enum: [minute, hour, day, week, month, quarter, year]}}
       - {name: by, in: query, description: '`key`, `stream`, `site` and names of fields, separated by commas', schema: {type: string}}
-      - {name: values, in: query, description: 'Names of values, separated by commas. Default: all', schema: {type: string}}
+      - {name: values, in: query, description: 'Names of values and stored formulas, separated by commas. Default: all values', schema: {type: string}}
       - {name: limit, in: query, description: 'The maximum number of totals in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/partial'
@@ -6177,6 +6177,8 @@ paths:
       - $ref: '#/components/parameters/raw'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - {name: derive, in: query, description: 'Formulas over the totals, such as `rate=round(tips / amount, 4)`. Their results are among `values`', schema: {type: array, maxItems: 16, items: {type: string}}}
+      - {name: having, in: query, description: 'A formula over the totals that each must pass, such as `amount > 35`', schema: {type: string}}
       responses:
         '200':
           description: A page, ascending by window and group unless it is sorted; all pages as CSV
@@ -6371,6 +6373,67 @@ paths:
       parameters:
       - $ref: '#/components/parameters/view'
       - {name: threshold, in: path, required: true, description: The threshold's name, schema: {type: string, example: allowance}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/formulas/{formula}:
+    put:
+      operationId: putFormula
+      tags: [views]
+      summary: Store a formula over totals
+      description: Needs `parley-admin`, and is audited. The view's status lists it, and a query gets it by naming it in `values`. While a registered peer is too old, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: formula, in: path, required: true, description: The formula's name, schema: {type: string, example: rate}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/FormulaDefinition'}}}
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Stored, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteFormula
+      tags: [views]
+      summary: Delete a formula
+      description: Needs `parley-admin`, and is audited.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: formula, in: path, required: true, description: The formula's name, schema: {type: string, example: rate}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -10269,6 +10332,7 @@ components:
         lag: {type: integer, format: int64, description: The writes of all kinds that it has yet to pass at this node}
         progress: {type: number, minimum: 0, maximum: 1}
         rebuilding: {type: number, minimum: 0, maximum: 1, description: 'The progress while it reads entries again after a change or an upgrade'}
+        formulas: {type: array, items: {$ref: '#/components/schemas/StoredFormula'}}
         entries: {type: integer, format: int64}
         duplicates: {type: integer, format: int64}
         conflicts: {type: integer, format: int64}
@@ -10290,6 +10354,7 @@ components:
         lag: {type: integer, format: int64, description: The writes of all kinds that it has yet to pass at this node}
         progress: {type: number, minimum: 0, maximum: 1}
         rebuilding: {type: number, minimum: 0, maximum: 1, description: 'The progress while it reads entries again after a change or an upgrade'}
+        formulas: {type: array, items: {$ref: '#/components/schemas/StoredFormula'}}
         entries: {type: integer, format: int64}
         duplicates: {type: integer, format: int64}
         conflicts: {type: integer, format: int64}
@@ -10410,6 +10475,23 @@ components:
         definition: {$ref: '#/components/schemas/ViewDefinition'}
         unbilledValues: {$ref: '#/components/schemas/StatementValues'}
         warnings: {type: array, items: {type: string}, description: 'Those of its next statement. Like `definition` and `unbilledValues`, they are absent in a list and for a link'}
+    FormulaDefinition:
+      type: object
+      required: [formula]
+      properties:
+        formula: {type: string, example: 'round(tips / amount, 4)'}
+        label: {type: string, maxLength: 100}
+        unit: {type: string, maxLength: 32}
+    StoredFormula:
+      type: object
+      required: [name, formula]
+      properties:
+        name: {type: string}
+        formula: {type: string}
+        label: {type: string}
+        unit: {type: string}
+        needsWindow: {type: boolean}
+        problem: {type: string, description: Why it does not fit the view any more}
     ThresholdDefinition:
       type: object
       required: [value, at]

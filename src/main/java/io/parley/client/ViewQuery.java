@@ -45,8 +45,14 @@ public class ViewQuery {
   private final Shape shape;
 
   /** What a result shows of the selected entries. */
-  record Shape(List<String> values, List<String> sort, long limit, boolean allowsPartial) {
-    static final Shape DEFAULT = new Shape(List.of(), List.of(), Long.MAX_VALUE, false);
+  record Shape(
+      List<String> values,
+      List<String> sort,
+      long limit,
+      boolean allowsPartial,
+      ViewSelection formulas) {
+    static final Shape DEFAULT =
+        new Shape(List.of(), List.of(), Long.MAX_VALUE, false, ViewSelection.ALL);
   }
 
   ViewQuery(Nodes nodes, String path, ViewSelection selection, Shape shape) {
@@ -168,9 +174,14 @@ public class ViewQuery {
     return selecting(selection.endingAt(Objects.requireNonNull(day, "to")));
   }
 
-  /** Totals have only these of the view's values. Leaving out a {@code unique} one saves time. */
+  /**
+   * Totals have only these of the view's values and stored formulas. Leaving out a {@code unique}
+   * one saves time.
+   */
   public ViewQuery withValues(String... names) {
-    return shaped(new Shape(names("value", names), shape.sort, shape.limit, shape.allowsPartial));
+    return shaped(
+        new Shape(
+            names("value", names), shape.sort, shape.limit, shape.allowsPartial, shape.formulas));
   }
 
   /**
@@ -183,7 +194,36 @@ public class ViewQuery {
   public ViewQuery sortedBy(String... names) {
     List<String> sort = List.of(names);
     sort.forEach(name -> Arguments.name("sort", name.replaceFirst("^-", "")));
-    return shaped(new Shape(shape.values, sort, shape.limit, shape.allowsPartial));
+    return shaped(new Shape(shape.values, sort, shape.limit, shape.allowsPartial, shape.formulas));
+  }
+
+  /**
+   * Totals get a further value, from a formula over their values.
+   *
+   * <pre>{@code
+   * sales.derive("share", "round(100 * revenue / total(revenue), 1)").totals("key")
+   * }</pre>
+   *
+   * @param arguments as for {@link #filter}
+   */
+  public ViewQuery derive(String name, String formula, Object... arguments) {
+    return withFormulas(
+        shape.formulas.repeating(
+            "derive", Arguments.name("value", name) + "=" + Formulas.bind(formula, arguments)));
+  }
+
+  /**
+   * Only the totals for which a formula over their values is true, and any earlier one too.
+   *
+   * @param arguments as for {@link #filter}
+   */
+  public ViewQuery having(String formula, Object... arguments) {
+    return withFormulas(
+        shape.formulas.adding("having", Formulas.bind(formula, arguments), "(%s) and (%s)"));
+  }
+
+  private ViewQuery withFormulas(ViewSelection formulas) {
+    return shaped(new Shape(shape.values, shape.sort, shape.limit, shape.allowsPartial, formulas));
   }
 
   /** Only this many totals or entries. With {@link #sortedBy}, it gives the top ones. */
@@ -191,12 +231,12 @@ public class ViewQuery {
     if (count < 1) {
       throw new IllegalArgumentException("limit: got " + count + ", want 1 or more");
     }
-    return shaped(new Shape(shape.values, shape.sort, count, shape.allowsPartial));
+    return shaped(new Shape(shape.values, shape.sort, count, shape.allowsPartial, shape.formulas));
   }
 
   /** Totals may lack expired entries, instead of throwing a {@link PartialResultException}. */
   public ViewQuery allowPartial() {
-    return shaped(new Shape(shape.values, shape.sort, shape.limit, true));
+    return shaped(new Shape(shape.values, shape.sort, shape.limit, true, shape.formulas));
   }
 
   /**
@@ -241,7 +281,8 @@ public class ViewQuery {
 
   /** What the totals of these entries lack, even if there are no totals. */
   public ViewOmissions omissions() {
-    return new ViewOmissions(Outcome.of(RepeatableCall.readView(nodes, totalsPath(""))));
+    return new ViewOmissions(
+        Outcome.of(RepeatableCall.readView(nodes, withFormulas(ViewSelection.ALL).totalsPath(""))));
   }
 
   private Stream<ViewTotal> totalsPer(String window, String[] by) {
@@ -262,7 +303,7 @@ public class ViewQuery {
         .with("window", List.of(window))
         .with("by", List.of(String.join(",", names("by", by))))
         .with("values", List.of(String.join(",", shape.values)))
-        .addTo(path + "/totals");
+        .addTo(shape.formulas.addTo(path + "/totals"));
   }
 
   private void requireWhole(JsonObject page) {

@@ -48,8 +48,12 @@ record ViewSelection(
 
   /** Also requires that the key or a field has no value. */
   ViewSelection missing(String name) {
-    Stream<String> before = parameters.getOrDefault("missing", List.of()).stream();
-    return with("missing", Stream.concat(before, Stream.of(name)).toList());
+    return repeating("missing", name);
+  }
+
+  ViewSelection repeating(String parameter, String value) {
+    Stream<String> before = parameters.getOrDefault(parameter, List.of()).stream();
+    return with(parameter, Stream.concat(before, Stream.of(value)).toList());
   }
 
   ViewSelection startingAt(Temporal time) {

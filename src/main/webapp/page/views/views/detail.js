@@ -13,6 +13,7 @@ import {totals} from './totals.js';
 import {earlierNote} from './versions.js';
 
 /** @import {View} from '../../view.js' */
+/** @import {StoredFormula} from './derived.js' */
 /** @import {Definition} from './draft.js' */
 /** @import {Status} from './status.js' */
 
@@ -24,6 +25,7 @@ import {earlierNote} from './versions.js';
  * @property {URLSearchParams} asked the query with its range and defaults resolved
  * @property {(query: URLSearchParams) => void} ask shows another query
  * @property {Definition} definition
+ * @property {StoredFormula[]} formulas
  * @property {() => boolean} isReady
  * @property {() => void} draw
  * @property {AbortSignal} signal is aborted when another section takes its place
@@ -51,7 +53,7 @@ export function detail(tab, name, query) {
   let shown;
   /** @type {string | undefined} */
   let refusal;
-  const line = questionLine(draw, tab.signal);
+  const line = questionLine(tab, draw);
 
   function draw() {
     const all = el('a', {href: '#views'}, 'All views');
@@ -67,7 +69,7 @@ export function detail(tab, name, query) {
       heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, createLinkButton(tab, name, query), tab.user.may('parley-admin') && adminTools(tab, status)),
       sectionLinks(query, status),
       warnings(status, sectionOf(query) !== 'totals' && addressOf({view: name, show: 'rejected'})),
-      !isBilling(query) && line({definition: status.definition, query, ask}),
+      !isBilling(query) && line({definition: status.definition, query, ask}, status.formulas ?? []),
       el('div', {class: shown === current ? 'stack answer' : 'stack answer stale', 'data-key': '/answer'}, shown.section.render()),
       earlierNote(tab, status),
       rulesNote(status),
@@ -91,12 +93,12 @@ export function detail(tab, name, query) {
     }
     current = undefined;
     if (status) {
-      const {definition} = status;
+      const {definition, formulas = []} = status;
       const ending = new AbortController();
       const signal = AbortSignal.any([tab.signal, ending.signal]);
       const isReady = () => status?.state === 'ready';
       const asked = resolved(query, definition);
-      current = {section: SECTIONS[sectionOf(query)]({tab, query, asked, definition, isReady, draw, ask, signal}), asked: String(asked), ending};
+      current = {section: SECTIONS[sectionOf(query)]({tab, query, asked, definition, formulas, isReady, draw, ask, signal}), asked: String(asked), ending};
     }
     draw();
     // The next poll reports a failure.
@@ -111,7 +113,8 @@ export function detail(tab, name, query) {
 
   draw();
   tab.every(POLL_MILLIS, async () => {
-    const defined = status?.defined;
+    const version = () => JSON.stringify([status?.defined, status?.formulas]);
+    const before = version();
     try {
       status = await get(path('views', name), {signal: tab.signal});
     } catch (failure) {
@@ -123,7 +126,7 @@ export function detail(tab, name, query) {
       refusal = failure.message;
     }
     // A range such as today moves on with the clock.
-    if (status && status.defined === defined && current?.asked === String(resolved(query, status.definition))) {
+    if (status && version() === before && current?.asked === String(resolved(query, status.definition))) {
       draw();
     } else {
       open();

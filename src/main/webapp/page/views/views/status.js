@@ -6,7 +6,7 @@ import {badge, hint, keyed, notice} from '../../ui.js';
 
 /** @import {Definition} from './draft.js' */
 /** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number, voided?: number}} Counts */
-/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, rules?: number, bytes?: number, problem?: string, earlier?: {until: string, definition: Definition}[]}} Status */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, rebuilding?: number, formulas?: import('./derived.js').StoredFormula[], rules?: number, bytes?: number, problem?: string, earlier?: {until: string, definition: Definition}[]}} Status */
 
 /**
  * Rounded down, so that an unfinished view never shows 100%.

@@ -6,6 +6,7 @@ import {capitalised} from '../../text.js';
 import {keyed, panel} from '../../ui.js';
 import {isInvalid} from '../../view.js';
 import {csvTools} from './csv.js';
+import {derived, storedColumns, valuesWith} from './derived.js';
 import {alignmentOf, figure, headOf, numericValues, tile} from './figures.js';
 import {plot} from './plot.js';
 import {ALL_TIME, addressOf, changed, chartedValue, covered, entriesBehind, groupValue, listOf, totalsAddress, windowOf} from './query.js';
@@ -21,22 +22,24 @@ const PAGE_SIZE = 50;
 
 /** @type {(context: Context) => Section} */
 export function totals(context) {
-  const {tab, query, asked, definition, isReady, draw, ask} = context;
+  const {tab, query, asked, definition, formulas, isReady, draw, ask} = context;
   const window = windowOf(asked);
   const by = listOf(asked, 'by');
   const values = Object.entries(definition.values ?? {});
+  const {request, columns: further} = derived(asked, definition, formulas);
+  const furtherTiles = storedColumns(formulas, false);
   const charted = window === ALL_TIME && by.length === 0 ? undefined : chartedValue(asked, definition);
   const chart = charted ? plot(context, charted) : undefined;
 
   /** @type {Results<Total>} */
-  const results = new Results(tab, asked, {pageSize: PAGE_SIZE, isReady, draw, alongside: () => Promise.all([loadWhole(), chart?.load()])});
+  const results = new Results(tab, request, {pageSize: PAGE_SIZE, isReady, draw, alongside: () => Promise.all([loadWhole(), chart?.load()])});
 
   /** @type {Total | undefined} The rows do not add up to it if they are averages, or groups of an array. */
   let whole;
 
   async function loadWhole() {
     try {
-      [whole] = (await results.readBeside(totalsAddress(asked, {}))).items;
+      [whole] = (await results.readBeside(totalsAddress(asked, {values: valuesWith(definition, furtherTiles)}))).items;
     } catch (failure) {
       // The table says what is wrong with the question.
       if (!isInvalid(failure)) {
@@ -78,17 +81,19 @@ export function totals(context) {
   }
   /** @type {Column<Total>[]} */
   const figures = values.map(([name, how]) => [headOf(name, how), total => figure(total.values[name], how), alignmentOf(how), groups.length > 0 ? orderBy(name, true) : undefined]);
+  further.forEach(({name, label, how}) => figures.push([headOf(label, how), total => figure(total.values[name], how), 'number', groups.length > 0 ? orderBy(name, true) : undefined]));
   /** @type {Column<Total>[]} */
   const columns = [...(groups.length > 0 ? groups : [/** @type {Column<Total>} */ (['Entries', () => 'All that match'])]), ...figures];
 
   function render() {
     const key = (/** @type {Total} */ total) => JSON.stringify([total.start, by.map(name => groupValue(total, name))]);
     const rows = table(results.items, {label: 'Totals by window and group', key, link, columns});
-    const head = {title: 'Totals', description: 'Select a row to see its entries', tools: [results.mark(), csvTools(tab, asked, isReady())]};
+    const description = asked.get('having') ? `Only the rows with ${asked.get('having')}. The figures and the chart above include all rows.` : 'Select a row to see its entries';
+    const head = {title: 'Totals', description, tools: [results.mark(), csvTools(tab, request, isReady())]};
     return el(
       'div',
       {class: 'stack', 'data-key': 'Totals'},
-      whole && el('div', {class: 'tiles', role: 'group', 'aria-label': 'Figures of the whole range', 'data-key': '/figures'}, values.map(tileOf)),
+      whole && el('div', {class: 'tiles', role: 'group', 'aria-label': 'Figures of the whole range', 'data-key': '/figures'}, values.map(tileOf), furtherTiles.map(({name, label, how}) => tile(label, whole?.values[name], how))),
       results.notes(),
       !results.isRefused && chart?.render(),
       keyed('/table', panel(head, results.content(rows, 'No totals', 'No entry that you may read matches. Try a longer range, or fewer filters.'))),

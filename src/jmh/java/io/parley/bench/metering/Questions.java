@@ -144,6 +144,7 @@ public final class Questions {
         Load.run(events, cluster, () -> 0);
         Run run = new Run(name, cluster);
         run.topTens(json, columns);
+        run.formulasOverTotals();
         run.searches();
         run.indexing();
       } catch (Exception | AssertionError e) {
@@ -176,6 +177,30 @@ public final class Questions {
           "filtered top ten, the node's first query", ours.fresh.millis[0], json.fresh.millis[0]);
       compare(
           "filtered top ten, a new question, beside typed columns", fresh, columns.fresh.median());
+    }
+
+    /** The queries take turns, and each has its own filter, so that no cached sums serve it. */
+    void formulasOverTotals() throws Exception {
+      String formulas =
+          "&derive=share=round(100*tokens/total(tokens),2)&derive=each=round(tokens/calls,2)&having=calls%3E1";
+      double[][] millis = new double[2][4 * ROUNDS];
+      for (int turn = 0; turn < 8 * ROUNDS; turn++) {
+        long start = System.nanoTime();
+        int found =
+            items(
+                    "usage/totals?by=key&sort=-tokens&limit=10&filter=tokens%3E"
+                        + turn
+                        + (turn % 2 == 0 ? "" : formulas))
+                .size();
+        millis[turn % 2][turn / 2] = 1000 * Load.secondsSince(start);
+        requireEqual("the number of totals", found, 10);
+      }
+      atMost(
+          "a top ten with three formulas over totals, beside none",
+          median(millis[1]),
+          median(millis[0]),
+          " ms",
+          1.1);
     }
 
     private List<String> topTen(int least) throws Exception {

@@ -36,7 +36,7 @@ public final class Queries {
   private static boolean isKept(String path, String empty) {
     return MEANINGFUL.contains(empty)
         || (path.contains(Paths.BASE + "/views/")
-            && (empty.equals("key=") || empty.startsWith("field.")));
+            && (empty.equals("key=") || empty.equals("having=") || empty.startsWith("field.")));
   }
 
   /** Parses the parameter {@code wait}. */

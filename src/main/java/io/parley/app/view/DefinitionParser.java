@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a {@link ViewDefinition}. Each error names the field. */
-final class DefinitionParser {
+public final class DefinitionParser {
   private static final List<String> KNOWN =
       List.of(
           "streams",
@@ -310,7 +310,8 @@ final class DefinitionParser {
     }
   }
 
-  private static String name(String field, String name) {
+  /** Checks the name of a column of totals. */
+  public static String name(String field, String name) {
     requireForm(field, name);
     if (RESERVED.contains(name)) {
       throw wrong(field, name, "a name other than " + RESERVED);

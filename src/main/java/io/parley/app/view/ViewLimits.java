@@ -8,6 +8,13 @@ public final class ViewLimits {
   public static final int CONDITIONS = 16;
   public static final int COMPUTED = 16;
   public static final int TEXTS = 16;
+
+  /** The formulas over totals in one query, and those that a view stores. */
+  public static final int DERIVED = 16;
+
+  /** The groups whose last rows a query keeps for {@code previous} and {@code running}. */
+  public static final int SERIES = 100_000;
+
   public static final int UNIT_CHARS = 32;
 
   /** Of a key, a field's value and a latest or unique value. */

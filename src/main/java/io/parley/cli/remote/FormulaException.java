@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /** A node has refused a formula. The user sees the formula with a caret under the mistake. */
 public final class FormulaException extends CommandException {
   private static final Pattern DETAIL =
-      Pattern.compile("(?:filter|computed\\.(.+?)): at position ([1-9][0-9]{0,5}):");
+      Pattern.compile(
+          "(filter|having|computed|derive|formula)(?:\\.(.+?))?: at position ([1-9][0-9]{0,5}):");
 
   /** The characters shown on each side of the mistake. A line that wraps misplaces the caret. */
   private static final int CONTEXT = 36;
@@ -26,19 +27,20 @@ public final class FormulaException extends CommandException {
   /**
    * Returns the refusal itself unless it is about one of these formulas.
    *
-   * @param formulas may have the members {@code filter} and {@code computed}, like a definition
+   * @param formulas under the names that errors give them, such as {@code filter} and {@code
+   *     computed}
    */
   public static CommandException explain(ApiException refusal, Fields formulas) {
     Matcher detail = DETAIL.matcher(refusal.problem.text("detail"));
     if (!detail.lookingAt()) {
       return refusal;
     }
-    String name = detail.group(1);
-    String formula =
-        name == null ? formulas.text("filter") : formulas.object("computed").text(name);
+    String member = detail.group(1);
+    String name = detail.group(2);
+    String formula = name == null ? formulas.text(member) : formulas.object(member).text(name);
     return formula.isEmpty()
         ? refusal
-        : new FormulaException(refusal, formula, Integer.parseInt(detail.group(2)));
+        : new FormulaException(refusal, formula, Integer.parseInt(detail.group(3)));
   }
 
   @Override

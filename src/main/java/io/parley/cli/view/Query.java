@@ -1,6 +1,7 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import java.util.List;
 import java.util.StringJoiner;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The parameters of a request, each of which is named like its option. */
 final class Query {
   private final StringJoiner parameters = new StringJoiner("&");
-  private String filter = "";
+  private final Fields derived = Fields.of();
+  private final Fields conditions = Fields.of();
 
   /** Null adds nothing. */
   void add(String name, @Nullable String value) {
@@ -20,8 +22,11 @@ final class Query {
     if (value.isEmpty()) {
       throw CommandException.usage("--%s: got an empty value".formatted(name));
     }
-    if (name.equals("filter")) {
-      filter = value;
+    String[] parts = value.split("=", 2);
+    if (name.equals("filter") || name.equals("having")) {
+      conditions.json().addProperty(name, value);
+    } else if (name.equals("derive") && parts.length == 2) {
+      derived.json().addProperty(parts[0].strip(), parts[1]);
     }
     parameters.add(Api.encode(name) + "=" + Api.encode(value));
   }
@@ -31,9 +36,9 @@ final class Query {
     add(name, names.isEmpty() ? null : String.join(",", names));
   }
 
-  /** The formula that selects entries; empty if there is none. */
-  String filter() {
-    return filter;
+  /** For showing a mistake in one of them. */
+  Fields formulas() {
+    return conditions.with("derive", derived.json());
   }
 
   @Override

@@ -88,6 +88,9 @@ abstract class QueryCommand extends OneView {
   /** Adds the command's own parameters. */
   abstract void addTo(Query query);
 
+  /** Adds the parameters that depend on the view. */
+  void adapt(Query query, Fields view) {}
+
   abstract Layout layout(Fields definition);
 
   /** Whether the result leaves out rejected entries and conflicts. */
@@ -108,13 +111,14 @@ abstract class QueryCommand extends OneView {
     try {
       printResult(query, file);
     } catch (ApiException e) {
-      throw FormulaException.explain(e, Fields.of("filter", query.filter()));
+      throw FormulaException.explain(e, query.formulas());
     }
   }
 
   private void printResult(Query query, Optional<OutputFile> file) {
-    String path = path() + "/" + resource + "?" + query;
     Fields before = api().get(path());
+    adapt(query, before);
+    String path = path() + "/" + resource + "?" + query;
     Filling filling = new Filling(api(), terminal(), path(), limit);
     Fields last =
         csv

@@ -5,7 +5,10 @@ import io.parley.cli.support.DashedValue;
 import io.parley.cli.view.column.ValueColumn;
 import io.parley.cli.view.column.WindowColumn;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +43,8 @@ public final class TotalsCommand extends QueryCommand {
       names = "--values",
       paramLabel = "NAME",
       split = ",",
-      description = "Only these values (default: all).")
+      description =
+          "Only these values and stored formulas (default: all values, and in a table the stored formulas too).")
   List<String> values = new ArrayList<>();
 
   @Option(
@@ -48,8 +52,24 @@ public final class TotalsCommand extends QueryCommand {
       paramLabel = "NAMES",
       parameterConsumer = DashedValue.class,
       description =
-          "Sort by values, names in --by, or start. A minus sign puts the largest first, so --sort -revenue -n 10 gives the top ten.")
+          "Sort by values, formulas, names in --by, or start. A minus sign puts the largest first, so --sort -revenue -n 10 gives the top ten.")
   @Nullable String sort;
+
+  @Option(
+      names = "--derive",
+      paramLabel = "NAME=FORMULA",
+      description =
+          "Add a formula over the totals, as in 'share=round(100 * amount / total(amount), 1)'. With --window, it can also use previous(x) and running(x). It can be repeated.")
+  List<String> derive = new ArrayList<>();
+
+  @Option(
+      names = "--having",
+      paramLabel = "FORMULA",
+      description = "Only the totals for which this is true, as in 'amount > 2000'.")
+  @Nullable String having;
+
+  /** The view's stored formulas, by name. */
+  private final Map<String, Fields> stored = new LinkedHashMap<>();
 
   @Mixin SelectionOptions selection = new SelectionOptions();
 
@@ -63,7 +83,52 @@ public final class TotalsCommand extends QueryCommand {
     query.addNames("by", names(by));
     query.addNames("values", names(values));
     query.add("sort", sort);
+    derive.forEach(formula -> query.add("derive", formula));
+    query.add("having", having);
     selection.addTo(query);
+  }
+
+  /**
+   * A script's columns must not change because someone has stored a formula, so only a table gets
+   * them unasked.
+   */
+  @Override
+  void adapt(Query query, Fields view) {
+    view.objects("formulas").forEach(one -> stored.put(one.text("name"), one));
+    derivedNames().forEach(stored::remove);
+    if (stored.isEmpty() || !values.isEmpty() || csv || wantsJson()) {
+      return;
+    }
+    values.addAll(view.object("definition").object("values").json().keySet());
+    stored.forEach(
+        (column, formula) -> {
+          if (formula.has("problem")) {
+            terminal().warn(formula.text("problem"));
+          } else if (window != null || !formula.flag("needsWindow")) {
+            values.add(column);
+          }
+        });
+    query.addNames("values", values);
+  }
+
+  private List<String> derivedNames() {
+    return derive.stream().map(one -> one.split("=", 2)[0].strip()).toList();
+  }
+
+  private List<ValueColumn> columns(Fields definition) {
+    Fields measures = definition.object("values");
+    return Stream.concat(
+            (values.isEmpty() ? measures.json().keySet() : names(values)).stream(),
+            derivedNames().stream())
+        .distinct()
+        .map(
+            column ->
+                new ValueColumn(
+                    column,
+                    measures.has(column)
+                        ? measures.object(column)
+                        : stored.getOrDefault(column, Fields.of())))
+        .toList();
   }
 
   private static List<String> names(List<String> given) {
@@ -73,8 +138,7 @@ public final class TotalsCommand extends QueryCommand {
   @Override
   Layout layout(Fields definition) {
     List<String> groups = names(by);
-    List<ValueColumn> shown =
-        values.isEmpty() ? ValueColumn.all(definition) : ValueColumn.of(definition, names(values));
+    List<ValueColumn> shown = columns(definition);
     WindowColumn windows = window == null ? null : new WindowColumn(window, definition);
     List<String> headings = new ArrayList<>();
     if (windows != null) {

@@ -56,6 +56,14 @@ final class ViewTables {
     if (view.has("bytes")) {
       facts.row("size", Units.bytes(view.number("bytes")));
     }
+    for (Fields one : view.objects("formulas")) {
+      facts.row(
+          "formula",
+          one.text("name")
+              + "="
+              + one.text("formula")
+              + (one.has("problem") ? " (" + one.text("problem") + ")" : ""));
+    }
     return facts;
   }
 

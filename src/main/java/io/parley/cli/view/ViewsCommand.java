@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
       ViewsCommand.ListAll.class,
       ViewsCommand.Show.class,
       DefineCommand.class,
+      FormulaCommand.class,
       RejectedCommand.class,
       ViewsCommand.Delete.class
     })

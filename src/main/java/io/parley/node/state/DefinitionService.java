@@ -27,6 +27,7 @@ public final class DefinitionService {
       List.of(
           "view",
           "closing",
+          "formula",
           "threshold",
           "notice-source",
           "sink",

@@ -5,29 +5,32 @@ import {capitalised} from '../../../text.js';
 import {button, checkbox, hint, input, submit} from '../../../ui.js';
 import {ALL_TIME, changed, dimensionsOf, isSelection, listOf, resolved, sectionOf, windowOf} from '../query.js';
 import {WINDOWS, addDays, isDate, rangeName, wallTime} from '../times.js';
+import {calculateMenu} from './calculate.js';
 import {filterMenus} from './filters.js';
 import {Menus, option} from './menus.js';
 import {RANGES} from './ranges.js';
 
+/** @import {View} from '../../../view.js' */
+/** @import {StoredFormula} from '../derived.js' */
 /** @import {Definition} from '../draft.js' */
 /** @typedef {{definition: Definition, query: URLSearchParams, ask: (query: URLSearchParams) => void}} Question */
 
 /**
+ * @param {View} tab
  * @param {() => void} draw
- * @param {AbortSignal} signal
- * @returns {(question: Question) => HTMLElement} renders the line
+ * @returns {(question: Question, stored: StoredFormula[]) => HTMLElement} renders the line
  */
-export function questionLine(draw, signal) {
-  const menus = new Menus(draw, signal);
-  const filters = filterMenus(menus, draw, signal);
-  return question => {
+export function questionLine(tab, draw) {
+  const menus = new Menus(draw, tab.signal);
+  const filters = filterMenus(menus, draw, tab.signal);
+  return (question, stored) => {
     const section = sectionOf(question.query);
     const selects = section !== 'rejected';
     return el(
       'div',
       {class: 'question', role: 'search', 'data-key': '/search'},
       selects && rangeMenu(menus, question),
-      section === 'totals' && [windowMenu(menus, question), groupingMenu(menus, question)],
+      section === 'totals' && [windowMenu(menus, question), groupingMenu(menus, question), calculateMenu(tab, menus, question, stored)],
       filters(question),
       selects && [...question.query.keys()].some(isSelection) && clearButton(question),
       selects && (hasText(question.definition) || question.query.has('q')) && words(question),

@@ -275,6 +275,14 @@ public interface ViewsContract extends ClientContract {
     ViewTotal least = view.sortedBy("revenue").limit(1).totals("item").findFirst().orElseThrow();
     assertEquals(2, least.entries().count());
     assertEquals(3, view.limit(3).entries().count());
+    ViewTotal large =
+        view.derive("rest", "total(revenue) - revenue")
+            .having("revenue > ?", 50)
+            .totals("item")
+            .findFirst()
+            .orElseThrow();
+    assertEquals("34.00", large.values().get("rest"));
+    assertEquals(1, large.entries().count());
 
     assertEquals(List.of("15.00", "24.00", "80.00", "-5.00"), revenues(view.totals(MINUTES)));
     assertEquals(

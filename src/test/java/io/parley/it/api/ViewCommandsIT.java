@@ -77,6 +77,7 @@ class ViewCommandsIT extends ApiTest {
     parley("views", "define", name, file).expect(0, "Created");
     try {
       totalsAndTheirCsv();
+      formulasOverTotals();
       searchAndReceipt();
       parley("views", "rejected", name).expect(0, "rejected", "values.total", "many");
       parley("views").expect(0, name);
@@ -86,6 +87,21 @@ class ViewCommandsIT extends ApiTest {
       parley("views", "delete", name).expect(0, "Deleted");
     }
     parley("totals", name).expect(6, name);
+  }
+
+  private void formulasOverTotals() {
+    parley("views", "formula", name, "each=total / sales").expect(2, "within round", "^");
+    parley("views", "formula", name, "each=round(total / sales, 2)", "--label", "Per sale")
+        .expect(0, "Stored");
+    Object[] totals = {
+      "totals", name, "--by", "shop", "--derive", "twice=2 * each", "--derive", "all=total(sales)"
+    };
+    assertEquals(
+        List.of(List.of("a & b", "2", "0.3", "0.15", "0.30", "3")),
+        rows(parley(totals, "--having", "twice < 1").expect(0, "PER SALE")));
+    parley(totals, "--csv").expect(0, "shop,sales,total,twice,all", "c,1,12.25,24.50,3");
+    parley("views", "formula", name, "each", "--delete").expect(0, "Deleted");
+    parley(totals).expect(2, "unknown name", "^");
   }
 
   private void totalsAndTheirCsv() throws IOException {

@@ -121,6 +121,32 @@ class PageViewsIT extends ApiTest {
 
   @Test
   @Tag(Tier.FULL)
+  void totalsAreComparedDerivedAndFiltered() {
+    define();
+    page.logIn(server);
+    show("&filter=tokens<9&chart=tokens");
+    page.press(SEARCH, "Calculate");
+    page.click("[name=compare][value=previous]");
+    page.seeMatch(TOTALS, "2026-02.*2026-03\\s+2\\s+7.25\\s+0.10\\s+7,150.0\\s*");
+    page.press(POPUP, "Add a formula…");
+    page.fill("dialog", "Name", "twice");
+    page.fill("dialog", "Formula", "2 * token");
+    page.press("dialog", "Add");
+    page.see("dialog", "unknown name");
+    page.fill("dialog", "Formula", "2 * tokens");
+    page.click("[name=store]");
+    page.press("dialog", "Add");
+    page.see(FIGURES, "14.70");
+
+    show("&filter=tokens<9&chart=tokens&by=key&window=all&compare=share,previous");
+    page.see(TOTALS, "95.2");
+    page.press(SEARCH, "Calculate");
+    page.find("[name=having]").sendKeys("twice < 1", Keys.ENTER);
+    page.seeMatch(TOTALS, "ada\\s+2\\s+0.35\\s+0.70\\s+4.8\\s*");
+  }
+
+  @Test
+  @Tag(Tier.FULL)
   void aTotalKeepsItsRangeAndItsMissingField() {
     define();
     page.logIn(server);

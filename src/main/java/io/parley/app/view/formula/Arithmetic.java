@@ -82,6 +82,22 @@ final class Arithmetic {
     return number;
   }
 
+  /** One group without sales must not fail a whole table of ratios. */
+  static Node nullIfZero(Node divisor) {
+    if (alwaysEnds(divisor.literal())) {
+      return divisor;
+    }
+    Node number = Convert.toNumber(divisor);
+    return Node.of(
+        number.type(),
+        number.at(),
+        List.of(number),
+        scope -> {
+          Object value = number.in(scope);
+          return value == null || Fraction.compare(value, BigDecimal.ZERO) == 0 ? null : value;
+        });
+  }
+
   static Node negated(int at, Node operand) {
     if (operand.literal() instanceof BigDecimal number) {
       return Node.constant(Type.NUMBER, at, number.negate());
@@ -147,7 +163,7 @@ final class Arithmetic {
     if (array.type() != Type.ANY) {
       throw new FormulaException(
           at,
-          "sum adds up an array within one entry, and cannot test totals. To rank the groups, use sort");
+          "sum adds up an array within one entry, and cannot test totals. To test the groups, use having");
     }
     Node number = Convert.toDecimal(term);
     Node.Evaluation evaluation =

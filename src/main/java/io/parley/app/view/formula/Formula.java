@@ -17,7 +17,7 @@ public final class Formula {
   private final String text;
   private final Node root;
 
-  private Formula(String text, Node root) {
+  Formula(String text, Node root) {
     this.text = text;
     this.root = root;
   }
@@ -70,6 +70,15 @@ public final class Formula {
 
   public String text() {
     return text;
+  }
+
+  public Type type() {
+    return root.type();
+  }
+
+  /** The result as its {@link #type} describes it, for another formula to read. */
+  public @Nullable Object value(Scope scope) throws UnreadableException {
+    return root.in(scope);
   }
 
   /** The names that it reads, each once. */

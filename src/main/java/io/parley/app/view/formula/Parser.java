@@ -8,8 +8,10 @@ import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Parses a formula with the precedence that PostgreSQL has. Each method reads one level, the
@@ -158,7 +160,11 @@ final class Parser {
     for (Token token = peek();
         takeOperator("*") || takeOperator("/") || takeOperator("%");
         token = peek()) {
-      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, signed());
+      Node operand =
+          names instanceof TotalNames && !token.is("*")
+              ? Arithmetic.nullIfZero(signed())
+              : signed();
+      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, operand);
     }
     return node;
   }
@@ -225,7 +231,36 @@ final class Parser {
     return Choice.ofCase(at, subject, conditions, results);
   }
 
+  private Node windowFunction(Token token) {
+    if (!(names instanceof TotalNames totals)) {
+      throw new FormulaException(
+          token.at(),
+          "%s reads totals, so it works only in derive and having".formatted(token.shown()));
+    }
+    var function = TotalNames.WindowFunction.valueOf(token.text().toUpperCase(Locale.ROOT));
+    expect("(");
+    Node argument = token.is("running") ? Convert.toDecimal(nested(this::or)) : nested(this::or);
+    expect(")");
+    try {
+      return Node.named(
+          token.at(), totals.call(function, new Formula(text, argument)), argument.type());
+    } catch (InvalidInputException e) {
+      throw new FormulaException(token.at(), String.valueOf(e.getMessage()));
+    }
+  }
+
   private Node call(Token function) {
+    if (function.is("total") || function.is("previous") || function.is("running")) {
+      return windowFunction(function);
+    }
+    if (names instanceof TotalNames
+        && Stream.of("sum", "count", "avg", "min", "max").anyMatch(function::is)) {
+      throw new FormulaException(
+          function.at(),
+          "the view's values are totals already, so write a value's name without "
+              + function.shown()
+              + ". For all groups together, write total(name)");
+    }
     if (!function.is("sum") && !function.is("extract")) {
       return Functions.named(function).apply(arguments());
     }

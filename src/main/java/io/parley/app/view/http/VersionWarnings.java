@@ -41,10 +41,7 @@ final class VersionWarnings {
                 || selection.fields().containsKey(field)
                 || selection.missing().contains(field)
                 || filtered.contains(field),
-        value ->
-            query.values().contains(value)
-                || query.sortedValues().contains(value)
-                || filtered.contains(Filter.VALUES + value));
+        value -> query.neededValues().contains(value) || filtered.contains(Filter.VALUES + value));
   }
 
   private static List<String> of(

@@ -47,12 +47,13 @@ public final class ViewCsv {
   CsvRequest.Table totals() {
     TotalsQuery totals = query.totalsQuery();
     int asked = query.totalsLimit(ViewLimits.GROUPS);
-    // Each page of sorted totals adds up all groups again.
-    int limit = totals.sort().isEmpty() ? asked : ViewLimits.GROUPS;
+    // Each page of sorted or running totals adds up all groups again.
+    int limit =
+        totals.sort().isEmpty() && !totals.derivation().isRunning() ? asked : ViewLimits.GROUPS;
     List<String> columns =
         new ArrayList<>(totals.window() == null ? List.of() : List.of("start", "end"));
     totals.by().forEach(dimension -> columns.add(ViewJson.name(view, dimension)));
-    totals.values().forEach(index -> columns.add(view.values().get(index).name()));
+    totals.values().forEach(index -> columns.add(totals.derivation().name(view, index)));
     return new CsvRequest.Table() {
       private Map<String, String> headers = Map.of();
 
@@ -104,7 +105,12 @@ public final class ViewCsv {
       csv.text(text);
     }
     for (int i = 0; i < total.values().size(); i++) {
-      value(csv, view.values().get(totals.values().get(i)), total.values().get(i));
+      int slot = totals.values().get(i);
+      if (totals.derivation().isDerived(slot)) {
+        csv.numberOrText(total.values().get(i));
+      } else {
+        value(csv, view.values().get(slot), total.values().get(i));
+      }
     }
   }
 

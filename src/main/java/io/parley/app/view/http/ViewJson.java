@@ -57,7 +57,7 @@ public final class ViewJson {
     }
     JsonObjectBuilder values = Json.object();
     for (int i = 0; i < query.values().size(); i++) {
-      values.add(view.values().get(query.values().get(i)).name(), text(total.values().get(i)));
+      values.add(query.derivation().name(view, query.values().get(i)), text(total.values().get(i)));
     }
     return Json.bytes(json.add("fields", fields).add("values", values));
   }

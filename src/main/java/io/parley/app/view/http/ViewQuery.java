@@ -20,6 +20,7 @@ import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
+import io.parley.app.view.service.StoredFormulas;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.node.monitor.ReplicaLag;
@@ -57,6 +58,7 @@ public final class ViewQuery {
   private final Optional<ReplicaLag> lag;
   private final Slice slice;
   private final boolean hasPeriods;
+  private final boolean isLink;
   private final WholeLog log;
   private final EntryFilter rights;
   private final Map<String, List<String>> parameters;
@@ -92,6 +94,7 @@ public final class ViewQuery {
     this.view = type.get(name, allowsPartial());
     this.slice = type.slice(view, parameters);
     this.hasPeriods = view.definition().period() != null;
+    this.isLink = scope != null;
     this.log = log;
     this.rights = rights;
   }
@@ -156,7 +159,8 @@ public final class ViewQuery {
   }
 
   TotalsQuery totalsQuery() {
-    return parser().totals(rights);
+    return parser()
+        .totals(rights, isLink ? Map.of() : new StoredFormulas(views, view.name()).texts());
   }
 
   private QueryParser parser() {

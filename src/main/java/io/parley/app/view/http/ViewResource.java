@@ -135,13 +135,14 @@ public class ViewResource {
         "filter",
         "q",
         "window",
+        "having",
         "limit",
         "after",
         "partial",
         "separator",
         "raw"
       },
-      lists = {"stream", "missing", "by", "values", "sort"},
+      lists = {"stream", "missing", "by", "values", "sort", "derive"},
       prefixes = QueryParser.FIELD)
   public @Nullable Response totals(
       @PathParam("view") String view, @Context UriInfo uri, @Context HttpServletRequest request) {

@@ -17,6 +17,7 @@ import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.DroppedVersions;
+import io.parley.app.view.service.StoredFormulas;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.ViewBehindException;
 import io.parley.app.view.service.ViewStatus;
@@ -364,6 +365,7 @@ public final class ViewType implements DefinitionType {
       if (view.isServed()) {
         json.add("rules", view.definition().rules());
         addEarlier(json);
+        json.addAll(new StoredFormulas(views, view.name()).status(view.definition()));
         json.addAll(
             ViewJson.warnings(
                 DroppedVersions.of(views, view.name()).stream()

@@ -25,6 +25,14 @@ final class Groups {
   private final int max;
   final NavigableMap<Name, Sums> sums = new TreeMap<>();
 
+  /**
+   * All groups of each window together, also the dropped ones. It is empty unless a formula needs
+   * it.
+   */
+  final NavigableMap<Long, Sums> wholes = new TreeMap<>();
+
+  private final boolean needsWholes;
+
   /** The least group that was dropped. */
   private @Nullable Name dropped;
 
@@ -43,12 +51,20 @@ final class Groups {
     this.first = first;
     this.after = after == null ? null : new Name(first, after);
     this.max = max;
+    this.needsWholes = !query.derivation().totalled().isEmpty();
   }
 
   /** Lets an action add to the sums of a cell's groups, as far as they are in the page. */
   void add(Label label, Consumer<Sums> action) {
     if (label.start() < first || (dropped != null && label.start() > dropped.start())) {
       return;
+    }
+    if (needsWholes && selects(label)) {
+      action.accept(wholes.computeIfAbsent(label.start(), start -> new Sums(measures)));
+      // Beside the page's windows, there is at most that of the page before.
+      if (wholes.size() - 1 > max) {
+        wholes.pollLastEntry();
+      }
     }
     forEachName(
         label,
@@ -68,7 +84,7 @@ final class Groups {
    * array, unless the query names one.
    */
   void forEachName(Label label, Consumer<Name> action) {
-    if (!query.selection().matches(label.stream(), label.site(), label.key(), label.fields())) {
+    if (!selects(label)) {
       return;
     }
     String failure = label.failure();
@@ -103,6 +119,20 @@ final class Groups {
     }
   }
 
+  private boolean selects(Label label) {
+    return query.selection().matches(label.stream(), label.site(), label.key(), label.fields());
+  }
+
+  /** Puts the same cells into one group for each window. */
+  Groups ungrouped() {
+    return new Groups(
+        measures,
+        new TotalsQuery(query.selection(), query.window(), List.of(), List.of(), List.of()),
+        first,
+        null,
+        max);
+  }
+
   /** The group that follows the page; null if there is none. */
   @Nullable Name next() {
     return dropped;
@@ -110,8 +140,10 @@ final class Groups {
 
   /** The cells that can still change the page. */
   Extent extent() {
-    return new Extent(
-        first, keyOf(after), dropped == null ? Long.MAX_VALUE : dropped.start(), keyOf(dropped));
+    long last = dropped == null ? Long.MAX_VALUE : dropped.start();
+    return needsWholes
+        ? new Extent(first, null, last, null)
+        : new Extent(first, keyOf(after), last, keyOf(dropped));
   }
 
   /** The cells of the groups from one to another. */

@@ -8,6 +8,8 @@ import io.parley.app.view.Window;
 import io.parley.app.view.columns.Distinct;
 import io.parley.app.view.columns.Snapshot;
 import io.parley.app.view.columns.Subtotals;
+import io.parley.app.view.query.Derivation;
+import io.parley.app.view.query.DerivedRows;
 import io.parley.app.view.query.Extent;
 import io.parley.app.view.query.Group;
 import io.parley.app.view.query.Label;
@@ -35,7 +37,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +48,9 @@ import org.jspecify.annotations.Nullable;
  * Computes one page of totals. One pass finds its groups and sums, and another each unique value.
  */
 final class Totals {
-  /** A sorted query adds up so many groups in each pass over the rows. */
+  /**
+   * A query that needs more groups than it shows adds up so many groups in each pass over the rows.
+   */
   private static final int GROUPS_IN_A_PASS = 50_000;
 
   private final ViewReader reader;
@@ -53,6 +59,7 @@ final class Totals {
   private final TotalsQuery query;
   private final Selection selection;
   private final Shape shape;
+  private final List<Integer> needed;
   private long rowsRead;
 
   Totals(ViewReader reader, TotalsQuery query, ViewReader.ClosedPeriods closed) {
@@ -60,6 +67,7 @@ final class Totals {
     this.reader = reader;
     this.view = reader.view;
     this.query = query;
+    this.needed = query.neededValues();
     this.selection = query.selection();
     String key = selection.key();
     this.shape =
@@ -120,14 +128,7 @@ final class Totals {
     if (place.time() >= selection.to()) {
       return new ResultPage<>(List.of(), null);
     }
-    return reader.index.read(
-        snapshot -> {
-          Groups groups = groups(snapshot, place, limit);
-          List<Group> all = all(groups);
-          addUnique(snapshot, groups, all, query.values());
-          Place next = next(groups);
-          return new ResultPage<>(totals(all), next == null ? null : next.token());
-        });
+    return reader.index.read(snapshot -> inOrder(snapshot, place, limit));
   }
 
   /** For a query without groups. */
@@ -139,52 +140,127 @@ final class Totals {
     return counts;
   }
 
-  /** Adds all groups up, some at a time, so that its memory does not grow with their number. */
+  private ResultPage<Total> inOrder(Snapshot snapshot, Place place, int limit) throws IOException {
+    Derivation derivation = query.derivation();
+    Window window = query.window();
+    Place begin = place;
+    if (window != null && derivation.needsWindow()) {
+      long earliest =
+          derivation.isRunning()
+              ? selection.from()
+              : derivation.lookBack(view, window, place.time());
+      begin = new Place(Math.max(selection.from(), earliest), null);
+    }
+    long start = startOf(place.time());
+    Group.Name after = place.after() == null ? null : new Group.Name(start, place.after());
+    boolean skips =
+        derivation.having().isPresent() || !begin.equals(place) || start < derivation.from();
+    List<Group> page = new ArrayList<>();
+    Groups groups =
+        scan(
+            snapshot,
+            begin,
+            skips ? GROUPS_IN_A_PASS : limit + 1,
+            group -> {
+              if (after == null
+                  ? group.name().start() >= start
+                  : group.name().compareTo(after) > 0) {
+                page.add(group);
+              }
+              return page.size() <= limit;
+            });
+    Place next =
+        page.size() > limit ? between(page.get(limit - 1).name(), page.remove(limit).name()) : null;
+    return finish(snapshot, groups, page, next == null ? null : next.token());
+  }
+
   private ResultPage<Total> ranked(Ranking ranking) {
     return reader.index.read(
         snapshot -> {
-          Groups groups;
-          Place place = new Place(selection.from(), null);
-          do {
-            groups = groups(snapshot, place, GROUPS_IN_A_PASS);
-            List<Group> all = all(groups);
-            addUnique(snapshot, groups, all, query.sortedValues());
-            all.forEach(ranking::offer);
-            place = next(groups);
-          } while (place != null);
-          List<Group> best = ranking.page();
-          List<Integer> rest =
-              query.values().stream()
-                  .filter(index -> !query.sortedValues().contains(index))
-                  .toList();
-          addUnique(
-              snapshot,
-              groups,
-              best.stream().sorted(Comparator.comparing(Group::name)).toList(),
-              rest);
-          return new ResultPage<>(totals(best), ranking.next());
+          Groups groups =
+              scan(
+                  snapshot,
+                  new Place(selection.from(), null),
+                  GROUPS_IN_A_PASS,
+                  group -> {
+                    ranking.offer(group);
+                    return true;
+                  });
+          return finish(snapshot, groups, ranking.page(), ranking.next());
         });
+  }
+
+  /**
+   * Gives the result's groups to an action until it returns false. It adds up only some at a time,
+   * so that its memory does not grow with their number.
+   *
+   * @return the groups of the last pass
+   */
+  private Groups scan(Snapshot snapshot, Place begin, int size, Predicate<Group> action)
+      throws IOException {
+    DerivedRows derived = new DerivedRows(view, query);
+    Place place = begin;
+    while (true) {
+      Groups groups = groups(snapshot, place, place.equals(begin) ? size : GROUPS_IN_A_PASS);
+      List<Group> all = new ArrayList<>();
+      groups.sums.forEach((name, sums) -> add(all, name, sums));
+      addUnique(snapshot, groups, all, query.decidingValues());
+      Map<Long, Group> wholes = wholes(snapshot, groups);
+      for (Group group : all) {
+        if (derived.complete(group, wholes) && !action.test(group)) {
+          return groups;
+        }
+      }
+      Group.Name following = groups.next();
+      if (following == null) {
+        return groups;
+      }
+      place = between(groups.sums.lastKey(), following);
+    }
+  }
+
+  /** The groups do not add up to these if they are an array's elements, or have unique values. */
+  private Map<Long, Group> wholes(Snapshot snapshot, Groups groups) throws IOException {
+    if (groups.wholes.isEmpty() || groups.sums.isEmpty()) {
+      return Map.of();
+    }
+    List<Group> all = new ArrayList<>();
+    groups
+        .wholes
+        .headMap(groups.sums.lastKey().start(), true)
+        .forEach((start, sums) -> add(all, new Group.Name(start, List.of()), sums));
+    addUnique(
+        snapshot,
+        groups.ungrouped(),
+        all,
+        needed.stream().filter(query.derivation().totalled()::contains).toList());
+    return all.stream().collect(Collectors.toMap(one -> one.name().start(), one -> one));
+  }
+
+  private void add(List<Group> all, Group.Name name, Sums sums) {
+    // Credits can cancel all entries of a group.
+    if (sums.count() != 0) {
+      Group group = new Group(name, new String[query.derivation().slots()]);
+      needed.forEach(index -> group.values()[index] = sums.text(index));
+      all.add(group);
+    }
+  }
+
+  /** The unique values that are only shown are counted for the page alone. */
+  private ResultPage<Total> finish(
+      Snapshot snapshot, Groups groups, List<Group> page, @Nullable String next)
+      throws IOException {
+    List<Integer> rest = new ArrayList<>(needed);
+    rest.removeAll(query.decidingValues());
+    addUnique(
+        snapshot, groups, page.stream().sorted(Comparator.comparing(Group::name)).toList(), rest);
+    return new ResultPage<>(totals(page), next);
   }
 
   private Groups groups(Snapshot snapshot, Place place, int max) throws IOException {
     Groups groups = new Groups(view.values(), query, startOf(place.time()), place.after(), max);
     addSums(snapshot, groups);
     return groups;
-  }
-
-  private List<Group> all(Groups groups) {
-    List<Integer> needed = query.neededValues();
-    List<Group> all = new ArrayList<>();
-    groups.sums.forEach(
-        (name, sums) -> {
-          // Credits can cancel all entries of a group.
-          if (sums.count() != 0) {
-            Group group = new Group(name, new String[view.values().size()]);
-            needed.forEach(index -> group.values()[index] = sums.text(index));
-            all.add(group);
-          }
-        });
-    return all;
   }
 
   /**
@@ -226,12 +302,7 @@ final class Totals {
     return totals;
   }
 
-  private @Nullable Place next(Groups groups) {
-    Group.Name following = groups.next();
-    if (following == null) {
-      return null;
-    }
-    Group.Name last = groups.sums.lastKey();
+  private Place between(Group.Name last, Group.Name following) {
     return following.start() == last.start()
         ? new Place(Math.max(last.start(), selection.from()), last.texts())
         : new Place(endOf(last.start()), null);
@@ -260,7 +331,7 @@ final class Totals {
         new Subtotals(
             view,
             shape,
-            query.neededValues(),
+            needed,
             new Subtotals.Target() {
               @Override
               public void add(Subtotal subtotal) {

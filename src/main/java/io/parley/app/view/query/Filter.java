@@ -72,7 +72,7 @@ public record Filter(Formula formula, List<Measure.Kind> kinds) {
         root >= VALUES && root < KEY ? view.values().get(root - VALUES).kind() : null;
     if (kind == Measure.Kind.COUNT) {
       throw new InvalidInputException(
-          "%s is a count, but a filter tests single entries. To rank the groups, use sort"
+          "%s is a count, but a filter tests single entries. To test the groups, use having"
               .formatted(name));
     }
     return new Names.Meaning(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of one group of totals.
  *
- * @param values by position in the definition. Those that are not asked for are null
+ * @param values by slot; see {@link Derivation}. Those that are not asked for are null
  */
 public record Group(Name name, @Nullable String[] values) {
   private static final Comparator<@Nullable String> TEXTS =

@@ -1,9 +1,9 @@
 package io.parley.app.view.query;
 
 import io.parley.app.view.EventTime;
-import io.parley.app.view.Measure;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
 import io.parley.app.view.Window;
 import io.parley.app.view.words.Words;
 import io.parley.crdt.InvalidInputException;
@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -99,34 +101,64 @@ public final class QueryParser {
     return text == null ? null : Words.parse(text);
   }
 
-  /** Also reads {@code window}, {@code by}, {@code values} and {@code sort}. */
+  /**
+   * Also reads {@code window}, {@code by}, {@code derive}, {@code having}, {@code values} and
+   * {@code sort}.
+   */
   public TotalsQuery totals(EntryFilter rights) {
+    return totals(rights, Map.of());
+  }
+
+  /** The same for a query that may name these stored formulas. */
+  public TotalsQuery totals(EntryFilter rights, Map<String, String> stored) {
     List<Integer> by =
         list("by").stream()
             .map(name -> dimension("by", name, List.of("key", "stream", "site")))
             .toList();
-    List<String> names = view.values().stream().map(Measure::name).toList();
-    List<Integer> values = new ArrayList<>();
-    for (String name : list("values")) {
-      if (!names.contains(name)) {
-        throw wrong("values", name, "one of " + names);
-      }
-      values.add(names.indexOf(name));
+    Window window = window();
+    DerivationParser columns = new DerivationParser(view, list("by"), window != null, stored);
+    List<Integer> values = values(columns);
+    Optional.ofNullable(exact("having")).ifPresent(columns::having);
+    List<TotalsQuery.Sort> sort = list("sort").stream().map(one -> sort(one, columns)).toList();
+    Selection selection = selection(rights);
+    Derivation derivation =
+        columns.finish(window == null ? Label.ALWAYS : view.start(window, selection.from()));
+    // A window that the range cuts short cannot be compared with a whole one before it.
+    if (window != null && derivation.from() == selection.from()) {
+      selection = selection.startingAt(derivation.lookBack(view, window, selection.from()));
     }
-    return new TotalsQuery(
-        selection(rights),
-        window(),
-        by,
-        values.isEmpty() ? IntStream.range(0, names.size()).boxed().toList() : values,
-        list("sort").stream().map(one -> sort(one, names)).toList());
+    return new TotalsQuery(selection, window, by, values, sort, derivation);
   }
 
-  private TotalsQuery.Sort sort(String text, List<String> values) {
+  private List<Integer> values(DerivationParser columns) {
+    if (all("derive").size() > ViewLimits.DERIVED) {
+      throw new InvalidInputException(
+          "derive: got %d formulas, want at most %d"
+              .formatted(all("derive").size(), ViewLimits.DERIVED));
+    }
+    List<Integer> derived = all("derive").stream().map(columns::derive).toList();
+    Set<Integer> values = new LinkedHashSet<>();
+    for (String name : list("values")) {
+      Integer slot = columns.column(name);
+      if (slot == null) {
+        throw wrong("values", name, "one of " + columns.columnNames());
+      }
+      values.add(slot);
+    }
+    if (values.isEmpty()) {
+      IntStream.range(0, view.values().size()).forEach(values::add);
+    }
+    values.addAll(derived);
+    return List.copyOf(values);
+  }
+
+  private TotalsQuery.Sort sort(String text, DerivationParser columns) {
     String name = text.replaceFirst("^[+-]", "");
     boolean descending = text.startsWith("-");
     List<String> by = list("by");
-    if (values.contains(name)) {
-      return new TotalsQuery.Sort(TotalsQuery.Column.VALUE, values.indexOf(name), descending);
+    Integer slot = by.contains(name) ? null : columns.column(name);
+    if (slot != null) {
+      return new TotalsQuery.Sort(TotalsQuery.Column.VALUE, slot, descending);
     }
     if (by.contains(name)) {
       return new TotalsQuery.Sort(TotalsQuery.Column.GROUP, by.indexOf(name), descending);
@@ -134,7 +166,7 @@ public final class QueryParser {
     if (name.equals("start") && window() != null) {
       return new TotalsQuery.Sort(TotalsQuery.Column.START, 0, descending);
     }
-    List<String> known = new ArrayList<>(values);
+    List<String> known = new ArrayList<>(columns.columnNames());
     known.addAll(by);
     if (window() != null) {
       known.add("start");
@@ -206,7 +238,7 @@ public final class QueryParser {
       throw wrong(
           parameter,
           "",
-          parameter.equals("filter")
+          parameter.equals("filter") || parameter.equals("having")
               ? "a formula"
               : "a value; for entries without one, use missing");
     }

@@ -1,6 +1,5 @@
 package io.parley.app.view.query;
 
-import io.parley.app.view.ViewLimits;
 import io.parley.app.view.rows.Bytes;
 import io.parley.crdt.InvalidInputException;
 import java.math.BigDecimal;
@@ -74,7 +73,7 @@ public final class Ranking {
         long start = in.fixed();
         List<@Nullable String> texts = new ArrayList<>();
         query.by().forEach(any -> texts.add(in.text()));
-        @Nullable String[] values = new String[ViewLimits.VALUES];
+        @Nullable String[] values = new String[query.derivation().slots()];
         query.sortedValues().forEach(index -> values[index] = in.text());
         after = ranked(new Group(new Group.Name(start, texts), values));
       }

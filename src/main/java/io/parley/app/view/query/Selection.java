@@ -62,6 +62,10 @@ public record Selection(
         streams, EventTime.MIN, EventTime.MAX, null, null, Map.of(), Set.of(), null, null, slice);
   }
 
+  Selection startingAt(long time) {
+    return new Selection(streams, time, to, key, site, fields, missing, filter, words, slice);
+  }
+
   /** No selected entry has another key than these; empty if it may have any. */
   public Set<String> keys() {
     return key == null ? slice.keys() : Set.of(key);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param window null: one total for the whole time
  * @param by positions of fields, {@link Selection#KEY}, {@link Selection#STREAM} and {@link
  *     Selection#SITE}
- * @param values the positions of the values to compute
+ * @param values the slots to show; see {@link Derivation}
  * @param sort empty: by window, and then by group
  */
 public record TotalsQuery(
@@ -19,26 +19,50 @@ public record TotalsQuery(
     @Nullable Window window,
     List<Integer> by,
     List<Integer> values,
-    List<Sort> sort) {
+    List<Sort> sort,
+    Derivation derivation) {
+
+  /** A query without formulas over its totals. */
+  public TotalsQuery(
+      Selection selection,
+      @Nullable Window window,
+      List<Integer> by,
+      List<Integer> values,
+      List<Sort> sort) {
+    this(selection, window, by, values, sort, Derivation.NONE);
+  }
+
   /** What totals are sorted by. */
   public enum Column {
     START,
     /** The index is a position in {@link TotalsQuery#by}. */
     GROUP,
-    /** The index is a position in the definition. */
+    /** The index is a slot. */
     VALUE
   }
 
   /** One criterion of an order. */
   public record Sort(Column column, int index, boolean descending) {}
 
-  /** The positions of the values that it sorts by. */
+  /** The slots that it sorts by. */
   public List<Integer> sortedValues() {
     return sort.stream().filter(one -> one.column() == Column.VALUE).map(Sort::index).toList();
   }
 
-  /** The positions of the values that it shows or sorts by. */
+  /** The positions of the view's values that decide which groups are on a page. */
+  public List<Integer> decidingValues() {
+    return measured(sortedValues(), derivation.inputs());
+  }
+
+  /** The positions of the view's values that it shows, sorts by or derives others from. */
   public List<Integer> neededValues() {
-    return Stream.concat(values.stream(), sortedValues().stream()).distinct().toList();
+    return measured(values, decidingValues());
+  }
+
+  private List<Integer> measured(List<Integer> some, List<Integer> more) {
+    return Stream.concat(some.stream(), more.stream())
+        .filter(slot -> !derivation.isDerived(slot))
+        .distinct()
+        .toList();
   }
 }

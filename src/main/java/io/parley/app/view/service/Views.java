@@ -197,6 +197,7 @@ public final class Views {
         batch -> {
           Definition deleted = write.operation().stage(batch);
           onDeleting.accept(batch, name);
+          new StoredFormulas(this, name).deleteAll(batch);
           return deleted;
         },
         write.bytes());

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * Shows a value with the unit and the decimals that its definition gives.
  *
- * @param measure the value's member of the definition
+ * @param measure the value's member of the definition, or a stored formula
  */
 public record ValueColumn(String name, Fields measure) {
   /** A latest value may be any text. */
@@ -39,7 +39,8 @@ public record ValueColumn(String name, Fields measure) {
 
   /** It aligns the column to the right. */
   public String heading() {
-    String heading = ">" + name.toUpperCase(Locale.ROOT);
+    String heading =
+        ">" + (measure.has("label") ? measure.text("label") : name).toUpperCase(Locale.ROOT);
     return measure.has("unit") ? heading + " (" + measure.text("unit") + ")" : heading;
   }
 

@@ -200,7 +200,7 @@ class QueriesInPostgresTest {
   }
 
   /** Indexes in several steps, so that the index has several segments. */
-  private static ViewNode indexed(String definition, List<String> payloads) {
+  static ViewNode indexed(String definition, List<String> payloads) {
     ViewNode node = ViewNode.inMemory("a", new LocalNetwork(1_800_000_000_000_000L, 1));
     node.define("v", definition);
     for (int i = 0; i < payloads.size(); i++) {
@@ -215,7 +215,7 @@ class QueriesInPostgresTest {
     return node;
   }
 
-  private static List<String> asSortedLines(List<List<String>> rows) {
+  static List<String> asSortedLines(List<List<String>> rows) {
     return rows.stream().map(List::toString).sorted().toList();
   }
 
@@ -231,7 +231,7 @@ class QueriesInPostgresTest {
     return rows;
   }
 
-  private static List<List<String>> inPostgres(Connection connection, String sql, String what) {
+  static List<List<String>> inPostgres(Connection connection, String sql, String what) {
     List<List<String>> rows = new ArrayList<>();
     try (Statement statement = connection.createStatement();
         ResultSet result = statement.executeQuery(sql)) {

@@ -1,0 +1,188 @@
+package io.parley.app.view.query;
+
+import io.parley.app.view.DefinitionParser;
+import io.parley.app.view.Measure;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.formula.Formula;
+import io.parley.app.view.formula.TotalNames;
+import io.parley.app.view.formula.Type;
+import io.parley.crdt.InvalidInputException;
+import io.parley.json.DefinitionJson;
+import io.parley.json.JsonTree;
+import io.parley.json.Pointer;
+import io.parley.text.internal.Spelling;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the formulas of one query into a {@link Derivation}. */
+public final class DerivationParser implements TotalNames {
+  /**
+   * What is known of a slot before any row is read.
+   *
+   * @param reads itself, and all slots that it depends on
+   */
+  private record Slot(Type type, BitSet reads, int lookback) {}
+
+  private final ViewDefinition view;
+  private final List<String> by;
+  private final boolean hasWindow;
+  private final Map<String, String> stored;
+  private final List<Slot> slots = new ArrayList<>();
+  private final List<Derivation.Step> steps = new ArrayList<>();
+  private final Map<String, Integer> columns = new LinkedHashMap<>();
+  private final BitSet read = new BitSet();
+  private final BitSet groupTexts = new BitSet();
+  private final BitSet totalled = new BitSet();
+  private OptionalInt having = OptionalInt.empty();
+
+  /** The name of the formula that is being parsed. */
+  private String current = "";
+
+  /**
+   * @param stored the view's formulas by name. Only those that the query names are parsed
+   */
+  DerivationParser(
+      ViewDefinition view, List<String> by, boolean hasWindow, Map<String, String> stored) {
+    this.view = view;
+    this.by = by;
+    this.hasWindow = hasWindow;
+    this.stored = stored;
+    for (Measure value : view.values()) {
+      columns.put(
+          value.name(),
+          addSlot(value.kind() == Measure.Kind.LATEST ? Type.ANY : Type.NUMBER, List.of(), 0));
+    }
+  }
+
+  /**
+   * Parses a formula that a view stores. It can read only the view's values, so that it fits any
+   * grouping.
+   */
+  public static Derivation ofStored(ViewDefinition view, String name, String formula) {
+    DerivationParser parser = new DerivationParser(view, List.of(), true, Map.of());
+    parser.define("formula", name, formula);
+    return parser.finish(Label.ALWAYS);
+  }
+
+  /** Reads {@code name=formula}, and returns its slot. */
+  int derive(String parameter) {
+    String[] parts = parameter.split("=", 2);
+    if (parts.length < 2) {
+      throw DefinitionJson.wrong(
+          "derive", parameter, "a name and a formula, as in rate=round(tips / amount, 4)");
+    }
+    return define("derive", parts[0].strip(), parts[1]);
+  }
+
+  private int define(String parameter, String name, String text) {
+    DefinitionParser.name(parameter, name);
+    if (columns.containsKey(name) || view.fieldIndex(name) >= 0) {
+      throw DefinitionJson.wrong(
+          parameter, name, "a name that no field, value or other formula has");
+    }
+    String outer = current;
+    current = name;
+    int slot = computed(Formula.parse(parameter + "." + name, text, this));
+    current = outer;
+    columns.put(name, slot);
+    return slot;
+  }
+
+  void having(String condition) {
+    current = "having";
+    having = OptionalInt.of(computed(Formula.parseCondition(current, condition, this)));
+  }
+
+  /** The slot of a value or a formula; null if there is none of this name. */
+  @Nullable Integer column(String name) {
+    String formula = stored.get(name);
+    if (formula != null && !columns.containsKey(name)) {
+      // The view may have lost a value since, whose name must not mean something else now.
+      ofStored(view, name, formula);
+      define("formula", name, formula);
+    }
+    return columns.get(name);
+  }
+
+  List<String> columnNames() {
+    return Stream.concat(columns.keySet().stream(), stored.keySet().stream()).distinct().toList();
+  }
+
+  @Override
+  public Meaning resolve(Pointer written) {
+    String name = String.join(".", written.tokens());
+    Integer slot = by.contains(name) ? Integer.valueOf(groupText(name)) : column(name);
+    if (slot == null) {
+      throw new InvalidInputException(
+          view.fieldIndex(name) >= 0 || List.of("key", "stream", "site").contains(name)
+              ? "the totals are not grouped by %s. To select entries, use filter".formatted(name)
+              : "unknown name %s; %s"
+                  .formatted(JsonTree.shown(name), Spelling.hint(name, columnNames())));
+    }
+    return new Meaning(new Pointer(written.text(), slot, List.of()), slots.get(slot).type());
+  }
+
+  private int groupText(String name) {
+    steps.add(new Derivation.GroupText(by.indexOf(name)));
+    groupTexts.set(slots.size());
+    return addSlot(Type.ANY, List.of(), 0);
+  }
+
+  @Override
+  public Pointer call(WindowFunction function, Formula argument) {
+    String name = function.name().toLowerCase(Locale.ROOT);
+    int slot = computed(argument);
+    if (function == WindowFunction.TOTAL) {
+      if (slots.get(slot).reads().intersects(groupTexts)) {
+        throw new InvalidInputException(
+            "total takes all groups together, so it cannot read " + String.join(" or ", by));
+      }
+      totalled.or(slots.get(slot).reads());
+    } else if (!hasWindow) {
+      throw new InvalidInputException(name + " needs a window, such as month");
+    }
+    steps.add(new Derivation.Call(function, slot));
+    return new Pointer(
+        name,
+        addSlot(argument.type(), List.of(slot), function == WindowFunction.PREVIOUS ? 1 : 0),
+        List.of());
+  }
+
+  private int computed(Formula formula) {
+    steps.add(new Derivation.Computed(current, formula));
+    return addSlot(formula.type(), formula.paths().stream().map(Pointer::root).toList(), 0);
+  }
+
+  private int addSlot(Type type, List<Integer> operands, int windowsBack) {
+    BitSet reads = new BitSet();
+    reads.set(slots.size());
+    int lookback = 0;
+    for (int operand : operands) {
+      read.set(operand);
+      reads.or(slots.get(operand).reads());
+      lookback = Math.max(lookback, slots.get(operand).lookback());
+    }
+    slots.add(new Slot(type, reads, lookback + windowsBack));
+    return slots.size() - 1;
+  }
+
+  Derivation finish(long from) {
+    int first = view.values().size();
+    return new Derivation(
+        first,
+        List.copyOf(steps),
+        having,
+        read.get(0, first).stream().boxed().toList(),
+        Set.copyOf(totalled.stream().boxed().toList()),
+        slots.stream().mapToInt(Slot::lookback).max().orElse(0),
+        from);
+  }
+}
