@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DerivedInPostgresTest {
   private static final String VIEW =
       """
-      {'streams':'s','time':'/at','key':'/code','fields':{'name':'/name','tags':'/tags'},
+      {'streams':'s','rules':3,'time':'/at','key':'/code','fields':{'name':'/name','tags':'/tags'},
        'values':{'events':{'count':true},'amount':{'sum':'/n3','optional':true},
                  'low':{'min':'/n1','optional':true},'names':{'unique':'/name','optional':true}}}""";
 
