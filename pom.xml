@@ -41,9 +41,6 @@
     <gson.version>2.13.2</gson.version>
     <json-api.version>2.1.3</json-api.version>
     <parsson.version>1.1.9</parsson.version>
-    <fastexcel.version>0.20.2</fastexcel.version>
-    <aalto.version>1.4.0</aalto.version>
-    <stax2.version>4.3.2</stax2.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <commons-csv.version>1.14.1</commons-csv.version>
@@ -87,7 +84,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
-    <indexed.libraries>aalto-xml|bc.*-jdk18on|commons-codec|commons-compress|commons-io|commons-lang3|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|oauth2-oidc-sdk|protobuf-java</indexed.libraries>
+    <indexed.libraries>bc.*-jdk18on|commons-codec|commons-io|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|oauth2-oidc-sdk|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
     <classes.index>${project.build.directory}/index/classes</classes.index>
     <outside.war>cli|client|local|run|verify</outside.war>
@@ -349,31 +346,18 @@
       <artifactId>commons-codec</artifactId>
       <version>${commons-codec.version}</version>
     </dependency>
-    <!-- xlsx, in the WAR and in parley-cli.jar, and the four libraries that it needs. Also in src/cli/THIRD-PARTY.txt. -->
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel-reader</artifactId>
-      <version>${fastexcel.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml</groupId>
-      <artifactId>aalto-xml</artifactId>
-      <version>${aalto.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.codehaus.woodstox</groupId>
-      <artifactId>stax2-api</artifactId>
-      <version>${stax2.version}</version>
-    </dependency>
+    <!-- These two unpack PostgreSQL for development and tests. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <version>${commons-compress.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-lang3</artifactId>
       <version>${commons-lang3.version}</version>
+      <scope>provided</scope>
     </dependency>
 
     <!-- What parley-cli.jar brings; not in the WAR. Also in src/cli/THIRD-PARTY.txt. -->
@@ -1245,8 +1229,6 @@
                 <!-- The property indexed.libraries keeps the originals out of the WAR. -->
                 <indexed jar="${commons-codec:commons-codec:jar}"/>
                 <indexed jar="${commons-io:commons-io:jar}"/>
-                <indexed jar="${org.apache.commons:commons-compress:jar}"/>
-                <indexed jar="${org.apache.commons:commons-lang3:jar}"/>
                 <indexed jar="${org.flywaydb:flyway-core:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.client5:httpclient5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5:jar}"/>
@@ -1283,11 +1265,6 @@
                   </zipfileset>
                   <!-- Without this class no failed operation is answered, and its caller waits for two minutes. -->
                   <zipfileset src="${com.hazelcast:hazelcast:jar}" includes="com/hazelcast/jet/pipeline/test/AssertionCompletedException.class"/>
-                </zip>
-                <!-- With its services, it would take the place of the server's XML parser. -->
-                <zip destfile="${indexed.directory}/aalto-xml-${aalto.version}-indexed.jar">
-                  <fileset dir="${empty.index}"/>
-                  <zipfileset src="${com.fasterxml:aalto-xml:jar}" excludes="META-INF/services/**"/>
                 </zip>
                 <zip destfile="${indexed.directory}/bouncycastle-${bouncycastle.version}-indexed.jar" duplicate="preserve">
                   <fileset dir="${empty.index}"/>
@@ -1450,11 +1427,6 @@
                   <zipfileset src="${org.apache.commons:commons-csv:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${commons-io:commons-io:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${commons-codec:commons-codec:jar}" includes="org/**,META-INF/maven/**"/>
-                  <zipfileset src="${org.dhatim:fastexcel-reader:jar}" includes="org/**,META-INF/maven/**"/>
-                  <zipfileset src="${com.fasterxml:aalto-xml:jar}" includes="com/**,META-INF/maven/**"/>
-                  <zipfileset src="${org.codehaus.woodstox:stax2-api:jar}" includes="org/**,META-INF/maven/**"/>
-                  <zipfileset src="${org.apache.commons:commons-compress:jar}" includes="org/**,META-INF/maven/**"/>
-                  <zipfileset src="${org.apache.commons:commons-lang3:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${org.apache.lucene:lucene-core:jar}" includes="org/**"/>
                   <zipfileset src="${org.apache.lucene:lucene-core:jar}" includes="META-INF/*.txt" prefix="META-INF/lucene"/>
                   <zipfileset src="${awssdk.jar}" excludes="META-INF/jandex.idx,META-INF/LICENSE"/>

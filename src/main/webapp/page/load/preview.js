@@ -5,9 +5,10 @@ import {highlighted} from '../payload.js';
 import {table} from '../table.js';
 import {capitalised, count, number} from '../text.js';
 import {badge, panel} from '../ui.js';
+import {patched} from './questions.js';
 
 /** @import {Column} from '../table.js' */
-/** @import {Report, Sample} from './upload.js' */
+/** @import {Options, Report, Sample} from './upload.js' */
 
 const MAX_CHARACTERS = 600;
 
@@ -23,8 +24,17 @@ export function countsOf(report) {
   return `${count(report.rows, 'row')}${report.compared ? `: ${parts.map(({rows, label}) => `${number(rows)} ${label}`).join(', ')}` : ''}`;
 }
 
-/** @param {Report} report */
-export function preview({columns, entries}) {
+/** @type {(report: Report, options: Options, change: (options: Options) => void) => unknown} */
+export function preview({columns: stored, entries, format}, options, change) {
+  const leftOut = Array.isArray(options.leaveOut) ? options.leaveOut : [];
+  const columns = [...stored.filter(one => !leftOut.includes(one.name)), ...leftOut.map(name => ({name, kind: 'left out', empty: 0, example: ''}))];
+  /** @param {{name: string}} column */
+  function tick({name}) {
+    const checked = leftOut.includes(name);
+    const names = checked ? leftOut.filter(other => other !== name) : [...leftOut, name];
+    const onchange = () => change(patched({...options, leaveOut: false}, {leaveOut: names.length > 0 && names}));
+    return el('input', {type: 'checkbox', checked, onchange, disabled: format === 'cloudevents', 'aria-label': `Leave out ${name}`, 'data-key': `${name}=${checked}`});
+  }
   /** @type {(head: string, name: 'id' | 'key') => Column<Sample>[]} */
   const ifAny = (head, name) => (entries.some(one => one[name]) ? [[head, one => one[name], 'text']] : []);
   const kinds = table(columns, {
@@ -33,8 +43,9 @@ export function preview({columns, entries}) {
     columns: [
       ['Column', one => one.name, 'text'],
       ['Kind', ({kind}) => (kind === 'mixed' ? badge('warning', 'Mixed', 'Its cells are of several kinds') : capitalised(kind))],
-      ['Empty cells', one => number(one.empty), 'number'],
+      ['Empty cells', one => (leftOut.includes(one.name) ? '' : number(one.empty)), 'number'],
       ['Example', one => el('code', {}, one.example), 'text'],
+      ['Leave out', tick],
     ],
   });
   const first = table(entries, {

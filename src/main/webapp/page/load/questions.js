@@ -26,6 +26,7 @@ const OPTIONS = /** @type {Record<string, [label: string, example?: string | num
   decimalPoint: ['Numbers with a decimal point', ['Price']],
   date: ['Dates', ['Date=dd.MM.yyyy']],
   zone: ['Time zone', 'Europe/Berlin'],
+  leaveOut: ['Leave out', ['Email']],
   verbatim: ['Keep as written', ['Code']],
   fillDown: ['Fill empty cells from above', ['Customer']],
   fillWithin: ['Fill only within the same', 'Order'],
@@ -46,7 +47,7 @@ const OPTIONS = /** @type {Record<string, [label: string, example?: string | num
 const ALWAYS_SHOWN = ['idField', 'keyField', 'rowIds'];
 
 /** @type {(options: Options, patch: Options) => Options} A list is added to, and an empty value removes an option. */
-function patched(options, patch) {
+export function patched(options, patch) {
   const all = {...options};
   for (const [name, value] of Object.entries(patch)) {
     const present = all[name];
@@ -82,11 +83,13 @@ export function questions({problems, warnings}, options, change, mayCorrect) {
     const {choices, option = '', count, column} = problem;
     const allowed = choices.filter(choice => mayCorrect || !choice.options.replace);
     const typed = choices.length === 0 && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(options, patch)));
+    // The preview lists no columns while each row has a problem.
+    const omit = column && choices.some(choice => choice.options.verbatim) && button(`Leave out ${column}`, () => change(patched(options, {leaveOut: [column]})));
     const content = [
       el('p', {}, el('strong', {}, tone === 'bad' ? 'Needs an answer' : 'Worth a look'), count > 1 && ` · ${number(count)} times`),
       el('p', {}, wording(problem)),
       allowed.length < choices.length && hint('Replacing rows needs the role parley-corrector.'),
-      toolbar(allowed.map(choice => button(choice.label, () => change(patched(options, choice.options))))),
+      toolbar(allowed.map(choice => button(choice.label, () => change(patched(options, choice.options)))), omit),
       typed,
     ];
     return keyed(problem.message, notice(tone, el('div', {class: 'load-note'}, content)));

@@ -221,7 +221,7 @@ export function loadScreen(view, stream) {
           {class: 'stack', 'data-key': '/dry-run'},
           tried && questions(tried, options, change, view.user.may('parley-corrector')),
           optionsPanel({options, columns, adding, isRemembered}, change, add),
-          tried && preview(tried),
+          tried && preview(tried, options, change),
         ),
       historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal)))),
     );

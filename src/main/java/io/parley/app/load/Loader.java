@@ -74,6 +74,10 @@ public final class Loader {
     LoadOptions options = input.options();
     String source = options.text(Option.SOURCE);
     boolean unchecked = options.has(Option.UNCHECKED);
+    if (input.isFile()
+        && !options.has(Option.UNCHECKED, Option.NEW_FILE, Option.TEXT, Option.CLOUDEVENTS)) {
+      new EarlierReadings(target, bookmarks, input).requireNone(recent().leftOut);
+    }
     if (source == null && input.isFile() && !unchecked) {
       return new Recognition(target, bookmarks, stream, input).recognise(report);
     }
@@ -101,6 +105,7 @@ public final class Loader {
     boolean remembers = resumption != null && !input.options().has(Option.UNCHECKED, Option.TEXT);
     RecentFiles files = remembers ? recent() : new RecentFiles(JsonValue.EMPTY_JSON_OBJECT);
     JsonObject before = files.json();
+    files.leftOut = input.options().list(Option.LEAVE_OUT);
     input.spellColumnsAs(files.columns());
     RecentFiles.Scan scan = files.new Scan(input, resumption == null ? "" : resumption.source());
     BatchSender sender =

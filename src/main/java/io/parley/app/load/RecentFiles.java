@@ -41,7 +41,11 @@ final class RecentFiles {
   private final Set<String> columns = new LinkedHashSet<>();
   private final List<File> files = new ArrayList<>();
 
+  /** The columns that the latest load left out. */
+  List<String> leftOut;
+
   RecentFiles(JsonObject value) {
+    leftOut = JsonText.texts(value, "leftOut");
     columns.addAll(JsonText.texts(value, "columns"));
     for (JsonObject file : JsonText.objects(value, "files")) {
       files.add(
@@ -56,6 +60,8 @@ final class RecentFiles {
 
   JsonObject json() {
     return JsonText.object(
+        "leftOut",
+        leftOut.isEmpty() ? null : leftOut,
         "columns",
         columns,
         "files",

@@ -4,6 +4,7 @@ import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
+import io.parley.app.load.option.Questions;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
@@ -13,6 +14,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a load has done so far, or what a dry run has found. */
@@ -43,9 +45,9 @@ public final class Report {
       this.first = first;
     }
 
-    JsonObject json() {
+    JsonObject json(Problem shown) {
       JsonObjectBuilder json = JsonText.builder();
-      first.json().forEach(json::add);
+      shown.json().forEach(json::add);
       return json.add("count", count).build();
     }
   }
@@ -213,9 +215,11 @@ public final class Report {
         "columns",
         columns.json(),
         "problems",
-        problems.values().stream().map(Alike::json).toList(),
+        Questions.grouped(problems.values().stream().map(alike -> alike.first).toList()).stream()
+            .map(problem -> Objects.requireNonNull(problems.get(problem.kind())).json(problem))
+            .toList(),
         "warnings",
-        warnings.values().stream().map(Alike::json).toList(),
+        warnings.values().stream().map(alike -> alike.json(alike.first)).toList(),
         "new",
         count(Standing.NEW),
         "known",

@@ -198,7 +198,7 @@ public final class AppendCommand extends NodeCommand {
                     "reason",
                     reason))
             .checked();
-    var unused = new TableOptions(options);
+    var unused = new TableOptions(options, false);
     reading.check();
     if (source != null && !more.isEmpty()) {
       throw CommandException.usage("--source identifies one input; give one file, or leave it out");
@@ -257,6 +257,8 @@ public final class AppendCommand extends NodeCommand {
             && !path.toString().matches("/dev/(stdin|fd/.*)|/proc/.*");
     try (InputStream in = piped ? terminal().in() : UserFiles.open(path)) {
       Path behind = !piped ? path : in.equals(System.in) ? Path.of("/dev/stdin") : null;
+      // A wrong URL or login must fail before a pipe's lines are consumed.
+      api().get("/status");
       try (Input input =
           new Input(
               in,
@@ -265,8 +267,7 @@ public final class AppendCommand extends NodeCommand {
               options,
               Limits.NONE,
               reading.writerOf(in, behind))) {
-        // A wrong URL or login must fail before a pipe's lines are consumed.
-        api().get("/status");
+
         return report(path, input, load(path, input, loader));
       }
     } catch (IOException e) {

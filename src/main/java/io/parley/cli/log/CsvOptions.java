@@ -12,7 +12,7 @@ final class CsvOptions {
   @Option(
       names = "--csv",
       description =
-          "The input is CSV: append each record as a JSON object. A name such as *.csv or *.tsv.gz implies it, and so does each option below.")
+          "The input is CSV: append each record as a JSON object. A name such as *.csv or *.tsv.gz implies it, and so does each option below but --leave-out. Those for dates and numbers also work for JSON.")
   boolean csv;
 
   @Option(
@@ -95,8 +95,16 @@ final class CsvOptions {
       description = "The sheet of an xlsx file that has several.")
   @Nullable String sheet;
 
+  @Option(
+      names = "--leave-out",
+      paramLabel = "COLUMNS",
+      description = "Do not store these columns, or members of JSON such as user.email.")
+  List<String> leaveOut = new ArrayList<>();
+
   JsonObject json() {
     return JsonText.object(
+        "leaveOut",
+        leaveOut,
         "csv",
         csv,
         "separator",

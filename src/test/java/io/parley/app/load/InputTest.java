@@ -39,6 +39,10 @@ class InputTest extends InputFixture {
           t.csv  # o,e,n~1,a,1~1,,2~,,7~2,,4~ # {'fillDown':['O,e']} # {'o':'1','e':'a','n':'1'} {'o':'1','e':'a','n':'2'} {'o':'1','e':'a','n':'7'} {'o':'2','e':'a','n':'4'}
           t.csv  # o,e,n~1,a,1~,,5~1,,2~2,,4~ # {'fillDown':['e'],'fillWithin':'o'} # {'o':'1','e':'a','n':'1'} {'o':'','e':'a','n':'5'} {'o':'1','e':'a','n':'2'} {'o':'2','e':'','n':'4'}
           t.csv  # d;n~46083,354167;1~59;2~61;3~ # {'date':['d=serial']} # {'d':'2026-03-02T08:30:00','n':'1'} {'d':'1900-02-28','n':'2'} {'d':'1900-03-01','n':'3'}
+          t.csv  # a,n~x,' $ -   '~y,' $  (1,005.00)'~z,'($5.00) '~ # {'decimalPoint':['n']} # {'a':'x','n':'0'} {'a':'y','n':'-1005.00'} {'a':'z','n':'-5.00'}
+          t.csv  # a,d,d~x,1.2.2026,$1~ # {'leaveOut':['D']} # {'a':'x'}
+          t.json # {'n':1.50}~{'u':[{'m':1,'k':null}],'M':2}~ # {'leaveOut':['u.m,m']} # {'n':1.50} {'u':[{'k':null}]}
+          t.json # [{'d':20260302,'i':[{'p':'1,5'},{'p':1.789}]}] # {'elements':true,'date':['d=yyyyMMdd'],'decimalComma':['i.p']} # {'d':'2026-03-02','i':[{'p':'1.5'},{'p':1.789}]}
           t.csv  # d,n~44621,1~ # {'date':['d=serial1904']} # {'d':'2026-03-02','n':'1'}
           t.csv  # d,n~1.7.2026 9:00 MST,1~1.7.2026 9:00 cest,2~ # {'date':['d=d.M.y H:mm z']} # {'d':'2026-07-01T09:00:00-07:00','n':'1'} {'d':'2026-07-01T09:00:00+02:00','n':'2'}
           t.csv  # d,n~1.7.2026 9:00 Asia/Tokyo,1~1.7.2026 9:00 GMT+02:00,2~ # {'date':['d=d.M.y H:mm z']} # {'d':'2026-07-01T09:00:00+09:00','n':'1'} {'d':'2026-07-01T09:00:00+02:00','n':'2'}
@@ -57,6 +61,7 @@ class InputTest extends InputFixture {
           """
           t.csv  # a,d~x,03/04/2026~y,03/15/2026~ # 2 # d # {'a':'x','d':'2026-03-04'} {'a':'y','d':'2026-03-15'}
           t.csv  # a;n~x;1.234,5~                 # 2 # n # {'a':'x','n':'1234.5'}
+          t.csv  # l,m,n~$1.50,'$2.00 ',3~1,2,'1,234'~ # 2 # l # {'l':'1.50','m':'2.00','n':'3'} {'l':'1','m':'2','n':'1234'}
           t.csv  # a,n~x,1~Total,1~               # 3 #   # {'a':'x','n':'1'}
           t.csv  # a|n~x|1~                       # 1 #   # {'a':'x','n':'1'}
           t.txt  # a,n~x,1~                       # 1 #   # {'a':'x','n':'1'}
@@ -111,6 +116,9 @@ class InputTest extends InputFixture {
           {'a':[1]}          # {'records':'R'}  # the object has no array "R"
           {'R':[1],'b':      # {'records':'R'}  # ends before the object is closed
           {R:[1]}            # {'records':'R'}  # want a name in quotes
+          {'mail':1}         # {'leaveOut':['mial']} # --leave-out: got "mial"
+          a,mail~x,1~        # {'leaveOut':['mial'],'csv':true} # --leave-out: got "mial"
+          m,n~$1.5,2~3,$4.5~ # {'csv':true}     # --decimal-point 'm,n'
           [1]                # {'records':'R'}  # give --elements
           1                  # {'recrds':'R'}   # option "recrds": unknown
           1                  # {'date':'d=y'}   # want an array of strings
@@ -126,7 +134,8 @@ class InputTest extends InputFixture {
   @Test
   void ordersWithItemsAreNoWrapperAndAmountsAreNoDates() throws IOException {
     read(write("t", "{'id':1,'items':[{'n':1}]}~{'id':2,'items':[{'n':1}]}~"), LoadOptions.NONE);
-    read(write("t.csv", "Order ID,Amount,n~46083,46083,7~"), LoadOptions.NONE);
+    read(
+        write("t.csv", "Order ID,Amount,Order,n~46083,46083,20260302,20261402~"), LoadOptions.NONE);
     assertEquals(List.of(), warnings);
   }
 

@@ -17,7 +17,10 @@ public class LoadException extends RuntimeException {
   }
 
   LoadException(List<Problem> problems, boolean refusal) {
-    super(problems.stream().map(Problem::message).collect(Collectors.joining("; ")));
+    super(
+        Questions.grouped(problems).stream()
+            .map(Problem::message)
+            .collect(Collectors.joining("; ")));
     this.problems = List.copyOf(problems);
     this.refusal = refusal;
   }

@@ -135,6 +135,12 @@ public final class LoadOptions {
     return EnumSet.range(CSV, SUMMARY_ROWS).stream().anyMatch(values::containsKey);
   }
 
+  /** Whether the user has said how some columns or members are written. */
+  public boolean namesValues() {
+    return EnumSet.range(Option.DECIMAL_COMMA, Option.VERBATIM).stream()
+        .anyMatch(values::containsKey);
+  }
+
   /** Whether the user has said that the input is something else. */
   public boolean namesOtherFormat() {
     return has(TEXT, ELEMENTS, RECORDS, CLOUDEVENTS);
@@ -167,6 +173,9 @@ public final class LoadOptions {
     refuse(
         has(CLOUDEVENTS) && has(TEXT, KEY, KEY_FIELD, ID_FIELD, ROW_IDS),
         "--cloudevents cannot be combined with --text, --key, --key-field, --id-field or --row-ids; an event has its own id, and partitionkey is its key");
+    refuse(
+        (namesValues() || has(Option.LEAVE_OUT)) && has(TEXT, CLOUDEVENTS),
+        "--leave-out and the options for dates and numbers cannot be combined with --text or --cloudevents");
     refuse(has(ID_FIELD) && has(TEXT), "give either --id-field or --text");
     refuse(has(KEY_FIELD) && has(TEXT, KEY), "--key-field cannot be combined with --text or --key");
     String missingKey = text(MISSING_KEY);

@@ -4,23 +4,27 @@ import io.parley.app.load.option.BadLineException;
 import io.parley.app.load.table.CsvException;
 import io.parley.app.load.table.CsvRecords;
 import io.parley.app.load.table.Lines;
-import io.parley.app.load.table.TableOptions;
 import java.io.IOException;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each record of a table as a JSON object. */
 final class CsvSplitter implements Splitter {
-  private final Lines lines;
-  private final TableOptions options;
-  private final CsvRecords.Pass pass;
+  interface Source {
+    CsvRecords open() throws IOException;
+  }
+
+  private final Source source;
+  private final BooleanSupplier ended;
+  private Set<String> typed = Set.of();
   private @Nullable CsvRecords records;
   private long line = 1;
   private boolean unterminated;
 
-  CsvSplitter(Lines lines, TableOptions options, CsvRecords.Pass pass) {
-    this.lines = lines;
-    this.options = options;
-    this.pass = pass;
+  CsvSplitter(Source source, BooleanSupplier ended) {
+    this.source = source;
+    this.ended = ended;
   }
 
   /** The lines of a text. */
@@ -52,18 +56,19 @@ final class CsvSplitter implements Splitter {
   public @Nullable String next() throws IOException {
     try {
       if (records == null) {
-        records = new CsvRecords(lines, options, pass);
+        records = source.open();
       }
       CsvRecords.Item item = records.next();
       if (item == null) {
         return null;
       }
       line = item.line();
+      typed = item.typed();
       unterminated = item.unterminated();
       return item.json();
     } catch (BadLineException e) {
       line = e.problems().get(0).line();
-      unterminated = e instanceof CsvException row ? row.unterminated : lines.hasEnded();
+      unterminated = e instanceof CsvException row ? row.unterminated : ended.getAsBoolean();
       throw e;
     }
   }
@@ -76,5 +81,10 @@ final class CsvSplitter implements Splitter {
   @Override
   public boolean isUnterminated() {
     return unterminated;
+  }
+
+  /** See {@link CsvRecords.Item#typed}. */
+  Set<String> typed() {
+    return typed;
   }
 }

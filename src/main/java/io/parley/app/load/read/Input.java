@@ -6,7 +6,9 @@ import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
+import io.parley.app.load.option.Questions;
 import io.parley.app.load.table.CsvRecords;
+import io.parley.app.load.table.Lines;
 import io.parley.app.load.table.TableOptions;
 import io.parley.app.load.table.Workbook;
 import io.parley.text.TextFile;
@@ -22,9 +24,11 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -33,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** The lines of a file or a pipe. A file stays open, so renaming it meanwhile changes nothing. */
 public final class Input implements Closeable {
   private static final Pattern CSV_NAME = Pattern.compile("(?is).*\\.[ct]sv(\\.[0-9]+)?(\\.gz)?");
+  private static final Pattern JSON_START = Pattern.compile("[\\ufeff\\s\\[]*+\\{\\s*+(\"|$)");
   private static final byte[] ZIP = {'P', 'K', 3, 4};
 
   /** So many JSON values make a file JSON Lines, whatever its name. */
@@ -62,6 +67,7 @@ public final class Input implements Closeable {
   private @Nullable Problem aboutFormat;
   private @Nullable GzipInput gzip;
   private @Nullable Splitter splitter;
+  private @Nullable TextReader peeked;
   private Listener listener = Listener.NONE;
   private SeenIds ids = new SeenIds(false);
   private @Nullable Supplier<String> beginning;
@@ -84,6 +90,18 @@ public final class Input implements Closeable {
       Limits limits,
       BooleanSupplier written)
       throws IOException {
+    this(in, file, name, options, limits, written, false);
+  }
+
+  private Input(
+      InputStream in,
+      @Nullable Path file,
+      String name,
+      LoadOptions options,
+      Limits limits,
+      BooleanSupplier written,
+      boolean legacy)
+      throws IOException {
     this.in = in;
     this.file = file;
     this.name = name;
@@ -96,24 +114,48 @@ public final class Input implements Closeable {
         throw new LoadException(
             "got a ZIP archive or a workbook, want text; unpack it, or leave out --text, --elements, --records and --cloudevents");
       }
-      this.format = new LineFormat(options, new TableOptions(Workbook.forLines(options)));
-      this.workbook = new Workbook(file, options.text(Option.SHEET), limits);
+      this.format = new LineFormat(options, new TableOptions(Workbook.forRows(options), legacy));
+      this.workbook = new Workbook(file, options.text(Option.SHEET), limits, legacy);
       this.aboutFormat = workbook.warning();
-    } else if (options.namesTable() || isCsvByName()) {
-      this.format = new LineFormat(options, new TableOptions(options));
+    } else if (options.namesTable() || (options.namesValues() ? !isJson() : isCsvByName())) {
+      this.format = new LineFormat(options, new TableOptions(options, legacy));
     }
   }
 
   /** Opens a file that is complete. */
   public static Input open(Path file, String name, LoadOptions options, Limits limits)
       throws IOException {
+    return open(file, name, options, limits, false);
+  }
+
+  private static Input open(
+      Path file, String name, LoadOptions options, Limits limits, boolean legacy)
+      throws IOException {
     InputStream in = new FileInputStream(file.toFile());
     try {
-      return new Input(in, file, name, options, limits, () -> false);
+      return new Input(in, file, name, options, limits, () -> false, legacy);
     } catch (IOException | RuntimeException e) {
       in.close();
       throw e;
     }
+  }
+
+  /** Opens the file again with other columns left out, and perhaps as release 1.0.0 read it. */
+  public Input reopen(List<String> leftOut, boolean legacy) throws IOException {
+    LoadOptions other = options.with(Option.LEAVE_OUT, null).with(Option.LEAVE_OUT, leftOut);
+    return open(Objects.requireNonNull(file), name, other, limits, legacy);
+  }
+
+  /** Whether release 1.0.0 may have made other entries of it. */
+  public boolean mayDifferFromLegacy() {
+    return options.has(Option.SUMMARY_ROWS)
+        || (workbook != null && (options.namesValues() || workbook.mayDifferFromLegacy()));
+  }
+
+  private boolean isJson() throws IOException {
+    TextReader text = text();
+    peeked = file == null ? text : null;
+    return options.namesOtherFormat() || JSON_START.matcher(text.peek()).lookingAt();
   }
 
   private boolean isCsvByName() throws IOException {
@@ -131,7 +173,7 @@ public final class Input implements Closeable {
 
   /** Whether a file has lines, and the first ones are all JSON values. */
   private boolean beginsWithJson() throws IOException {
-    Splitter lines = new LineSplitter(text(Listener.NONE));
+    Splitter lines = new LineSplitter(text());
     int count = 0;
     try {
       for (String line; count < JSON_LINES && (line = lines.next()) != null; count++) {
@@ -193,7 +235,8 @@ public final class Input implements Closeable {
    */
   public void verify() throws IOException {
     boolean limited = !limits.equals(Limits.NONE);
-    InputStream bytes = bytes(Listener.NONE);
+    listener = Listener.NONE;
+    InputStream bytes = bytes();
     if (gzip != null || limited) {
       bytes.transferTo(OutputStream.nullOutputStream());
     }
@@ -202,12 +245,36 @@ public final class Input implements Closeable {
       throw new IOException(fault.reason + ". Nothing was appended");
     }
     // Another fault of gzip is reported once the lines before it are appended.
-    if (limited || (fault == null && format.isTable())) {
+    if (limited
+        || options.has(Option.LEAVE_OUT)
+        || (fault == null && (format.isTable() || options.namesValues()))) {
       rewind();
-      while (next() != null) {
-        // Reading a line checks it.
+      try {
+        while (next() != null) {
+          // Reading a line checks it.
+        }
+      } catch (BadLineException e) {
+        throw Questions.asksFormat(e.problems().get(0)) ? withLaterQuestions(e) : e;
       }
     }
+  }
+
+  /** Reads past the faults, so that one message names all columns that need a format. */
+  private BadLineException withLaterQuestions(BadLineException first) throws IOException {
+    Map<String, Problem> questions = new LinkedHashMap<>();
+    first.problems().forEach(problem -> questions.put(problem.kind(), problem));
+    rewind(Listener.NONE, false);
+    for (boolean more = true; more; ) {
+      try {
+        more = next() != null;
+      } catch (LoadException e) {
+        e.problems().stream()
+            .filter(Questions::asksFormat)
+            .forEach(problem -> questions.putIfAbsent(problem.kind(), problem));
+        more = e instanceof BadLineException bad && bad.isSkippable();
+      }
+    }
+    return new BadLineException(Questions.grouped(List.copyOf(questions.values())));
   }
 
   public void rewind() throws IOException {
@@ -229,14 +296,17 @@ public final class Input implements Closeable {
     }
     TableOptions table = format.table();
     if (table != null) {
-      splitter =
-          new CsvSplitter(
-              workbook == null ? CsvSplitter.linesOf(text(listener)) : workbook.lines(),
-              table,
-              new CsvRecords.Pass(file == null, cautious, listener::warning));
+      CsvRecords.Pass pass = new CsvRecords.Pass(file == null, cautious, listener::warning);
+      Workbook book = workbook;
+      if (book == null) {
+        Lines lines = CsvSplitter.linesOf(text());
+        splitter = new CsvSplitter(() -> new CsvRecords(lines, table, pass), lines::hasEnded);
+      } else {
+        splitter = new CsvSplitter(() -> new CsvRecords(book, table, pass), () -> false);
+      }
       return;
     }
-    TextReader text = text(listener);
+    TextReader text = text();
     beginning = text::beginning;
     boolean elements =
         options.has(Option.ELEMENTS, Option.RECORDS)
@@ -245,17 +315,21 @@ public final class Input implements Closeable {
         elements ? new ElementSplitter(text, options.text(Option.RECORDS)) : new LineSplitter(text);
   }
 
-  private TextReader text(Listener listener) throws IOException {
-    InputStream bytes = bytes(listener);
-    return new TextReader(bytes, gzip, options.encoding(), listener::idle);
+  private TextReader text() throws IOException {
+    if (peeked != null) {
+      return peeked;
+    }
+    InputStream bytes = bytes();
+    return new TextReader(bytes, gzip, options.encoding(), () -> listener.idle());
   }
 
   /** The content from its start, decompressed. */
-  private InputStream bytes(Listener listener) throws IOException {
+  private InputStream bytes() throws IOException {
     if (file != null) {
       ((FileInputStream) in).getChannel().position(0);
     }
-    InputStream bytes = new BufferedInputStream(new CountingInput(in, listener::bytesRead));
+    InputStream bytes =
+        new BufferedInputStream(new CountingInput(in, count -> listener.bytesRead(count)));
     gzip = GzipInput.of(bytes);
     return limits.applyTo(gzip == null ? bytes : gzip);
   }
@@ -267,10 +341,19 @@ public final class Input implements Closeable {
     try {
       text = pieces.next();
       if (text == null) {
+        requireMembers();
         return null;
       }
       limits.requireRows(++rows);
-      Line line = format.line(pieces.place(), text, pieces.isUnterminated(), ids::numbered);
+      Set<String> typed = pieces instanceof CsvSplitter records ? records.typed() : Set.of();
+      Line line = format.line(pieces.place(), text, typed, pieces.isUnterminated(), ids::numbered);
+      if (rows == 1 && !format.isTable() && !options.has(Option.CLOUDEVENTS)) {
+        format.members.hints(line).forEach(listener::warning);
+        // A pipe's first record is stored before a later one could show that a name is right.
+        if (file == null) {
+          format.members.requireNames(warning -> {});
+        }
+      }
       String id = options.has(Option.ID_FIELD) && !options.has(Option.ROW_IDS) ? line.id() : null;
       repeated = id == null ? null : ids.repeated(line, id, isFile() && format.isTable());
       List<String> paths = wrapped();
@@ -281,6 +364,7 @@ public final class Input implements Closeable {
       return line;
     } catch (BadLineException e) {
       if (pieces.isUnterminated() && isGrowing()) {
+        requireMembers();
         return null;
       }
       List<String> paths = text == null && rows > 0 ? List.of() : wrapped();
@@ -290,6 +374,12 @@ public final class Input implements Closeable {
                 pieces.place(), "got an object around records, want an entry on each line", paths));
       }
       throw text == null ? e : e.skippable();
+    }
+  }
+
+  private void requireMembers() {
+    if (!format.isTable() && rows > 0) {
+      format.members.requireNames(listener::warning);
     }
   }
 

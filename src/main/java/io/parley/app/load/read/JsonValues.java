@@ -1,5 +1,6 @@
 package io.parley.app.load.read;
 
+import io.parley.app.load.option.JsonText;
 import io.parley.json.JsonLibrary;
 import jakarta.json.JsonException;
 import jakarta.json.JsonValue;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,5 +74,19 @@ public final class JsonValues {
 
   static boolean isScalar(@Nullable Object value) {
     return value instanceof String || value instanceof Numeral || value instanceof Boolean;
+  }
+
+  /** The reverse of {@link #parse}, without blanks. */
+  static String write(Object value) {
+    if (value instanceof Map<?, ?> members) {
+      StringJoiner json = new StringJoiner(",", "{", "}");
+      members.forEach((name, member) -> json.add(write(name) + ":" + write(member)));
+      return json.toString();
+    } else if (value instanceof List<?> items) {
+      StringJoiner json = new StringJoiner(",", "[", "]");
+      items.forEach(item -> json.add(write(item)));
+      return json.toString();
+    }
+    return value instanceof String text ? JsonText.quote(text) : value.toString();
   }
 }

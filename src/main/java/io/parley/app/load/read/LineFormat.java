@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -39,6 +40,7 @@ public final class LineFormat {
 
   private static final int ROW_ID_CHARS = 24;
 
+  final JsonColumns members;
   private final LoadOptions options;
   private final @Nullable TableOptions table;
 
@@ -46,6 +48,7 @@ public final class LineFormat {
   LineFormat(LoadOptions options, @Nullable TableOptions table) {
     this.options = options;
     this.table = table;
+    this.members = new JsonColumns(options);
   }
 
   public boolean isTable() {
@@ -57,7 +60,13 @@ public final class LineFormat {
   }
 
   /** {@code numbering} tells the rows apart to which {@code --row-ids} gives the same id. */
-  Line line(String place, String line, boolean unterminated, UnaryOperator<String> numbering) {
+  Line line(
+      String place,
+      String written,
+      Set<String> typed,
+      boolean unterminated,
+      UnaryOperator<String> numbering) {
+    String line = written;
     boolean open = unterminated && mayContinue(line);
     if (options.has(Option.TEXT)) {
       String id = options.has(Option.ROW_IDS) ? numbering.apply(rowId(line)) : null;
@@ -74,18 +83,27 @@ public final class LineFormat {
     if (options.has(Option.CLOUDEVENTS)) {
       return event(place, line, json, value);
     }
+    if (table == null && options.has(Option.LEAVE_OUT)) {
+      // Not even an id or a checksum may depend on what is left out.
+      value = members.kept(value);
+      json = JsonValues.write(value);
+      line = json;
+    }
     String rowId =
         options.has(Option.ROW_IDS) && !options.has(Option.ID_FIELD)
             ? rowId(content(json, value))
             : null;
     if (table != null) {
       Map<String, String> record = cells(value);
-      List<Problem> problems = table.convert(record, place);
+      List<Problem> problems = table.convert(record, typed, place);
       if (!problems.isEmpty()) {
         throw new BadLineException(problems);
       }
       value = record;
       json = JsonText.record(record);
+    } else if (options.namesValues()) {
+      value = members.converted(value, place);
+      json = JsonValues.write(value);
     }
     String idField = options.text(Option.ID_FIELD);
     String id = idField == null ? rowId : id(value, idField, place);
@@ -229,7 +247,7 @@ public final class LineFormat {
     }
     try {
       return table == null || whole.startsWith("{")
-          ? line("", whole, false, id -> id).hashed()
+          ? line("", whole, Set.of(), false, id -> id).hashed()
           : "";
     } catch (LoadException e) {
       return "";

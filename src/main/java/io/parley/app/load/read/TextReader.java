@@ -131,6 +131,11 @@ final class TextReader {
     return beginning.toString();
   }
 
+  /** The same before anything was read, which it leaves unread. */
+  String peek() throws IOException {
+    return fill() ? beginning() : "";
+  }
+
   boolean hasEnded() {
     return limit < 0;
   }

@@ -27,7 +27,13 @@ public final class ColumnNames {
     return alike.size() == 1 ? alike.get(0) : null;
   }
 
-  private static List<String> alike(String name, Collection<String> all) {
+  /** A column's own name may have a comma. */
+  public static List<String> split(String names, Collection<String> all) {
+    return find(names, all) != null ? List.of(names) : List.of(names.split(" *, *", -1));
+  }
+
+  /** The columns with this name, in any case. */
+  public static List<String> alike(String name, Collection<String> all) {
     return all.stream().filter(one -> folded(one).equals(folded(name))).toList();
   }
 
@@ -46,7 +52,7 @@ public final class ColumnNames {
   static List<String> select(
       Option option, String names, Collection<String> all, Consumer<Problem> missing) {
     List<String> found = new ArrayList<>();
-    for (String name : find(names, all) != null ? new String[] {names} : names.split(" *, *", -1)) {
+    for (String name : split(names, all)) {
       String column = find(name, all);
       if (column != null) {
         found.add(column);

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The records of a CSV text. Its faults are {@link CsvException}s. */
+/** The records of a CSV text or a sheet. Its faults are {@link CsvException}s. */
 public final class CsvRecords {
   private static final int SAMPLE_LINES = 50;
 
@@ -19,8 +20,9 @@ public final class CsvRecords {
    * @param line where it begins
    * @param json an object with a string for each column, however the text spelled the table
    * @param unterminated whether the text ends within it
+   * @param typed the columns whose cells are numbers or dates already, and need no conversion
    */
-  public record Item(long line, String json, boolean unterminated) {}
+  public record Item(long line, String json, boolean unterminated, Set<String> typed) {}
 
   /**
    * How one pass reads.
@@ -30,23 +32,37 @@ public final class CsvRecords {
    */
   public record Pass(boolean live, boolean cautious, Consumer<Problem> warnings) {}
 
-  private final RowReader rows;
+  private final Sample.Rows rows;
 
   /** Null for a text without rows. */
   private final @Nullable Table table;
 
   /** Reads and checks the first lines. */
   public CsvRecords(Lines lines, TableOptions options, Pass pass) throws IOException {
+    this(
+        new TextSample(
+            lines,
+            Objects.requireNonNullElse(options.headerLine, 1L),
+            pass.live() && options.separator() != null && options.locatesHeader()
+                ? 1
+                : SAMPLE_LINES),
+        options,
+        pass);
+  }
+
+  public CsvRecords(Workbook book, TableOptions options, Pass pass) throws IOException {
+    this(new SheetSample(book.rows(), options, SAMPLE_LINES), options, pass);
+  }
+
+  private CsvRecords(Sample sample, TableOptions options, Pass pass) throws IOException {
     Consumer<Problem> warnings = pass.warnings();
-    long from = Objects.requireNonNullElse(options.headerLine, 1L);
-    boolean known = options.separator() != null && options.locatesHeader();
-    Sample sample = new Sample(lines, from, pass.live() && known ? 1 : SAMPLE_LINES);
     Layout layout = Layout.of(sample, options, warnings);
     rows = sample.reader(layout.line(), layout.separator());
     Row written = options.hasHeader() ? rows.next() : null;
     if (written == null && options.hasHeader()) {
       if (options.headerLine != null && sample.first() > 1) {
-        throw new CsvException(from, true, "the input ends before the header (--header-line)");
+        throw new CsvException(
+            options.headerLine, true, "the input ends before the header (--header-line)");
       }
       table = null;
       return;
@@ -72,7 +88,7 @@ public final class CsvRecords {
     for (Row row : rows) {
       Map<String, String> record = row.unterminated() ? null : table.record(row);
       List<Problem> problems =
-          record == null ? List.of() : options.convert(record, "line " + row.line());
+          record == null ? List.of() : options.convert(record, table.typed(), "line " + row.line());
       if (!problems.isEmpty()) {
         throw new CsvException(row, problems);
       }
@@ -86,7 +102,7 @@ public final class CsvRecords {
       try {
         Map<String, String> record = table.record(row);
         if (record != null) {
-          return new Item(row.line(), JsonText.record(record), row.unterminated());
+          return new Item(row.line(), JsonText.record(record), row.unterminated(), table.typed());
         }
       } catch (CsvException e) {
         throw e.skippable();

@@ -16,6 +16,11 @@ enum DecimalMark {
   private static final Pattern CURRENCY =
       Pattern.compile("(?<![\\d.,])(\\p{Sc})\\h?(?=-?\\d)|(?<=\\d)\\h?(\\p{Sc})(?=[)-]?$)");
 
+  /** Blanks that separate no digits, and the places where a sign must move or become 0. */
+  private static final Pattern PADDING =
+      Pattern.compile(
+          "(?<!\\d)\\h++|\\h++(?!\\d)|(?=\\p{Sc}\\(|\\)\\p{Sc}|[-\u2013\u2014]\\p{Sc}?$)");
+
   final Option option;
   private final String example;
   private final Pattern form;
@@ -29,6 +34,19 @@ enum DecimalMark {
                 .formatted(other, mark));
   }
 
+  /** Drops the padding of an accounting format, such as {@code $ (5.00)}, whose dash means 0. */
+  static String unpadded(String cell) {
+    if (!PADDING.matcher(cell).find()) {
+      return cell;
+    }
+    return PADDING
+        .matcher(cell)
+        .replaceAll("")
+        .replaceFirst("^(\\p{Sc}?)[-\u2013\u2014](\\p{Sc}?)$", "$1\\0$2")
+        .replaceFirst("^(\\p{Sc})\\(", "($1")
+        .replaceFirst("([-)])(\\p{Sc})$", "$2$1");
+  }
+
   private Matcher matcher(String cell) {
     String number = CURRENCY.matcher(cell).replaceFirst("");
     Matcher negative = NEGATIVE.matcher(number);
@@ -37,7 +55,7 @@ enum DecimalMark {
 
   /** The currency sign that {@link #plain} drops; empty if there is none. */
   static String currency(String cell) {
-    Matcher sign = CURRENCY.matcher(cell);
+    Matcher sign = CURRENCY.matcher(unpadded(cell));
     return sign.find() ? Objects.requireNonNullElse(sign.group(1), sign.group(2)) : "";
   }
 
@@ -47,7 +65,7 @@ enum DecimalMark {
 
   /** The same digits with a leading sign and a decimal point, and without groups or a currency. */
   String plain(String cell) {
-    Matcher number = matcher(cell);
+    Matcher number = matcher(unpadded(cell));
     if (!number.matches()) {
       throw new IllegalArgumentException("want a number such as " + example);
     }

@@ -52,4 +52,8 @@ final class FillDown {
     }
     above = kept;
   }
+
+  boolean fills(String column) {
+    return columns.contains(column);
+  }
 }

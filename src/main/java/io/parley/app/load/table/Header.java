@@ -1,6 +1,7 @@
 package io.parley.app.load.table;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import java.util.HashSet;
@@ -15,7 +16,9 @@ final class Header {
   private static final String RENAME =
       "Change the header, or give all names with --columns and --header-line ";
 
+  final Set<String> leftOut = new HashSet<>();
   private final Row names;
+  private final Row kept;
   private final @Nullable Row written;
   private final char separator;
   private final boolean shortRows;
@@ -46,9 +49,27 @@ final class Header {
             .orElse(0);
     this.maxCells =
         Math.max(Math.max(given.size(), written == null ? 0 : written.cells().size()), shortest);
+    for (String named : options.given.list(Option.LEAVE_OUT)) {
+      for (String name : ColumnNames.split(named, columns())) {
+        List<String> found =
+            columns().contains(name) ? List.of(name) : ColumnNames.alike(name, columns());
+        if (found.isEmpty() && !names.unterminated()) {
+          throw new LoadException(ColumnNames.noSuchColumn(Option.LEAVE_OUT, name, columns()));
+        }
+        leftOut.addAll(found);
+      }
+    }
+    this.kept =
+        new Row(
+            names.line(),
+            names.cells().stream().map(name -> leftOut.contains(name) ? "" : name).toList(),
+            false);
+    if (kept.width() == 0 && !leftOut.isEmpty() && !names.unterminated()) {
+      throw new LoadException("--leave-out: got all columns, want one that stays");
+    }
     Set<String> seen = new HashSet<>();
     for (String name : columns()) {
-      if (!seen.add(name)) {
+      if (!seen.add(name) && !leftOut.contains(name)) {
         throw new CsvException(
             names,
             "got the column %s twice, want different names. %s"
@@ -60,6 +81,11 @@ final class Header {
   /** Its names, with an empty one for each column that must stay empty. */
   Row names() {
     return names;
+  }
+
+  /** The same, with an empty name for each column that is left out. */
+  Row kept() {
+    return kept;
   }
 
   List<String> columns() {

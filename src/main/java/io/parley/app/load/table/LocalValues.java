@@ -7,12 +7,15 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses numbers and dates in a local spelling that the user has not named. Views would reject or
  * misread them, and an entry cannot be changed afterwards.
  */
-final class LocalValues {
+public final class LocalValues {
   /** Saves the other tests for most values. */
   private static final Pattern USUAL = Pattern.compile("-?\\d*+(?:\\.\\d\\d?)?|\\d{4}-\\d.*");
 
@@ -41,14 +44,17 @@ final class LocalValues {
    * A column that is not mostly text.
    *
    * @param unclearPoint whether 1.234 could mean 1234
+   * @param padded whether it has numbers only once the padding of an accounting format is dropped
    */
-  private record Column(int index, String name, boolean unclearPoint) {}
+  private record Column(int index, String name, boolean unclearPoint, boolean padded) {}
 
   private static final Pattern NAME_OF_A_DATE =
       Pattern.compile(
           "(?iu).*(dat[eua]|day|time|tag\\b|zeit|fecha|jour|created|updated|posted|[_ ](at|on)$).*");
   private static final Pattern NAME_OF_A_NUMBER =
       Pattern.compile("(?iu).*(id|n[or]\\.?|number|code|zip|amount|total|price|count|tokens)");
+
+  private static final String COMPACT = "yyyyMMddHHmmss";
 
   /** The patterns that are offered for a date, if they can read it. */
   private static final List<String> DATES =
@@ -96,29 +102,60 @@ final class LocalValues {
   /** For each column, so that a file full of dates tries the patterns once. */
   private final Map<Column, Map<String, String>> patterns = new HashMap<>();
 
+  /** The columns that have had a warning about an accounting format. */
+  private final Set<Column> warned = new HashSet<>();
+
+  /** Release 1.0.0 loaded padded numbers as text, so they stop only a load that stops anyway. */
+  private final boolean stops;
+
   LocalValues(Row names, Set<String> named, char separator, List<Row> sample) {
     this.sample = sample;
     for (int index : names.filled().toArray()) {
       List<String> cells =
           sample.stream().filter(row -> row.has(index)).map(row -> row.cell(index)).toList();
       boolean text = 2 * cells.stream().filter(Row::isNumberOrDate).count() < cells.size();
-      if (!text && !named.contains(names.cell(index))) {
+      boolean padded =
+          text
+              && 2 * cells.stream().map(DecimalMark::unpadded).filter(Row::isNumberOrDate).count()
+                  >= cells.size();
+      if ((!text || padded) && !named.contains(names.cell(index))) {
         // Spreadsheets write semicolons where the comma is the decimal mark.
         boolean unclear = separator == ';' && cells.stream().noneMatch(LocalValues::isFraction);
-        columns.add(new Column(index, names.cell(index), unclear));
+        columns.add(new Column(index, names.cell(index), unclear, padded));
       } else if (!named.contains(names.cell(index))
           && cells.stream().allMatch(LocalValues::isDate)) {
-        wordyDates.add(new Column(index, names.cell(index), false));
+        wordyDates.add(new Column(index, names.cell(index), false, false));
       }
     }
+    this.stops =
+        sample.stream()
+            .anyMatch(
+                row ->
+                    columns.stream()
+                        .anyMatch(column -> doubt(column, row) != null && isFault(column, row)));
+  }
+
+  /** Warnings about the values of a JSON object, by their paths. */
+  public static List<Problem> hints(long line, Map<String, String> values) {
+    Row row = new Row(line, List.copyOf(values.values()), false);
+    return new LocalValues(
+            new Row(0, List.copyOf(values.keySet()), false), Set.of(), ',', List.of(row))
+        .hints(false);
+  }
+
+  /** Whether a doubt about this cell stops the load. */
+  private static boolean isFault(Column column, Row row) {
+    String cell = row.cell(column.index);
+    return !column.padded
+        && (isDate(cell) || DecimalMark.COMMA.reads(cell) || DecimalMark.POINT.reads(cell));
   }
 
   private static boolean isFraction(String cell) {
     return FRACTION.matcher(cell).matches() && !THOUSANDS_OR_FRACTION.matcher(cell).matches();
   }
 
-  /** Points out the columns that probably have dates, but may be loaded as they are. */
-  List<Problem> possibleDates() {
+  /** Points out the columns that probably have dates or amounts, but may be loaded as they are. */
+  List<Problem> hints(boolean table) {
     List<Problem> found = new ArrayList<>();
     for (Column column : wordyDates) {
       Row row = sample.stream().filter(one -> one.has(column.index)).findFirst().orElseThrow();
@@ -126,24 +163,55 @@ final class LocalValues {
     }
     for (Column column : columns) {
       List<Row> rows = sample.stream().filter(row -> row.has(column.index)).toList();
-      if (!rows.isEmpty() && rows.stream().allMatch(row -> isSerialDate(column, row))) {
-        Row row = rows.get(0);
-        String cell = row.cell(column.index);
+      for (Row row : table && stops ? List.<Row>of() : rows) {
+        Problem doubt = doubt(column, row);
+        if (doubt != null && warned.add(column)) {
+          found.add(orVerbatim(column, doubt));
+        }
+      }
+      if (!rows.isEmpty() && rows.stream().allMatch(row -> isCompactDate(column, row))) {
+        String pattern = COMPACT.substring(0, rows.get(0).cell(column.index).length());
         found.add(
-            row.problem(
-                    "%s: %s may be a spreadsheet's number for %s, which no view reads as a date. If so, add --date '%s=serial'; if not, --verbatim '%s'"
-                        .formatted(
-                            column.name,
-                            cell,
-                            SerialDates.FROM_1900.iso(cell),
-                            column.name,
-                            column.name))
-                .in(column.name)
-                .or(SerialDates.FROM_1900.iso(cell), Option.DATE, List.of(column.name + "=serial"))
-                .or("A number", Option.VERBATIM, List.of(column.name)));
+            possibleDate(
+                column,
+                rows.get(0),
+                pattern,
+                "short",
+                new DatePattern(pattern, new ZoneNames(null))::iso));
+      } else if (table
+          && !rows.isEmpty()
+          && rows.stream().allMatch(row -> isSerialDate(column, row))) {
+        found.add(
+            possibleDate(
+                column,
+                rows.get(0),
+                "serial",
+                "a spreadsheet's number",
+                SerialDates.FROM_1900::iso));
       }
     }
     return found;
+  }
+
+  private static Problem possibleDate(
+      Column column, Row row, String pattern, String what, UnaryOperator<String> iso) {
+    String cell = row.cell(column.index);
+    return row.problem(
+            "%s: %s may be %s for %s, which no view reads as a date. If so, add --date '%s=%s'; if not, --verbatim '%s'"
+                .formatted(
+                    column.name, cell, what, iso.apply(cell), column.name, pattern, column.name))
+        .in(column.name)
+        .or(iso.apply(cell), Option.DATE, List.of(column.name + "=" + pattern))
+        .or("A number", Option.VERBATIM, List.of(column.name));
+  }
+
+  private static boolean isCompactDate(Column column, Row row) {
+    String cell = row.cell(column.index);
+    return cell.matches("(19|20)[0-9]{6}([0-9]{4}|[0-9]{6})?")
+        && (NAME_OF_A_DATE.matcher(column.name).matches()
+            || !(NAME_OF_A_NUMBER.matcher(column.name).matches()
+                || column.name.matches("(?i).*(order|invoice|receipt|nummer|#)")))
+        && new DatePattern(COMPACT.substring(0, cell.length()), new ZoneNames(null)).reads(cell);
   }
 
   /** Means 1970 to 2079 if the column's name suggests a date, and otherwise 2020 to 2035. */
@@ -155,12 +223,14 @@ final class LocalValues {
         : day >= 43_831 && day < 49_675 && !NAME_OF_A_NUMBER.matcher(column.name).matches();
   }
 
-  void check(Row row) {
+  void check(Row row, Consumer<Problem> warnings) {
     List<Problem> faults = new ArrayList<>();
     for (Column column : columns) {
-      Problem doubt = USUAL.matcher(row.cell(column.index)).matches() ? null : doubt(column, row);
-      if (doubt != null) {
+      Problem doubt = doubt(column, row);
+      if (doubt != null && (stops || isFault(column, row))) {
         faults.add(orVerbatim(column, doubt));
+      } else if (doubt != null && warned.add(column)) {
+        warnings.accept(orVerbatim(column, doubt));
       }
     }
     if (!faults.isEmpty()) {
@@ -175,6 +245,9 @@ final class LocalValues {
   /** Null if the cell leaves no doubt. */
   private @Nullable Problem doubt(Column column, Row row) {
     String cell = row.cell(column.index);
+    if (USUAL.matcher(cell).matches() || cell.equals("-")) {
+      return null;
+    }
     if (isDate(cell)) {
       Problem problem =
           wantFormat(
@@ -194,7 +267,9 @@ final class LocalValues {
       return null;
     }
     List<DecimalMark> marks =
-        Stream.of(DecimalMark.values()).filter(mark -> mark.reads(cell)).toList();
+        Stream.of(DecimalMark.values())
+            .filter(mark -> mark.reads(DecimalMark.unpadded(cell)))
+            .toList();
     Problem problem =
         wantFormat(
             column,
@@ -208,7 +283,7 @@ final class LocalValues {
     return marks.isEmpty() ? null : problem;
   }
 
-  private static boolean isDate(String cell) {
+  static boolean isDate(String cell) {
     return DATE.matcher(cell).matches() || Row.isDateWithMonthName(cell);
   }
 

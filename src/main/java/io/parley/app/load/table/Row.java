@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
  *
  * @param line where it begins
  * @param unterminated whether the text ends within it
+ * @param typed the same cells as a workbook has them; empty for CSV
  */
-record Row(long line, List<String> cells, boolean unterminated) {
+record Row(long line, List<String> cells, boolean unterminated, List<Cell> typed) {
   private static final Pattern NUMBER_OR_DATE =
       Pattern.compile(
           "[-+\u2212(]?(?:\\p{Sc}\\h?-?)?[0-9][-+0-9.,:/'\u2019TZ\\h]*+\\p{Sc}?(?:[AP]M|\\))?");
@@ -19,6 +20,19 @@ record Row(long line, List<String> cells, boolean unterminated) {
       Pattern.compile(
           "(?i)(\\d\\d?[ -]MONTH[ -]\\d\\d(\\d\\d)?|MONTH \\d\\d?, \\d{4})(,? \\d\\d?:[\\d:]+( ?[AP]M)?)?"
               .replace("MONTH", "(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*"));
+
+  Row(long line, List<String> cells, boolean unterminated) {
+    this(line, cells, unterminated, List.of());
+  }
+
+  /** Whether the cell is empty because it is merged with one above, which {@link #typed} has. */
+  boolean isMerged(int column) {
+    return !has(column) && column < typed.size() && !typed.get(column).text().isEmpty();
+  }
+
+  boolean hasFormula(Cell.Role role) {
+    return typed.stream().anyMatch(cell -> cell.role() == role);
+  }
 
   /** Empty beyond the row's end. */
   String cell(int column) {

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.dhatim.fastexcel.reader.Cell;
-import org.jspecify.annotations.Nullable;
+import javax.xml.stream.XMLStreamException;
 
 /** Spells the cells of a workbook as views read them, whatever their display format. */
 final class SheetCells {
@@ -24,46 +24,108 @@ final class SheetCells {
   private static final Pattern LITERAL =
       Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+\\])[^\\]]*\\]|general|am/pm|a/p");
 
+  private static final Pattern DATE = Pattern.compile("\\d{4}-");
+
   /** How xlsx writes a character that XML cannot hold. */
   private static final Pattern ESCAPE = Pattern.compile("_x([0-9A-Fa-f]{4})_");
 
+  private final List<String> strings = new ArrayList<>();
+  private final List<String> formats = new ArrayList<>();
   private final SerialDates days;
-  private final Map<String, String> letters = new HashMap<>();
 
   SheetCells(boolean from1904) {
     this.days = from1904 ? SerialDates.FROM_1904 : SerialDates.FROM_1900;
   }
 
-  /** A formula gives the value that was saved with it. */
-  String text(@Nullable Cell cell) {
-    Object value = cell == null ? null : cell.getValue();
-    if (cell != null && value instanceof BigDecimal number) {
-      return spelled(number, format(cell));
+  void readStrings(XmlPart xml) throws XMLStreamException {
+    while (xml.nextIn("sst")) {
+      if (xml.is("si")) {
+        strings.add(xml.richText());
+      }
     }
-    return value == null
-        ? ""
-        : ESCAPE
-            .matcher(value.toString())
-            .replaceAll(
-                code ->
-                    Matcher.quoteReplacement(
-                        Character.toString(Integer.parseInt(code.group(1), 16))))
-            .replaceAll("\r\n?", "\n")
-            .strip();
   }
 
-  /** The format's first section, without literals. */
-  private String format(Cell cell) {
-    int id = Objects.requireNonNullElse(cell.getDataFormatId(), 0);
-    String written = cell.getDataFormatString();
-    // Files do not spell out the formats that are built in. These are East Asian ones.
-    if (written == null && ((id >= 27 && id <= 36) || (id >= 50 && id <= 58))) {
-      return id == 32 || id == 33 ? "h:mm" : "yyyy";
+  /**
+   * Keeps the first section of each style's format, without literals.
+   *
+   * @param legacy whether to take numbers for dates where release 1.0.0 did
+   * @return whether that makes a difference
+   */
+  boolean readStyles(XmlPart xml, boolean legacy) throws XMLStreamException {
+    Map<String, String> written = new HashMap<>();
+    Map<String, String> conditional = new HashMap<>();
+    List<String> ids = new ArrayList<>();
+    while (xml.nextIn("styleSheet")) {
+      if (xml.is("numFmt")) {
+        String code = xml.attribute("formatCode").toLowerCase(Locale.ROOT);
+        // Conditional formats follow the styles, and may use the same ids for other formats.
+        (ids.isEmpty() ? written : conditional)
+            .put(xml.attribute("numFmtId"), LITERAL.matcher(code).replaceAll("").split(";", -1)[0]);
+      } else if (xml.is("cellXfs")) {
+        while (xml.nextIn("cellXfs")) {
+          if (xml.is("xf")) {
+            ids.add(xml.attribute("numFmtId"));
+          }
+        }
+      }
     }
-    return letters.computeIfAbsent(
-        Objects.requireNonNullElse(written, ""),
-        format ->
-            LITERAL.matcher(format.toLowerCase(Locale.ROOT)).replaceAll("").split(";", -1)[0]);
+    boolean differs = false;
+    for (String id : ids) {
+      String own = format(id, written);
+      String former = conditional.getOrDefault(id, own);
+      // Letters beside digits are a unit, as in 0.00 USD.
+      String format = own.matches("(?!.*s]?[.,]0).*[#0].*") ? own.replaceAll("[ymdhs]", "_") : own;
+      differs |= !format.equals(former);
+      formats.add(legacy ? former : format);
+    }
+    return differs;
+  }
+
+  /** Files do not spell out the formats that are built in. The last ones here are East Asian. */
+  private static String format(String id, Map<String, String> written) {
+    return switch (id) {
+      case "14", "15", "16", "17" -> "ymd";
+      case "18", "19", "20", "21", "45", "47" -> "hms";
+      case "22" -> "ymd hms";
+      case "46" -> "[h]";
+      case "32", "33" -> written.getOrDefault(id, "hms");
+      default -> written.getOrDefault(id, id.matches("2[7-9]|3[0-6]|5[0-8]") ? "ymd" : "");
+    };
+  }
+
+  /** The type, the style and the value are as the file has them. */
+  Cell cell(String type, String style, String value, Cell.Role role) {
+    int index = style.isEmpty() ? formats.size() : Integer.parseInt(style);
+    String format = index < formats.size() ? formats.get(index) : "";
+    return switch (value.isEmpty() ? "str" : type) {
+      case "", "n" -> {
+        String text = spelled(new BigDecimal(value.strip()), format);
+        yield new Cell(
+            text, DATE.matcher(text).lookingAt() ? Cell.Type.DATE : Cell.Type.NUMBER, role);
+      }
+      case "d" -> new Cell(iso(value, format), Cell.Type.DATE, role);
+      case "e" -> new Cell(value, Cell.Type.ERROR, role);
+      case "b" -> new Cell(String.valueOf(value.matches("1|true")), Cell.Type.TEXT, role);
+      case "s" -> new Cell(text(strings.get(Integer.parseInt(value))), Cell.Type.TEXT, role);
+      default -> new Cell(text(value), Cell.Type.TEXT, role);
+    };
+  }
+
+  private static String text(String value) {
+    return ESCAPE
+        .matcher(value)
+        .replaceAll(
+            code ->
+                Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))))
+        .replaceAll("\r\n?", "\n")
+        .strip();
+  }
+
+  /** Spells an ISO date as if it were saved as a number, so that its row keeps its id. */
+  private static String iso(String value, String format) {
+    String text =
+        value.replaceFirst("^(1899-12-3.)?T", "").replaceFirst("\\.?(?<=\\.\\d{0,9})0+$", "");
+    return format.contains("h") ? text : text.replaceFirst("T00:00:00(\\.0+)?Z?$", "");
   }
 
   private String spelled(BigDecimal number, String format) {

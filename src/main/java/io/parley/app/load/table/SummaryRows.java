@@ -1,6 +1,10 @@
 package io.parley.app.load.table;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Recognises totals and notes, which a view would count as records. */
 final class SummaryRows {
@@ -18,9 +22,16 @@ final class SummaryRows {
   private final double[] sums;
 
   private final boolean[] hadGap;
+  private final boolean legacy;
+
+  /** The sums at the latest total that had values in these columns, where its next group begins. */
+  private final Map<String, double[]> groups = new HashMap<>();
+
+  private @Nullable Row previous;
   private long records;
 
-  SummaryRows(Row names) {
+  SummaryRows(Row names, boolean legacy) {
+    this.legacy = legacy;
     this.names = names;
     this.columns = names.filled().count();
     this.sums = new double[names.width()];
@@ -30,9 +41,16 @@ final class SummaryRows {
   /** Must be given each row in turn. */
   boolean test(Row row) {
     int[] filled = row.filled().toArray();
-    if (columns > 1 && (isNote(row, filled) || isLabelled(row, filled) || isSum(row, filled))) {
+    if (hasTotalFormula(row)
+        || (columns > 1
+            && (isNote(row, filled)
+                || isLabelled(row, filled)
+                || isSum(row, filled)
+                || isSubtotal(row, filled)))) {
+      groups.put(Arrays.toString(filled), sums.clone());
       return true;
     }
+    previous = row;
     records++;
     for (int column = 0; column < sums.length; column++) {
       if (!row.has(column)) {
@@ -42,6 +60,35 @@ final class SummaryRows {
       }
     }
     return false;
+  }
+
+  /** An average in a complete record may be an estimate for a missing value. */
+  boolean hasTotalFormula(Row row) {
+    return !legacy
+        && (row.hasFormula(Cell.Role.SUM)
+            || (row.hasFormula(Cell.Role.STATISTIC) && hasNewGap(row)));
+  }
+
+  /** The sums since the last total of the same shape. */
+  private boolean isSubtotal(Row row, int[] filled) {
+    if (legacy || previous == null || (groups.isEmpty() && records > 1) || !hasNewGap(row)) {
+      return false;
+    }
+    double[] start = groups.get(Arrays.toString(filled));
+    String label = row.cell(filled[0]);
+    // A sheet's first group may have one record. Its total has the group's name and one more word.
+    boolean namesGroup = !row.typed().isEmpty() && label.startsWith(previous.cell(filled[0]) + " ");
+    int first = Row.isNumberOrDate(label) ? 0 : 1;
+    return (start != null || namesGroup)
+        && first < filled.length
+        && Arrays.stream(filled)
+            .skip(first)
+            .allMatch(
+                at ->
+                    at < sums.length
+                        && Math.abs(
+                                number(row.cell(at)) + (start == null ? 0 : start[at]) - sums[at])
+                            <= 1e-11 * Math.abs(sums[at]));
   }
 
   /** A single text at the start, unless the row is a whole record of two columns. */

@@ -3,8 +3,10 @@ package io.parley.app.load.table;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
+import io.parley.app.load.option.Questions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,7 @@ final class Table {
   private final SummaryRows summaries;
   private final LocalValues localValues;
   private final FillDown fillDown;
+  private final TypedCells cells;
   private final Consumer<Problem> warnings;
 
   Table(
@@ -25,11 +28,15 @@ final class Table {
       Consumer<Problem> warnings) {
     this.header = header;
     this.summaryRows = options.given.text(Option.SUMMARY_ROWS);
-    this.summaries = new SummaryRows(header.names());
+    this.summaries = new SummaryRows(header.names(), options.legacy);
     this.localValues =
         new LocalValues(
-            header.names(), options.bind(header.columns(), warnings), separator, sample);
-    localValues.possibleDates().forEach(warnings);
+            header.kept(),
+            options.bind(header.columns(), header.leftOut, warnings),
+            separator,
+            sample);
+    Questions.grouped(localValues.hints(true)).forEach(warnings);
+    this.cells = new TypedCells(header, options, warnings);
     this.fillDown = new FillDown(options.given, header.columns(), warnings);
     this.warnings = warnings;
   }
@@ -40,6 +47,13 @@ final class Table {
       warnings.accept(
           Problem.of(
               row.line(), "line %s repeats the header, and is skipped".formatted(row.line())));
+      return null;
+    }
+    // A record whose formulas have no results may look like a note.
+    if ("keep".equals(summaryRows) || !summaries.hasTotalFormula(row)) {
+      cells.requireResults(row);
+    }
+    if (row.width() == 0) {
       return null;
     }
     if (!"keep".equals(summaryRows) && summaries.test(row)) {
@@ -61,8 +75,15 @@ final class Table {
       return null;
     }
     Map<String, String> record = header.record(row);
+    cells.apply(row, record, fillDown);
     fillDown.apply(record);
-    localValues.check(row);
+    header.leftOut.forEach(record::remove);
+    localValues.check(row, warnings);
     return record;
+  }
+
+  /** See {@link CsvRecords.Item#typed}. */
+  Set<String> typed() {
+    return Set.copyOf(cells.typed);
   }
 }

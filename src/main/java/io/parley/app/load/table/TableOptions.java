@@ -21,6 +21,9 @@ public final class TableOptions {
   /** {@code columns} is one name, or several with commas between them. */
   private record Conversion(Option option, String columns, UnaryOperator<String> function) {}
 
+  /** Whether to read as release 1.0.0 did, in order to recognise what it has loaded. */
+  final boolean legacy;
+
   final LoadOptions given;
   final @Nullable Long headerLine;
   final List<String> columns;
@@ -37,7 +40,8 @@ public final class TableOptions {
   private List<String> order = List.of();
 
   /** Throws a {@link LoadException} if a separator, a pattern or a zone is wrong. */
-  public TableOptions(LoadOptions given) {
+  public TableOptions(LoadOptions given, boolean legacy) {
+    this.legacy = legacy;
     this.given = given;
     this.headerLine = given.has(Option.HEADER_LINE) ? given.number(Option.HEADER_LINE, 1) : null;
     this.columns = given.list(Option.COLUMNS);
@@ -99,7 +103,7 @@ public final class TableOptions {
   }
 
   /** Finds the columns that the options name in a header, and returns them. */
-  Set<String> bind(Collection<String> all, Consumer<Problem> warnings) {
+  public Set<String> bind(Collection<String> all, Set<String> leftOut, Consumer<Problem> warnings) {
     Map<String, Conversion> found = new LinkedHashMap<>();
     for (Conversion conversion : conversions) {
       for (String name : ColumnNames.select(conversion.option, conversion.columns, all, warnings)) {
@@ -112,19 +116,29 @@ public final class TableOptions {
     }
     bound = found;
     spellings = columns.isEmpty() ? ColumnNames.respelled(all, known, warnings) : Map.of();
-    List<String> names = all.stream().map(name -> spellings.getOrDefault(name, name)).toList();
+    List<String> names =
+        all.stream()
+            .filter(name -> !leftOut.contains(name))
+            .map(name -> spellings.getOrDefault(name, name))
+            .toList();
     order = given.has(Option.ROW_IDS) ? known.stream().filter(names::contains).toList() : List.of();
     return found.keySet();
   }
 
+  /** The option that names the column's format, if any does. */
+  public @Nullable Option optionFor(String column) {
+    Conversion conversion = bound.get(column);
+    return conversion == null ? null : conversion.option;
+  }
+
   /** Converts the values whose format the user has named, and returns those that have another. */
-  public List<Problem> convert(Map<String, String> record, String place) {
+  public List<Problem> convert(Map<String, String> record, Set<String> typed, String place) {
     List<Problem> problems = new ArrayList<>();
     bound.forEach(
         (column, conversion) -> {
           String cell = record.getOrDefault(column, "");
           try {
-            if (!cell.isBlank()) {
+            if (!cell.isBlank() && !typed.contains(column)) {
               String converted = conversion.function.apply(cell);
               if (!converted.equals(cell)) {
                 requireOneCurrency(column, DecimalMark.currency(cell));

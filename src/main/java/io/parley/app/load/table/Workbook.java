@@ -12,49 +12,99 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.ReadingOptions;
-import org.dhatim.fastexcel.reader.Sheet;
-import org.dhatim.fastexcel.reader.SheetVisibility;
+import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One sheet of an xlsx file, as lines of CSV, so that it is checked as any other table is. A line
- * has the number of its row.
- */
+/** One sheet of an xlsx file. Its rows are streamed, and each has its number as its line. */
 public final class Workbook implements Closeable {
-  /** Limits the parts other than sheets, because the library keeps their texts in memory. */
+  /** Limits the parts other than sheets, because their texts are kept in memory. */
   private static final long MAX_SHARED_BYTES = 64 << 20;
 
-  private final ReadableWorkbook book;
+  private record Sheet(String name, String part, boolean visible) {}
+
+  private final ZipFile zip;
   private final Sheet sheet;
   private final SheetCells cells;
+  private final SheetRows.Survey survey;
+  private final boolean misreadFormats;
   private @Nullable Problem warning;
 
-  /** The sheet may be left unnamed if only one is visible and has a table. */
-  public Workbook(Path file, @Nullable String sheetName, Limits limits) throws IOException {
+  /**
+   * The sheet may be left unnamed if only one is visible and has a table.
+   *
+   * @param legacy whether to read it as release 1.0.0 did
+   */
+  public Workbook(Path file, @Nullable String sheetName, Limits limits, boolean legacy)
+      throws IOException {
     measure(file, limits);
+    this.zip = new ZipFile(file.toFile());
     try {
-      this.book = new ReadableWorkbook(file.toFile(), new ReadingOptions(true, false));
-    } catch (RuntimeException e) {
-      throw unreadable(e);
-    }
-    try {
-      this.sheet = choose(sheetName);
-    } catch (IOException | RuntimeException e) {
-      book.close();
+      String main = related("/").getOrDefault("officeDocument", "/xl/workbook.xml");
+      Map<String, String> parts = related(main);
+      List<Sheet> sheets = new ArrayList<>();
+      boolean from1904 = false;
+      boolean recalculates = false;
+      for (XmlPart xml = open(main); xml.nextIn("workbook"); ) {
+        from1904 |= xml.attribute("date1904").matches("1|true");
+        recalculates |= xml.attribute("fullCalcOnLoad").matches("1|true");
+        if (xml.is("sheet")) {
+          String part = parts.getOrDefault(xml.attribute("id"), "a sheet");
+          sheets.add(
+              new Sheet(xml.attribute("name"), part, xml.attribute("state").matches("|visible")));
+        }
+      }
+      this.cells = new SheetCells(from1904);
+      String strings = parts.getOrDefault("sharedStrings", "/xl/sharedStrings.xml");
+      if (find(strings).isPresent()) {
+        cells.readStrings(open(strings));
+      }
+      String styles = parts.getOrDefault("styles", "/xl/styles.xml");
+      this.misreadFormats = find(styles).isPresent() && cells.readStyles(open(styles), legacy);
+      this.sheet = choose(sheetName, sheets);
+      this.survey =
+          legacy ? SheetRows.Survey.NONE : SheetRows.Survey.of(open(sheet.part), recalculates);
+    } catch (IOException | XMLStreamException | RuntimeException e) {
+      zip.close();
       throw e instanceof LoadException known ? known : unreadable(e);
     }
-    this.cells = new SheetCells(book.isDate1904());
+  }
+
+  /** The parts to which this one refers, by their ids and by their types. */
+  private Map<String, String> related(String part) throws IOException, XMLStreamException {
+    Map<String, String> parts = new HashMap<>();
+    String list = part.replaceFirst("[^/]*$", "_rels/$0.rels");
+    for (XmlPart xml = open(list); xml.nextIn("Relationships"); ) {
+      String target = xml.attribute("Target");
+      String path = target.startsWith("/") ? target : part.replaceFirst("[^/]*$", "") + target;
+      parts.put(xml.attribute("Id"), path);
+      parts.put(xml.attribute("Type").replaceFirst(".*/", ""), path);
+    }
+    return parts;
+  }
+
+  private Optional<? extends ZipEntry> find(String part) {
+    return zip.stream()
+        .filter(entry -> part.equalsIgnoreCase("/" + entry.getName().replace('\\', '/')))
+        .findFirst();
+  }
+
+  /** Closing the archive closes the part. */
+  private XmlPart open(String part) throws IOException {
+    try {
+      return new XmlPart(
+          zip.getInputStream(find(part).orElseThrow(() -> new ZipException(part + " is missing"))));
+    } catch (XMLStreamException e) {
+      throw unreadable(e);
+    }
   }
 
   /** Decompresses all parts, because the sizes that an archive states may be wrong. */
@@ -90,21 +140,20 @@ public final class Workbook implements Closeable {
     }
   }
 
-  private static LoadException unreadable(Exception cause) {
+  static LoadException unreadable(Exception cause) {
     return new LoadException(
         "the workbook is damaged or incomplete (%s); save it again, or as CSV"
             .formatted(cause.getMessage()));
   }
 
-  private Sheet choose(@Nullable String name) throws IOException {
-    List<Sheet> all = book.getSheets().toList();
+  private Sheet choose(@Nullable String name, List<Sheet> all) throws IOException {
     List<Sheet> filled = new ArrayList<>();
     List<Sheet> tables = new ArrayList<>();
     for (Sheet one : all) {
-      if (name != null && one.getName().equalsIgnoreCase(name)) {
+      if (name != null && one.name.equalsIgnoreCase(name)) {
         return one;
       }
-      if (one.getVisibility() == SheetVisibility.VISIBLE && hasRowOf(1, one)) {
+      if (one.visible && hasRowOf(1, one)) {
         filled.add(one);
         if (hasRowOf(2, one)) {
           tables.add(one);
@@ -114,13 +163,12 @@ public final class Workbook implements Closeable {
     if (name == null && filled.size() < 2) {
       return (filled.isEmpty() ? all : filled).get(0);
     }
-    String names =
-        String.join(", ", filled.stream().map(one -> JsonText.shown(one.getName())).toList());
+    String names = String.join(", ", filled.stream().map(one -> JsonText.shown(one.name)).toList());
     if (name == null && tables.size() == 1) {
       warning =
           Problem.of(
                   "of the sheets %s, only %s has a table, and is read. For another, give --sheet"
-                      .formatted(names, JsonText.shown(tables.get(0).getName())))
+                      .formatted(names, JsonText.shown(tables.get(0).name)))
               .settledBy(Option.SHEET);
       return tables.get(0);
     }
@@ -130,18 +178,25 @@ public final class Workbook implements Closeable {
                 ? "the workbook has the sheets %s; name one with --sheet".formatted(names)
                 : "--sheet: got %s, want one of %s".formatted(JsonText.shown(name), names));
     for (Sheet one : filled) {
-      problem = problem.or(one.getName(), Option.SHEET, one.getName());
+      problem = problem.or(one.name, Option.SHEET, one.name);
     }
     throw new LoadException(problem);
   }
 
-  private static boolean hasRowOf(int values, Sheet sheet) throws IOException {
-    try (var rows = sheet.openStream()) {
-      return rows.anyMatch(
-          row ->
-              row.stream().filter(cell -> cell != null && !cell.getText().isBlank()).count()
-                  >= values);
+  private boolean hasRowOf(int values, Sheet candidate) throws IOException {
+    SheetRows rows = new SheetRows(open(candidate.part), cells, SheetRows.Survey.NONE);
+    for (Row row = rows.next(); row != null; row = rows.next()) {
+      if (row.filled().count() >= values) {
+        return true;
+      }
     }
+    return false;
+  }
+
+  /** Whether release 1.0.0 may have read other values from its cells. */
+  public boolean mayDifferFromLegacy() {
+    return misreadFormats
+        || survey.merges().stream().anyMatch(merge -> merge.bottom() > merge.top());
   }
 
   /** Null unless a sheet with only notes was passed over. */
@@ -149,63 +204,18 @@ public final class Workbook implements Closeable {
     return warning;
   }
 
-  /** The options that read its lines. */
-  public static LoadOptions forLines(LoadOptions options) {
+  /** A sheet has no separator to find, and its rows may end early. */
+  public static LoadOptions forRows(LoadOptions options) {
     return options.with(Option.SEPARATOR, "comma").with(Option.SHORT_ROWS, true);
   }
 
   /** Reads the sheet from its start. */
-  public Lines lines() throws IOException {
-    return new SheetLines();
+  SheetRows rows() throws IOException {
+    return new SheetRows(open(sheet.part), cells, survey);
   }
 
   @Override
   public void close() throws IOException {
-    book.close();
-  }
-
-  private final class SheetLines implements Lines {
-    private final Iterator<org.dhatim.fastexcel.reader.Row> rows = sheet.openStream().iterator();
-    private @Nullable String waiting;
-    private long waitingAt;
-    private long given;
-    private int width;
-    private boolean ended;
-
-    SheetLines() throws IOException {}
-
-    @Override
-    public @Nullable String next() {
-      try {
-        if (waiting == null && rows.hasNext()) {
-          var row = rows.next();
-          waitingAt = row.getRowNum();
-          waiting = line(row.stream().map(cells::text).toList());
-        }
-      } catch (RuntimeException e) {
-        throw unreadable(e);
-      }
-      ended = waiting == null;
-      if (++given < waitingAt) {
-        return "\n";
-      }
-      String line = waiting;
-      waiting = null;
-      return line;
-    }
-
-    /** A sheet may have empty cells with a style beyond its table, and lacks those without one. */
-    private String line(List<String> texts) {
-      Row row = new Row(waitingAt, texts, false);
-      width = Math.max(width, row.width());
-      return IntStream.range(0, width)
-          .mapToObj(column -> '"' + row.cell(column).replace("\"", "\"\"") + '"')
-          .collect(Collectors.joining(",", "", "\n"));
-    }
-
-    @Override
-    public boolean hasEnded() {
-      return ended;
-    }
+    zip.close();
   }
 }

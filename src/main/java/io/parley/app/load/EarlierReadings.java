@@ -1,0 +1,130 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import io.parley.app.load.read.Line;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses a file whose rows the stream has in another reading: as release 1.0.0 misread them, or
+ * with other columns left out. Hashes and ids come from the values, so those rows would count
+ * twice.
+ *
+ * <p>It reads the file both ways, and looks for the rows whose identity differs: in the bookmarks
+ * that reach the first such row, and among the stream's ids.
+ */
+record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
+  /** {@code leftOut} is what the stream's latest load left out. */
+  void requireNone(List<String> leftOut) throws IOException {
+    List<String> now = input.options().list(Option.LEAVE_OUT);
+    if (!leftOut.equals(now)) {
+      requireNone(leftOut, false, "this row was loaded with other columns left out");
+    }
+    if (input.mayDifferFromLegacy()) {
+      requireNone(
+          List.of(),
+          true,
+          "this row was loaded in another form, probably because release 1.0.0 misread it");
+    }
+  }
+
+  private void requireNone(List<String> leftOut, boolean legacy, String cause) throws IOException {
+    Line stored;
+    try (Input other = input.reopen(leftOut, legacy)) {
+      stored = bookmarks.list().isEmpty() ? null : firstStored(other);
+    }
+    if (stored != null) {
+      throw LoadException.refusal(
+          Problem.at(
+              stored.place(),
+              "%s, so the file's rows would count twice. Nothing was appended. Undo the earlier load, and load the file again; --undo does that, and --loads lists them. If that load must stay, or some of its rows were erased or voided, delete those rows from the file"
+                  .formatted(cause)));
+    }
+  }
+
+  private @Nullable Line firstStored(Input other) throws IOException {
+    input.rewind(Input.Listener.NONE, false);
+    other.rewind(Input.Listener.NONE, false);
+    List<Row> moved = new ArrayList<>();
+    Row first = null;
+    Bookmark read = Bookmark.START;
+    Line now = input.next();
+    for (Line then = next(other); then != null; then = next(other)) {
+      read = first == null ? read.after(then) : read;
+      while (now != null && now.number() < then.number()) {
+        now = input.next();
+      }
+      String id = then.id();
+      if (now != null
+          && now.number() == then.number()
+          && (id == null ? now.hashed().equals(then.hashed()) : id.equals(now.id()))) {
+        continue;
+      }
+      // The question has no payload, because a left-out value must not reach the node.
+      Line bare = new Line(then.place(), "", id, null, "\"json\":{}", null, "", false, null);
+      Row row =
+          new Row(
+              bare,
+              BatchSender.OWN + "\"id\":" + JsonText.quote(String.valueOf(id)),
+              "?",
+              read,
+              Standing.UNCERTAIN);
+      first = first == null ? row : first;
+      if (id == null) {
+        break;
+      }
+      moved.add(row);
+      Line known = moved.size() < RowCorrections.MAX_LINES ? null : firstKnown(moved);
+      if (known != null) {
+        return known;
+      }
+    }
+    return first != null && isBookmarked(first.end, other) ? first.line : firstKnown(moved);
+  }
+
+  /** A load cannot have stored anything beyond a fault. */
+  private static @Nullable Line next(Input other) throws IOException {
+    try {
+      return other.next();
+    } catch (LoadException e) {
+      return null;
+    }
+  }
+
+  private boolean isBookmarked(Bookmark read, Input other) throws IOException {
+    String own = read.fingerprint();
+    List<Stored> reaching =
+        bookmarks.list().entrySet().stream()
+            .filter(
+                source ->
+                    source
+                        .getValue()
+                        .map(text -> text.startsWith(own) || own.startsWith(text))
+                        .orElse(true))
+            .flatMap(source -> bookmarks.cached(source.getKey()).stream())
+            .filter(stored -> stored.bookmark().lines() >= read.lines())
+            .toList();
+    return reaching.stream().anyMatch(stored -> stored.bookmark().includes(read))
+        || new Comparison(other, reaching).continued().isPresent();
+  }
+
+  /** Empties the list. An erased row counts, because it would come back under its new id. */
+  private @Nullable Line firstKnown(List<Row> rows) {
+    new RowCorrections(target, input).lookUp(rows);
+    rows.removeIf(
+        row ->
+            row.needsAppending()
+                || row.standing == Standing.UNDONE
+                || (row.standing.isRemoved() && input.options().restores()));
+    Line known = rows.isEmpty() ? null : rows.get(0).line;
+    rows.clear();
+    return known;
+  }
+}

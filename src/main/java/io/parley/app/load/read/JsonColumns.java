@@ -1,0 +1,134 @@
+package io.parley.app.load.read;
+
+import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.LoadOptions;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.option.Questions;
+import io.parley.app.load.table.ColumnNames;
+import io.parley.app.load.table.LocalValues;
+import io.parley.app.load.table.TableOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/**
+ * Applies the options for columns to JSON. A member's path has dots between the names, and passes
+ * through arrays, so {@code items.price} is the price of each item.
+ */
+final class JsonColumns {
+  private static final int MAX_DEPTH = 200;
+  private static final int MAX_LISTED = 1000;
+
+  private final LoadOptions options;
+  private final TableOptions formats;
+  private final Set<String> leftOut = new HashSet<>();
+
+  /** The paths that were met. Members may be optional, so only the end shows a misspelt name. */
+  private final Set<String> seen = new LinkedHashSet<>();
+
+  JsonColumns(LoadOptions options) {
+    this.options = options;
+    this.formats = new TableOptions(options, false);
+    for (String names : options.list(Option.LEAVE_OUT)) {
+      leftOut.add(ColumnNames.folded(names));
+      leftOut.addAll(ColumnNames.split(ColumnNames.folded(names), List.of()));
+    }
+  }
+
+  /** Copies the value without what is left out, and with each scalar as the function gives it. */
+  private Object copy(
+      Object value, String path, int depth, BiFunction<String, Object, Object> scalar) {
+    if (depth > MAX_DEPTH) {
+      if (options.namesValues() || !leftOut.isEmpty()) {
+        throw new LoadException("options for columns need JSON of at most 200 levels");
+      }
+      return value;
+    } else if (value instanceof List<?> items) {
+      List<Object> copies = new ArrayList<>();
+      items.forEach(item -> copies.add(copy(item, path, depth + 1, scalar)));
+      return copies;
+    } else if (value instanceof Map<?, ?> members) {
+      Map<Object, Object> kept = new LinkedHashMap<>();
+      members.forEach(
+          (name, member) -> {
+            String inner = path.isEmpty() ? name.toString() : path + "." + name;
+            boolean dropped = !leftOut.isEmpty() && leftOut.contains(ColumnNames.folded(inner));
+            if (dropped || seen.size() < MAX_LISTED) {
+              seen.add(inner);
+            }
+            Object copy = copy(member, inner, depth + 1, scalar);
+            if (!dropped) {
+              kept.put(name, copy);
+            }
+          });
+      return kept;
+    }
+    return value instanceof String || value instanceof JsonValues.Numeral
+        ? scalar.apply(path, value)
+        : value;
+  }
+
+  Object kept(Object value) {
+    return copy(value, "", 0, (path, scalar) -> scalar);
+  }
+
+  /** Binds the options to its paths, and returns the first value at each path that none names. */
+  private Map<String, String> bind(Object value) {
+    Map<String, String> scalars = new LinkedHashMap<>();
+    var unused =
+        copy(
+            value,
+            "",
+            0,
+            (path, scalar) -> scalars.computeIfAbsent(path, none -> scalar.toString()));
+    scalars.keySet().removeAll(formats.bind(scalars.keySet(), Set.of(), missing -> {}));
+    return scalars;
+  }
+
+  /** A JSON number always has a decimal point, but may be a date such as 20260302. */
+  Object converted(Object value, String place) {
+    var unused = bind(value);
+    return copy(
+        value,
+        "",
+        0,
+        (path, scalar) -> {
+          Option option = formats.optionFor(path);
+          if (option == null || (option != Option.DATE && !(scalar instanceof String))) {
+            return scalar;
+          }
+          Map<String, String> cell = new HashMap<>(Map.of(path, scalar.toString()));
+          List<Problem> problems = formats.convert(cell, Set.of(), place);
+          if (!problems.isEmpty()) {
+            throw new BadLineException(problems);
+          }
+          return cell.getOrDefault(path, "");
+        });
+  }
+
+  /** Points out local dates and amounts whose format no option names. */
+  List<Problem> hints(Line line) {
+    return Questions.grouped(LocalValues.hints(line.number(), bind(line.fields())));
+  }
+
+  /** Refuses a name to leave out that no record has had so far, and warns of other such names. */
+  void requireNames(Consumer<Problem> warnings) {
+    for (String names : options.list(Option.LEAVE_OUT)) {
+      for (String name : ColumnNames.split(names, seen)) {
+        if (ColumnNames.alike(name, seen).isEmpty()) {
+          throw new LoadException(ColumnNames.noSuchColumn(Option.LEAVE_OUT, name, seen));
+        }
+      }
+    }
+    var unused = formats.bind(seen, Set.of(), warnings);
+  }
+}

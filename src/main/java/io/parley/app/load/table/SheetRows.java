@@ -1,0 +1,202 @@
+package io.parley.app.load.table;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the rows of a sheet that have a value or lack a formula's result. No formula is evaluated.
+ *
+ * <p>Libraries save a formula without a result, or with 0, and ask for a recalculation on opening.
+ * In such a workbook, a 0 counts as unsaved if no formula of the sheet has another result, and as
+ * doubtful if none in its column has. That and the merged ranges, which follow the last row, are
+ * known only after a whole pass, the {@link Survey}.
+ */
+final class SheetRows implements Sample.Rows {
+  private static final Pattern ADDRESS = Pattern.compile("\\b([A-Z]{1,3})[0-9]+\\b");
+
+  /** These match formulas in which # stands for a cell of the formula's own column. */
+  private static final Pattern SUM =
+      Pattern.compile(
+          "(SUM|SUBTOTAL|AGGREGATE)\\([0-9,]*+#([#:,+]|\\)\\+SUM\\()*+\\)|#(\\+#)++|SUBTOTAL\\(\\d+,[^\\[]*\\[[^\\[]*]\\)");
+
+  private static final Pattern STATISTIC =
+      Pattern.compile("(SUM|AVERAGE|COUNT|MIN|MAX|MEDIAN)\\w*\\([^()]*#:#[^()]*\\)");
+
+  /** A range of merged cells. Columns count from 0. */
+  record Merge(int top, int bottom, int left, int right) {}
+
+  /** {@code computed} has the columns in which a formula has a result other than 0. */
+  record Survey(List<Merge> merges, BitSet computed, boolean recalculates) {
+    static final Survey NONE = new Survey(List.of(), new BitSet(), false);
+
+    static Survey of(XmlPart xml, boolean recalculates) throws XMLStreamException {
+      Survey survey = new Survey(new ArrayList<>(), new BitSet(), recalculates);
+      int column = -1;
+      for (boolean formula = false; xml.nextIn("worksheet"); formula = xml.is("f")) {
+        if (xml.is("row") || xml.is("c")) {
+          column = xml.is("row") ? -1 : column(xml.attribute("r"), column + 1);
+        } else if (formula && xml.is("v") && !isPlaceholder(xml.text())) {
+          survey.computed.set(column);
+        } else if (xml.is("mergeCell") && xml.attribute("ref").matches("\\w+\\d:\\w+\\d")) {
+          String[] ends = xml.attribute("ref").split(":", -1);
+          survey.merges.add(
+              new Merge(line(ends[0]), line(ends[1]), column(ends[0], 0), column(ends[1], 0)));
+        }
+      }
+      survey.merges.sort(Comparator.comparingInt(Merge::top));
+      return survey;
+    }
+  }
+
+  final Survey survey;
+  private final XmlPart xml;
+  private final SheetCells spelling;
+
+  /** The roles of shared formulas, whose text only their first cell has. */
+  private final Map<String, Cell.Role> shared = new HashMap<>();
+
+  /** The first cell of each merged range that reaches the current row. */
+  private final Map<Merge, Cell> merged = new HashMap<>();
+
+  private int nextMerge;
+  private long line;
+  private int width;
+
+  SheetRows(XmlPart xml, SheetCells spelling, Survey survey) {
+    this.xml = xml;
+    this.spelling = spelling;
+    this.survey = survey;
+  }
+
+  @Override
+  public @Nullable Row next() {
+    try {
+      while (xml.nextIn("worksheet")) {
+        Row row = xml.is("row") ? row() : null;
+        if (row != null
+            && (row.width() > 0
+                || row.typed().stream().anyMatch(cell -> cell.type() == Cell.Type.UNSAVED))) {
+          return row;
+        }
+      }
+      return null;
+    } catch (XMLStreamException | RuntimeException e) {
+      throw Workbook.unreadable(e);
+    }
+  }
+
+  private Row row() throws XMLStreamException {
+    line = xml.attribute("r").isEmpty() ? line + 1 : Long.parseLong(xml.attribute("r"));
+    // A sheet may have empty cells with a style beyond its table, and lacks those without one.
+    List<Cell> cells = new ArrayList<>(Collections.nCopies(width, Cell.EMPTY));
+    for (int column = -1; xml.nextIn("row"); ) {
+      if (xml.is("c")) {
+        column = column(xml.attribute("r"), column + 1);
+        Cell cell = cell(column);
+        if (!cell.equals(Cell.EMPTY)) {
+          cells.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), Cell.EMPTY));
+          cells.set(column, cell);
+        }
+      }
+    }
+    width = cells.size();
+    List<String> texts = new ArrayList<>(cells.stream().map(Cell::text).toList());
+    merged.keySet().removeIf(merge -> merge.bottom < line);
+    merged.forEach(
+        (merge, first) -> {
+          // Some programs repeat the value in the covered cells, where nobody sees it.
+          if (texts.get(merge.left).isEmpty()
+              || (first.isAmount() && first.equals(cells.get(merge.left)))) {
+            texts.set(merge.left, "");
+            cells.set(merge.left, first);
+          }
+        });
+    while (nextMerge < survey.merges.size() && survey.merges.get(nextMerge).top <= line) {
+      Merge merge = survey.merges.get(nextMerge++);
+      if (merge.top == line && merge.left < width) {
+        merged.put(merge, cells.get(merge.left));
+      }
+    }
+    return new Row(line, texts, false, cells);
+  }
+
+  private Cell cell(int column) throws XMLStreamException {
+    String type = xml.attribute("t");
+    String style = xml.attribute("s");
+    String value = null;
+    Cell.Role formula = null;
+    while (xml.nextIn("c")) {
+      if (xml.is("f")) {
+        String group = xml.attribute("si");
+        String text = xml.text();
+        formula = text.isEmpty() ? shared.getOrDefault(group, Cell.Role.VALUE) : role(text, column);
+        if (!group.isEmpty() && formula != Cell.Role.VALUE) {
+          shared.put(group, formula);
+        }
+      } else if (xml.is("v") || xml.is("is")) {
+        value = xml.is("v") ? xml.text() : xml.richText();
+      }
+    }
+    Cell cell =
+        spelling.cell(
+            type, style, value == null ? "" : value, formula == null ? Cell.Role.VALUE : formula);
+    if (formula == null) {
+      return cell;
+    } else if (value == null || (value.isEmpty() && type.matches("n?"))) {
+      return new Cell("", Cell.Type.UNSAVED, formula);
+    } else if (survey.recalculates
+        && !value.isEmpty()
+        && isPlaceholder(value)
+        && !survey.computed.get(column)) {
+      return new Cell(
+          cell.text(),
+          survey.computed.isEmpty() ? Cell.Type.UNSAVED : Cell.Type.DOUBTFUL_ZERO,
+          formula);
+    }
+    return cell;
+  }
+
+  private static boolean isPlaceholder(String value) {
+    return value.isEmpty() || value.equals("0") || value.equals("0.0");
+  }
+
+  /** Files have English names of functions, whatever the language of their program. */
+  private static Cell.Role role(String formula, int column) {
+    String shape =
+        ADDRESS
+            .matcher(formula.toUpperCase(Locale.ROOT).replace("$", ""))
+            .replaceAll(address -> column(address.group(1), 0) == column ? "#" : "?");
+    if (shape.contains("!") || !(shape.contains("#") || shape.contains("SUBTOTAL"))) {
+      return Cell.Role.VALUE;
+    }
+    shape =
+        shape
+            .replaceAll("^[=+]+|\\s|_XLFN\\.", "")
+            .replaceFirst("^(?:ROUND|IFERROR)\\((.*),[^,]*\\)$", "$1");
+    if (SUM.matcher(shape).matches()) {
+      return Cell.Role.SUM;
+    }
+    return STATISTIC.matcher(shape).matches() ? Cell.Role.STATISTIC : Cell.Role.VALUE;
+  }
+
+  private static int line(String address) {
+    return Integer.parseInt(address.replaceAll("\\D", ""));
+  }
+
+  private static int column(String address, int otherwise) {
+    int column = 0;
+    for (int i = 0; i < Math.min(3, address.length()) && address.charAt(i) >= 'A'; i++) {
+      column = column * 26 + Character.digit(address.charAt(i), 36) - 9;
+    }
+    return column == 0 ? otherwise : column - 1;
+  }
+}

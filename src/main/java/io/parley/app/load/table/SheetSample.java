@@ -1,0 +1,84 @@
+package io.parley.app.load.table;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** The first rows of a sheet, in which a header of several rows has become one. */
+final class SheetSample implements Sample {
+  private final SheetRows source;
+  private final long first;
+  private final long end;
+  private final List<Row> rows = new ArrayList<>();
+
+  SheetSample(SheetRows source, TableOptions options, int size) {
+    this.source = source;
+    this.first = Objects.requireNonNullElse(options.headerLine, 1L);
+    this.end = first + size;
+    long widest = 0;
+    Row upper = source.next();
+    while (upper != null) {
+      Row lower = upper.line() < end ? source.next() : null;
+      if (lower != null
+          && options.columns.isEmpty()
+          && lower.filled().count() + upper.filled().count() > 2 * widest
+          && isOneHeader(upper, lower)) {
+        upper = joined(upper, lower);
+        continue;
+      }
+      if (upper.line() >= first) {
+        rows.add(upper);
+        widest = Math.max(widest, upper.filled().count());
+      }
+      upper = lower;
+    }
+  }
+
+  /** Some names span both rows, and another spans several names of the lower row. */
+  private boolean isOneHeader(Row upper, Row lower) {
+    return !lower.hasNumberOrDate()
+        && upper.filled().anyMatch(lower::isMerged)
+        && lower.filled().anyMatch(column -> !upper.has(column) && !above(upper, column).isEmpty());
+  }
+
+  private Row joined(Row upper, Row lower) {
+    IntStream columns = IntStream.range(0, lower.cells().size());
+    return new Row(
+        lower.line(),
+        columns
+            .mapToObj(
+                at ->
+                    lower.has(at)
+                        ? (above(upper, at) + " " + lower.cell(at)).strip()
+                        : upper.cell(at))
+            .toList(),
+        false);
+  }
+
+  private String above(Row upper, int column) {
+    for (SheetRows.Merge merge : source.survey.merges()) {
+      if (merge.bottom() == upper.line() && merge.left() <= column && column <= merge.right()) {
+        return upper.cell(merge.left());
+      }
+    }
+    return upper.cell(column);
+  }
+
+  @Override
+  public long first() {
+    return first;
+  }
+
+  @Override
+  public List<Row> rows(char separator) {
+    return rows.stream().filter(row -> row.line() < end && row.width() > 0).toList();
+  }
+
+  @Override
+  public Rows reader(long line, char separator) {
+    Iterator<Row> kept = rows.stream().filter(row -> row.line() >= line).iterator();
+    return () -> kept.hasNext() ? kept.next() : source.next();
+  }
+}

@@ -1,0 +1,70 @@
+package io.parley.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files whose cells are easy to misread, and files that were loaded in another reading. */
+@NullMarked
+class AppendCellsTest extends FilesFixture {
+  private static final Path SMALL = Path.of("src/test/resources/exports/small");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          mixed-comma.xlsx        # --decimal-comma=price     # price     # 1.789 1.659 1.70
+          subtotals.xlsx          # --summary-rows=skip       # amount    # 8.4 9 10 5
+          conditional-format.xlsx # --finished                # amount    # 8.4 9 10
+          iso-dates.xlsx          # --finished                # Date      # 2026-03-02 2026-03-03
+          merged.xlsx             # --finished                # id        # acme acme c
+          excel-money.csv         # --decimal-point=Net Sales # Net Sales # 1250.00 40.00
+          compact.csv             # --date=Date=yyyyMMdd      # Date      # 2026-03-02 2026-03-03
+          local-date.jsonl        # --date=date=dd.MM.yyyy    # date      # 2026-03-25
+          """)
+  void cellsKeepTheirValues(String file, String option, String column, String values) {
+    parley("append s", SMALL.resolve(file), option).expect(0);
+    parley("append s", SMALL.resolve(file), option).expect(0, "Appended 0");
+    assertEquals(
+        values, payloads().replaceAll(".*\"" + column + "\":\"(.*?)\".*\n", "$1 ").strip());
+  }
+
+  @Test
+  void whatLoadedWithoutAStopGetsAWarning() {
+    parley("append s", SMALL.resolve("compact.csv")).expect(0, "--date 'Date=yyyyMMdd'");
+    parley("append t", SMALL.resolve("local-date.jsonl")).expect(0, "--date 'date=");
+    piped("m,n\n\" $ 1.50 \",\"$2.50 \"\n", "append u --csv").expect(0, "--decimal-point 'm,n'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"append s", "append s --row-ids"})
+  void rowsThatWereMisreadAreNotDoubled(String append) throws IOException {
+    // Release 1.0.0 made this text of the workbook's first row.
+    parley(
+            append,
+            write("old.csv", "id,day,qty,price,amount\na,2027-01-05,3,2.8,1900-01-08T09:36:00\n"))
+        .expect(0);
+    parley(append, SMALL.resolve("conditional-format.xlsx")).expect(6, "line 2", "1.0.0");
+    parley("append s --undo old.csv").expect(0);
+    parley(append, SMALL.resolve("conditional-format.xlsx")).expect(0, "Appended 3");
+  }
+
+  @Test
+  void leftOutColumnsAreNeitherStoredNorAReasonToDoubleRows() throws IOException {
+    parley("append s --row-ids --leave-out mail", write("a.csv", "n,mail\n1,a\n2,b\n")).expect(0);
+    Path next = write("b.csv", "n,mail\n2,c\n3,d\n");
+    parley("append s --row-ids", next).expect(6, "other columns left out");
+    parley("append s --row-ids --leave-out mail", next).expect(0, "Appended 1");
+    String json = "{\"n\":\"4,5\",\"mail\":1}\n";
+    piped(json, "append s --leave-out mial").expect(2, "mial");
+    piped(json, "append s --leave-out mail --decimal-comma n").expect(0);
+    assertEquals("n:1 n:2 n:3 n:4.5 ", payloads().replaceAll("[{\"\n]", "").replace('}', ' '));
+  }
+}
