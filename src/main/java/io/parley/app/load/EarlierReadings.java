@@ -56,15 +56,19 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     Row first = null;
     Bookmark read = Bookmark.START;
     Line now = input.next();
+    long rows = 1;
     for (Line then = next(other); then != null; then = next(other)) {
       read = first == null ? read.after(then) : read;
       while (now != null && now.number() < then.number()) {
         now = input.next();
+        rows++;
       }
       String id = then.id();
       if (now != null
           && now.number() == then.number()
-          && (id == null ? now.hashed().equals(then.hashed()) : id.equals(now.id()))) {
+          && (id == null
+              ? rows == read.lines() && now.hashed().equals(then.hashed())
+              : id.equals(now.id()))) {
         continue;
       }
       // The question has no payload, because a left-out value must not reach the node.

@@ -41,7 +41,7 @@ class WorkbookTest extends InputFixture {
             + "{'Day':'2026-03-03','At':'2026-03-03T00:00:00','Time':'26:30:00','Item':'Zoë',"
             + "'Customer':'1234567890123','Post':'','Price':'-1234.5','Paid':'false','Twice':'-2469','Note':'#N/A'}",
         read(TILL, options("{'summaryRows':'skip'}")));
-    assertEquals(List.of(0L, 3L, 5L, 7L), warnings.stream().map(Problem::line).toList());
+    assertEquals(List.of(0L, 3L, 6L, 7L), warnings.stream().map(Problem::line).toList());
     assertTrue(warnings.get(0).message().contains("only \"Sales\" has a table"));
   }
 
@@ -115,6 +115,7 @@ class WorkbookTest extends InputFixture {
           n;s~2;2=SUM(A$2:A2)~3;5=B2+A3 # - # {} # {n:2,s:2} {n:3,s:5}
           a;n~x;1.789~y;~z;1,5 # - # {'decimalComma':['n'],'fillDown':['n']} # {a:x,n:1.789} {a:y,n:1.789} {a:z,n:1.5}
           a;b;n~x;1;9~;2;~;4;9 # A2:A3 C2:C4 # {} # {a:x,b:1,n:9} {a:x,b:2,n:} {a:,b:4,n:}
+          a;b;n~x;t;5~y;u;5~z;;10 # B3:B4 # {} # {a:x,b:t,n:5} {a:y,b:u,n:5} {a:z,b:u,n:10}
           a;Sales~;net;tax~x;1;2 # A1:A2 B1:C1 # {} # {a:x,Sales net:1,Sales tax:2}
           """)
   void formulasAndMergedCellsCountOnce(String rows, String merges, String options, String payloads)

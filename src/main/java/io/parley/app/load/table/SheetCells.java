@@ -74,7 +74,8 @@ final class SheetCells {
       String own = format(id, written);
       String former = conditional.getOrDefault(id, own);
       // Letters beside digits are a unit, as in 0.00 USD.
-      String format = own.matches("(?!.*s]?[.,]0).*[#0].*") ? own.replaceAll("[ymdhs]", "_") : own;
+      String format =
+          own.matches("(?!.*(:|yy|mmm|s]?[.,]0)).*[#0].*") ? own.replaceAll("[ymdhs]", "_") : own;
       differs |= !format.equals(former);
       formats.add(legacy ? former : format);
     }

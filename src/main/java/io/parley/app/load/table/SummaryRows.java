@@ -96,7 +96,8 @@ final class SummaryRows {
     return filled.length == 1
         && row.has(0)
         && (columns > 2 || row.cells().size() == 1)
-        && !Row.isNumberOrDate(row.cell(0));
+        && !Row.isNumberOrDate(row.cell(0))
+        && names.filled().noneMatch(row::isMerged);
   }
 
   /** A word such as Total, and then only amounts. */
@@ -130,7 +131,9 @@ final class SummaryRows {
 
   /** Whether it lacks a value that all records had. */
   private boolean hasNewGap(Row row) {
-    return names.filled().anyMatch(column -> !hadGap[column] && !row.has(column));
+    return names
+        .filled()
+        .anyMatch(column -> !hadGap[column] && !row.has(column) && !row.isMerged(column));
   }
 
   private static double number(String cell) {
