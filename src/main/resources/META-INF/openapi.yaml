@@ -1707,7 +1707,7 @@ paths:
       tags:
       - streams
       summary: Load a file into a stream
-      description: Reads CSV, xlsx, JSON or text, perhaps compressed with gzip, as `parley append` does, so a repeated request stores only what is missing. Needs `parley-writer`, the right to append to the stream, and the names under `append/STREAM/`. The option `replace` needs `parley-corrector`. A file may have 10 MiB, 100 MiB after decompression, and 1,000,000 rows. A problem's `report` tells how far the load came.
+      description: Reads CSV, xlsx, JSON or text, perhaps compressed with gzip, as `parley append` does, so a repeated request stores only what is missing. Needs `parley-writer`, the right to append to the stream, and the names under `append/STREAM/`. The options `replace`, `supersede` and `reload` need `parley-corrector`. A file may have 10 MiB, 100 MiB after decompression, and 1,000,000 rows. A problem's `report` tells how far the load came.
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/target'
@@ -8457,6 +8457,7 @@ components:
               entries: {type: integer, format: int64}
               replaced: {type: integer, format: int64}
               state: {type: string, enum: [finished, interrupted, undone]}
+              supersededBy: {type: string, description: The source of the file that has taken its place}
         options: {type: object, additionalProperties: true, description: 'The options of the latest upload, without those that concern only one file, such as `replace`'}
     LoadReport:
       type: object
@@ -8470,6 +8471,8 @@ components:
         repeated: {type: integer, format: int64, description: Rows with the id and content of an earlier row}
         erased: {type: integer, format: int64, description: Rows that are left out because their entry was erased}
         voided: {type: integer, format: int64, description: Rows that are left out because their entry was voided}
+        superseded: {type: integer, format: int64, description: Entries of an earlier load that the option `supersede` or `reload` voids}
+        proposedIds: {type: object, additionalProperties: true, description: The options `idField` and `rowIds` that a dry run proposes for exports that overlap}
         compared: {type: boolean, description: False if a fault kept the rows from being compared with the stream}
         source: {type: string}
         load: {type: string, description: The name by which it can be undone}

@@ -8,15 +8,15 @@ import {badge, button, field, footer, hint, input, panel, timestamp} from '../ui
 
 /** @import {Tone} from '../ui.js' */
 /** @import {View} from '../view.js' */
-/** @typedef {{load: string, file: string, time: string, entries: number, replaced: number, state: string}} Load */
+/** @typedef {{load: string, file: string, time: string, entries: number, replaced: number, state: string, supersededBy?: string}} Load */
 
 const MAX_SHOWN = 100;
 
 /** @type {Record<string, Tone>} */
 const TONES = {finished: 'good', interrupted: 'warning', undone: 'neutral'};
 
-/** @type {(view: View, stream: string, loads: Load[], onUndone: () => void) => HTMLElement | false} */
-export function historyPanel(view, stream, loads, onUndone) {
+/** @type {(view: View, stream: string, loads: Load[], onUndone: () => void, supersede?: (load: string) => void) => HTMLElement | false} */
+export function historyPanel(view, stream, loads, onUndone, supersede) {
   /** @param {Load} load */
   function undo({load, file, entries, replaced}) {
     const content = [
@@ -33,6 +33,9 @@ export function historyPanel(view, stream, loads, onUndone) {
     });
   }
 
+  /** @param {Load} one */
+  const actions = one => [supersede && button('Replace with this file', () => supersede(one.load)), button('Undo', () => undo(one), {class: 'danger'})];
+
   const rows = table(loads.slice(0, MAX_SHOWN), {
     label: 'Loads',
     key: one => one.load,
@@ -42,8 +45,8 @@ export function historyPanel(view, stream, loads, onUndone) {
       ['Loaded', one => timestamp(one.time)],
       ['Entries', one => number(one.entries), 'number'],
       ['Replaced', one => number(one.replaced), 'number'],
-      ['State', ({state}) => badge(TONES[state] ?? 'neutral', capitalised(state))],
-      ['Actions', one => one.state !== 'undone' && view.user.may('parley-corrector') && button('Undo', () => undo(one), {class: 'danger'}), 'actions'],
+      ['State', ({state, supersededBy}) => (supersededBy ? badge('neutral', 'Superseded') : badge(TONES[state] ?? 'neutral', capitalised(state)))],
+      ['Actions', one => one.state !== 'undone' && !one.supersededBy && view.user.may('parley-corrector') && actions(one), 'actions'],
     ],
   });
   const cut = loads.length > MAX_SHOWN && footer(hint(`These are the latest ${MAX_SHOWN}. parley append --loads lists all.`));

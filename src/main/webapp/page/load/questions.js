@@ -36,6 +36,8 @@ const OPTIONS = /** @type {Record<string, [label: string, example?: string | num
   plainKeys: ['Keys without .0'],
   removedRows: ['Erased or voided rows', 'skip'],
   replace: ['Replace changed rows'],
+  supersede: ['Replaces the load', 'sales.csv'],
+  reload: ['Replaces its own earlier load'],
   reason: ['Reason for replacing', 'Corrected export'],
   newFile: ['It is another file'],
   source: ['Source', 'till-2'],
@@ -80,7 +82,7 @@ export function questions({problems, warnings}, options, change, mayCorrect) {
   /** @type {(problem: Problem, tone: 'bad' | 'warning') => HTMLElement} */
   function question(problem, tone) {
     const {choices, option = '', count, column} = problem;
-    const allowed = choices.filter(choice => mayCorrect || !choice.options.replace);
+    const allowed = choices.filter(choice => mayCorrect || !(choice.options.replace || choice.options.supersede));
     const typed = choices.length === 0 && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(options, patch)));
     const content = [
       el('p', {}, el('strong', {}, tone === 'bad' ? 'Needs an answer' : 'Worth a look'), count > 1 && ` · ${number(count)} times`),

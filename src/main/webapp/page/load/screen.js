@@ -182,8 +182,9 @@ export function loadScreen(view, stream) {
     }
     const file = upload;
     const open = tried.problems.length;
-    const isIdle = tried.compared && tried.new + tried.changed === 0;
-    const advice = open > 0 ? `${count(open, 'problem needs', 'problems need')} an answer first.` : isIdle ? `There is nothing to add to ${stream}.` : `Ready to load into ${stream}.`;
+    const isIdle = tried.compared && tried.new + tried.changed === 0 && !tried.superseded;
+    const voids = tried.superseded ? ` This voids ${count(tried.superseded, 'entry', 'entries')} of the earlier load.` : '';
+    const advice = open > 0 ? `${count(open, 'problem needs', 'problems need')} an answer first.` : isIdle ? `There is nothing to add to ${stream}.` : `Ready to load into ${stream}.${voids}`;
     return [el('div', {}, el('strong', {}, open > 0 && tried.rows === 0 ? 'No row can be read yet' : countsOf(tried)), hint(advice)), button('Load', () => load(file), {class: 'primary', disabled: open > 0 || isIdle})];
   }
 
@@ -198,13 +199,20 @@ export function loadScreen(view, stream) {
       el('a', {href: `#streams?${new URLSearchParams({stream})}`}, 'See the entries'),
     );
     const left = report.problems.map(problem => el('p', {}, capitalised(problem.message)));
-    return keyed('/loaded', notice(left.length > 0 ? 'warning' : 'good', el('div', {class: 'load-note'}, el('strong', {}, `Loaded into ${stream}`), el('p', {}, countsOf(report)), left, next)));
+    return keyed('/loaded', notice(left.length > 0 ? 'warning' : 'good', el('div', {class: 'load-note'}, el('strong', {}, `Loaded into ${stream}`), el('p', {}, countsOf(report), report.superseded ? `. Voided ${count(report.superseded, 'entry', 'entries')} of the earlier load.` : ''), left, next)));
   }
 
   /** @param {string} name */
   function add(name) {
     adding = name;
     draw();
+  }
+
+  /** @param {Options} ids */
+  function idProposal(ids) {
+    const again = loads.length > 0 ? ' Load the earlier files again with the same ID first.' : '';
+    const text = `If your exports may overlap, identify each row by ${ids.idField}. It then counts once, even if a later export changes it.${again}`;
+    return keyed('/ids', notice(options.rowIds ? 'warning' : 'info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, ...ids}))))));
   }
 
   function draw() {
@@ -220,10 +228,11 @@ export function loadScreen(view, stream) {
           'div',
           {class: 'stack', 'data-key': '/dry-run'},
           tried && questions(tried, options, change, view.user.may('parley-corrector')),
+          tried?.proposedIds && idProposal(tried.proposedIds),
           optionsPanel({options, columns, adding, isRemembered}, change, add),
           tried && preview(tried),
         ),
-      historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal)))),
+      historyPanel(view, stream, loads, () => run('Checking', signal => readLoads(signal).then(() => dryRun(signal))), isAsking ? supersede => change({...options, supersede}) : undefined),
     );
   }
 

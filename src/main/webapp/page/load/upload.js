@@ -8,7 +8,7 @@ import {size} from '../text.js';
 /** @typedef {{name: string, kind: string, empty: number, example: string}} ColumnKind */
 /** @typedef {{line: number, id?: string, key?: string, json?: string, text?: string}} Sample */
 /** @typedef {Record<'rows' | 'new' | 'known' | 'changed' | 'repeated' | 'erased' | 'voided', number>} Counts */
-/** @typedef {Counts & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string}} Report */
+/** @typedef {Counts & {format: string, compared: boolean, entries: Sample[], columns: ColumnKind[], problems: Problem[], warnings: Problem[], load?: string, superseded?: number, proposedIds?: Options}} Report */
 /** @typedef {{name: string, size: number, body: Blob}} Upload */
 
 /** These are the node's limits. A server may refuse a larger body without saying why. */

@@ -34,6 +34,7 @@ final class BatchSender {
   private final LoadOptions options;
   private final RowCorrections corrections;
   private final Report report;
+  private final TimeCoverage coverage;
   private final boolean events;
 
   /** The content of each id that this dry run has found new; null unless it is one. */
@@ -58,6 +59,7 @@ final class BatchSender {
       Input input,
       @Nullable Resumption resumption,
       @Nullable HashTable pretended,
+      TimeCoverage coverage,
       Report report) {
     this.target = target;
     this.resumption = resumption;
@@ -65,6 +67,7 @@ final class BatchSender {
     this.corrections = new RowCorrections(target, input);
     this.pretended = pretended;
     this.report = report;
+    this.coverage = coverage;
     this.events = options.has(Option.CLOUDEVENTS);
     this.maxLines = options.number(Option.BATCH, DEFAULT_LINES);
     this.opening = "{\"op\":\"append\",\"stream\":" + JsonText.quote(stream) + ",";
@@ -142,7 +145,7 @@ final class BatchSender {
     }
     for (Row row : batch) {
       // A till may use an id again once the node has forgotten it, and only the append can tell.
-      if (row.differsFromOriginal && !options.has(Option.REPLACE)) {
+      if (row.differsFromOriginal && !options.replaces()) {
         row.standing = Standing.UNCERTAIN;
       }
     }
@@ -188,6 +191,16 @@ final class BatchSender {
   }
 
   private void pretend(Row row, HashTable earlier) {
+    if (resumption != null && options.supersedes()) {
+      resumption.hold(row);
+      if (resumption.history().successor() != null
+          && row.standing == Standing.KNOWN
+          && row.entry.isEmpty()) {
+        report.problem(
+            Problem.at(
+                row.line.place(), "its superseded entry has expired, and cannot be restored"));
+      }
+    }
     if (row.needsAppending() && !row.event.isEmpty()) {
       long id = HashTable.hash(row.event);
       long content = HashTable.hash(row.line.members()) | 1;
@@ -209,6 +222,9 @@ final class BatchSender {
   private void count(Row row) {
     if (!row.settled) {
       row.settled = true;
+      if (row.standing == Standing.NEW) {
+        coverage.countAsNew(row.line);
+      }
       report.count(row, corrections.applies(row));
     }
   }
@@ -250,6 +266,9 @@ final class BatchSender {
   }
 
   private void commit(List<Row> batch, boolean last) {
+    if (resumption != null) {
+      batch.forEach(resumption::hold);
+    }
     // Corrections come first, because the bookmark must not pass a row that is not stored.
     correct(batch.stream().filter(row -> !row.settled && corrections.applies(row)).toList());
     List<Row> fresh = batch.stream().filter(Row::needsAppending).toList();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The registers that say what a stream has of each input. {@code append/STREAM/ID} holds the {@link
@@ -23,7 +24,14 @@ final class Bookmarks {
   private static final String RECENT = "recent";
 
   /** A register's value. */
-  record Stored(String source, String alias, Bookmark bookmark, History history) {}
+  record Stored(String source, String alias, Bookmark bookmark, History history) {
+    /** Whether the name is that of the source, of its alias, or the end of this path. */
+    boolean isCalled(String name, String path) {
+      return source.equals(name)
+          || alias.equals(name)
+          || ("/" + path).replace('\\', '/').endsWith("/" + name.replace('\\', '/'));
+    }
+  }
 
   private final Target target;
   private final String prefix;
@@ -52,6 +60,12 @@ final class Bookmarks {
     }
     ids.replaceAll((id, none) -> Optional.ofNullable(fingerprints.get(id)));
     return ids;
+  }
+
+  /** Each source once, as {@link #cached} has it. */
+  Stream<Stored> all() {
+    return list().keySet().stream()
+        .flatMap(id -> cached(id).filter(one -> id(one.source).equals(id)).stream());
   }
 
   /** May miss what another process has written since this one first asked. */
@@ -88,7 +102,7 @@ final class Bookmarks {
     JsonObject common = value.add("path", history.path()).add("alias", stored.alias).build();
     JsonObjectBuilder whole = JsonText.builder();
     common.forEach(whole::add);
-    whole.add("loads", JsonText.array(history.loads().stream().map(Load::json).toList()));
+    history.details().forEach(whole::add);
     return put(id(stored.source), whole.build())
         + (stored.alias.equals(stored.source) ? "" : put(id(stored.alias), common));
   }

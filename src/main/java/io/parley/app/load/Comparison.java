@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** How a file relates to some that were appended. It is read once, up to the end of the longest. */
 final class Comparison {
   static final String LINE_DIFFERS = "a line differs";
+  static final String OPTION_DIFFERS = "it has the same rows, and a key or an option differs";
 
   private final Collection<Stored> candidates;
 
@@ -124,7 +125,7 @@ final class Comparison {
   Optional<String> changeOf(Bookmark stored) {
     Bookmark same = positions.get(stored.lines());
     if (same != null && !stored.marks().isEmpty() && same.text() == stored.text()) {
-      return Optional.of("a key or an option such as --text or --id-field differs");
+      return Optional.of(OPTION_DIFFERS);
     }
     boolean sameEnds =
         same != null

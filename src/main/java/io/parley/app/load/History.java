@@ -5,6 +5,7 @@ import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.table.ColumnNames;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,9 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param ids the {@link #idRule} of its loads; null if an older command wrote the register
  * @param path the file that was loaded last
  * @param loads the latest ones, oldest first
+ * @param rows the entries of its rows with ids, whichever load has added them
+ * @param superseding the sources that it has begun to supersede, and whose rows may still count
+ * @param successor the source that has superseded it
  */
-record History(@Nullable String ids, String path, List<Load> loads) {
-  static final History NONE = new History(null, "", List.of());
+record History(
+    @Nullable String ids,
+    String path,
+    List<Load> loads,
+    EntrySet rows,
+    List<String> superseding,
+    @Nullable String successor) {
+  static final History NONE = of(JsonValue.EMPTY_JSON_OBJECT);
   static final String ROW_IDS = "rows";
 
   private static final int MAX_LOADS = 10;
@@ -28,7 +38,17 @@ record History(@Nullable String ids, String path, List<Load> loads) {
     return new History(
         value.getString("ids", null),
         value.getString("path", ""),
-        JsonText.objects(value, "loads").stream().map(Load::new).toList());
+        JsonText.objects(value, "loads").stream().map(Load::new).toList(),
+        new EntrySet(value),
+        JsonText.texts(value, "superseding"),
+        value.getString("successor", null));
+  }
+
+  /** The members that only the source's own register has, and not that of its alias. */
+  JsonObject details() {
+    List<JsonObject> all = loads.stream().map(Load::json).toList();
+    return rows.writeTo(
+        JsonText.object("loads", all, "superseding", superseding, "successor", successor));
   }
 
   /** Equal for options that give a row the same id. It is empty if rows get none. */
@@ -58,7 +78,8 @@ record History(@Nullable String ids, String path, List<Load> loads) {
     all.removeIf(other -> other.number == load.number);
     all.add(load);
     all.sort(Comparator.comparingLong(one -> one.number));
-    return new History(ids, path, all.subList(Math.max(0, all.size() - MAX_LOADS), all.size()));
+    all.subList(0, Math.max(0, all.size() - MAX_LOADS)).clear();
+    return new History(ids, path, all, rows, superseding, successor);
   }
 
   /** How many erased or voided rows would come back if the undone loads were loaded again. */

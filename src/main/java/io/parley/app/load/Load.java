@@ -1,23 +1,19 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
-import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one run has added to a stream, together with the runs that resumed it after a failure. It
  * names only its own entries, and none that it found there.
  */
 final class Load {
-  /** Keeps the record within a register's size, although others append between its batches. */
-  private static final int MAX_RANGES = 5000;
 
   final long number;
   final String file;
@@ -34,8 +30,8 @@ final class Load {
   /** The number of the row that has the number {@link #first}. */
   final long firstRow;
 
-  /** For rows with ids: the first and last sequence number of each run of entries, by origin. */
-  private final Map<String, List<Long>> ranges = new TreeMap<>();
+  /** The entries of rows with ids. */
+  final EntrySet added;
 
   /** The identities of the entries whose response has not come. */
   final List<String> unconfirmed = new ArrayList<>();
@@ -46,9 +42,6 @@ final class Load {
   long replaced;
   boolean finished;
   boolean undone;
-
-  /** Whether it has more ranges than it could keep. */
-  boolean overflowed;
 
   /** How many of its entries were erased or voided before it was undone. */
   long removed;
@@ -61,6 +54,7 @@ final class Load {
     this.first = start.entries() + 1;
     this.last = start.entries();
     this.firstRow = firstRow;
+    this.added = new EntrySet();
   }
 
   Load(JsonObject json) {
@@ -71,55 +65,45 @@ final class Load {
     this.first = JsonText.number(json, "first");
     this.last = JsonText.number(json, "last");
     this.firstRow = JsonText.number(json, "firstRow");
-    JsonText.member(json, "ranges")
-        .forEach(
-            (origin, ends) ->
-                ranges.put(
-                    origin,
-                    new ArrayList<>(ends.asJsonArray().getValuesAs(JsonNumber::longValue))));
+    this.added = new EntrySet(json);
     unconfirmed.addAll(JsonText.texts(json, "unconfirmed"));
     this.replaced = JsonText.number(json, "replaced");
     this.reused = JsonText.number(json, "reused");
     this.finished = json.getBoolean("finished", false);
     this.undone = json.getBoolean("undone", false);
-    this.overflowed = json.getBoolean("overflowed", false);
+
     this.removed = JsonText.number(json, "removed");
   }
 
   JsonObject json() {
-    JsonObjectBuilder origins = JsonText.builder();
-    ranges.forEach((origin, ends) -> origins.add(origin, JsonText.array(ends)));
-    return JsonText.object(
-        "number",
-        number,
-        "file",
-        file,
-        "time",
-        time,
-        "start",
-        start,
-        "first",
-        first,
-        "last",
-        last,
-        "firstRow",
-        firstRow,
-        "ranges",
-        origins.build(),
-        "unconfirmed",
-        unconfirmed,
-        "replaced",
-        replaced,
-        "reused",
-        reused,
-        "finished",
-        finished,
-        "undone",
-        undone,
-        "overflowed",
-        overflowed,
-        "removed",
-        removed);
+    return added.writeTo(
+        JsonText.object(
+            "number",
+            number,
+            "file",
+            file,
+            "time",
+            time,
+            "start",
+            start,
+            "first",
+            first,
+            "last",
+            last,
+            "firstRow",
+            firstRow,
+            "unconfirmed",
+            unconfirmed,
+            "replaced",
+            replaced,
+            "reused",
+            reused,
+            "finished",
+            finished,
+            "undone",
+            undone,
+            "removed",
+            removed));
   }
 
   /** What users call it. */
@@ -127,7 +111,7 @@ final class Load {
     return source + "@" + number;
   }
 
-  JsonObject summary(String source) {
+  JsonObject summary(String source, @Nullable String successor) {
     String state = finished ? "finished" : "interrupted";
     return JsonText.object(
         "load",
@@ -141,21 +125,17 @@ final class Load {
         "replaced",
         replaced,
         "state",
-        undone ? "undone" : state);
+        undone ? "undone" : state,
+        "supersededBy",
+        successor);
   }
 
   long entries() {
-    long count = last - first + 1 + unconfirmed.size();
-    for (List<Long> ends : ranges.values()) {
-      for (int i = 0; i < ends.size(); i += 2) {
-        count += ends.get(i + 1) - ends.get(i) + 1;
-      }
-    }
-    return count;
+    return last - first + 1 + unconfirmed.size() + added.size();
   }
 
   boolean isEmpty() {
-    return entries() == 0 && replaced == 0 && !overflowed;
+    return entries() == 0 && replaced == 0;
   }
 
   /** Notes the node's response to a row's correction. A row that came back is this load's. */
@@ -163,39 +143,20 @@ final class Load {
     if (row.standing == Standing.CHANGED || row.standing == Standing.CORRECTED) {
       replaced++;
     } else {
-      stored(result);
-    }
-  }
-
-  /** Notes the entry that a response names. */
-  void stored(JsonObject result) {
-    long sequence = JsonText.number(result, "sequence");
-    List<Long> ends = ranges.computeIfAbsent(result.getString("origin"), none -> new ArrayList<>());
-    if (!ends.isEmpty() && ends.get(ends.size() - 1) == sequence - 1) {
-      ends.set(ends.size() - 1, sequence);
-    } else if (ends.size() < 2 * MAX_RANGES) {
-      ends.addAll(List.of(sequence, sequence));
-    } else {
-      overflowed = true;
+      added.add(result);
     }
   }
 
   /** Gives the members that name each of its entries in a correction. */
   void forEachEvent(String source, Consumer<String> events) {
-    for (long sequence = first; sequence <= last; sequence++) {
-      events.accept(
-          BatchSender.OWN
-              + "\"source\":%s,\"sourceSequence\":%s".formatted(JsonText.quote(source), sequence));
-    }
-    ranges.forEach(
-        (origin, ends) -> {
-          for (int i = 0; i < ends.size(); i += 2) {
-            for (long sequence = ends.get(i); sequence <= ends.get(i + 1); sequence++) {
-              events.accept(
-                  "\"origin\":%s,\"sequence\":%s".formatted(JsonText.quote(origin), sequence));
-            }
-          }
-        });
+    forEachNumber(source, first, last, events);
+    added.forEachEvent(events);
     unconfirmed.forEach(events);
+  }
+
+  static void forEachNumber(String source, long first, long last, Consumer<String> events) {
+    String start =
+        BatchSender.OWN + "\"source\":" + JsonText.quote(source) + ",\"sourceSequence\":";
+    LongStream.rangeClosed(first, last).forEach(sequence -> events.accept(start + sequence));
   }
 }

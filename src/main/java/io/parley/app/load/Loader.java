@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,43 @@ public final class Loader {
     if (input.isFile()) {
       input.verify();
     }
-    run(input, identify(input, report), report, false);
+    if (input.options().supersedes()) {
+      supersede(input, report);
+    } else {
+      run(input, identify(input, report, false), report, false);
+    }
+  }
+
+  private void supersede(Input input, Report report) throws IOException {
+    Supersession change = new Supersession(target, bookmarks, input);
+    change.requireCorrector();
+    Report trial = new Report(Report.Listener.NONE);
+    trial.begin(input, true);
+    // Another loader keeps the dry run out of this one's memory of recent files.
+    Recognition.Result tried = new Loader(target, stream).rehearse(input, change, trial);
+    trial.requireNoProblems();
+    boolean supersedes = !change.sources().isEmpty();
+    change.plan(tried.resumption(), report);
+    Recognition.Result found = Objects.requireNonNull(identify(input, report, supersedes));
+    found.resumption().superseding = change.sources();
+    run(input, found, report, false);
+    report.requireNoProblems();
+    change.complete(found.resumption().source());
+    if (report.superseded > 0 && input.options().hasIds()) {
+      // An archived entry is not found by its id, so its void may have hit a row of this file.
+      run(input, identify(input, trial, true), trial, false);
+    }
+  }
+
+  private Recognition.Result rehearse(Input input, Supersession change, Report report)
+      throws IOException {
+    var found = Objects.requireNonNull(identify(input, report, !change.sources().isEmpty()));
+    found.resumption().superseding = change.sources();
+    run(input, found, report, true);
+    if (!report.hasProblems() && (report.isEmpty() || input.incomplete() != null)) {
+      throw Supersession.refusal("the file has no rows, or is still being written");
+    }
+    return found;
   }
 
   /** Stores nothing. It reports the faults of the file, and does not throw them. */
@@ -54,7 +91,7 @@ public final class Loader {
     report.begin(input, true);
     Recognition.Result found = null;
     try {
-      found = identify(input, report);
+      found = input.options().supersedes() ? null : identify(input, report, false);
     } catch (BadLineException e) {
       // The pass below meets it again.
       report.notCompared();
@@ -63,19 +100,28 @@ public final class Loader {
       report.notCompared();
     }
     try {
-      run(input, found, report, true);
+      if (input.options().supersedes()) {
+        Supersession change = new Supersession(target, bookmarks, input);
+        Resumption tried = rehearse(input, change, report).resumption();
+        if (!report.hasProblems()) {
+          change.plan(tried, report);
+        }
+      } else {
+        run(input, found, report, true);
+      }
     } catch (LoadException e) {
       e.problems().forEach(report::problem);
     }
   }
 
   /** Null for a pipe without a source, and if only the entries' ids tell a repeat. */
-  private Recognition.@Nullable Result identify(Input input, Report report) throws IOException {
+  private Recognition.@Nullable Result identify(Input input, Report report, boolean supersedes)
+      throws IOException {
     LoadOptions options = input.options();
     String source = options.text(Option.SOURCE);
     boolean unchecked = options.has(Option.UNCHECKED);
     if (source == null && input.isFile() && !unchecked) {
-      return new Recognition(target, bookmarks, stream, input).recognise(report);
+      return new Recognition(target, bookmarks, stream, input, supersedes).recognise(report);
     }
     if (source == null && input.isFile() && !options.hasIds()) {
       String alias = Recognition.source(stream, input.fileName(), 1);
@@ -101,10 +147,14 @@ public final class Loader {
     boolean remembers = resumption != null && !input.options().has(Option.UNCHECKED, Option.TEXT);
     RecentFiles files = remembers ? recent() : new RecentFiles(JsonValue.EMPTY_JSON_OBJECT);
     JsonObject before = files.json();
+    if (resumption != null && input.options().supersedes()) {
+      resumption.superseding.forEach(files::forget);
+    }
     input.spellColumnsAs(files.columns());
     RecentFiles.Scan scan = files.new Scan(input, resumption == null ? "" : resumption.source());
     BatchSender sender =
-        new BatchSender(target, stream, input, resumption, dryRun ? pretended : null, report);
+        new BatchSender(
+            target, stream, input, resumption, dryRun ? pretended : null, scan.coverage, report);
     boolean review = resumption != null && reviews(input.options(), resumption.start());
     try {
       Appending appending = new Appending(input, sender, scan, report, dryRun);
@@ -113,6 +163,11 @@ public final class Loader {
       } else {
         appending.run(resumption, review);
         scan.finish(report);
+      }
+      if (resumption != null
+          && resumption.history().successor() != null
+          && !input.options().supersedes()) {
+        files.forget(resumption.source());
       }
       if (resumption != null && !dryRun) {
         resumption.finish();
@@ -134,7 +189,7 @@ public final class Loader {
 
   /** Whether to ask if the entries of skipped lines still count. A live log would ask forever. */
   private boolean reviews(LoadOptions options, Bookmark start) {
-    if (options.has(Option.REPLACE) || options.restores()) {
+    if (options.replaces() || options.supersedes() || options.restores()) {
       return true;
     }
     return !options.has(Option.UNCHECKED)
@@ -153,13 +208,14 @@ public final class Loader {
 
   /** The loads that are remembered, newest first. */
   public List<JsonObject> loads() {
-    return all().stream().map(found -> found.load.summary(found.stored.source())).toList();
+    return all().stream()
+        .map(found -> found.load.summary(found.stored.source(), found.stored.history().successor()))
+        .toList();
   }
 
   private List<Found> all() {
-    return bookmarks.list().keySet().stream()
-        .flatMap(
-            id -> bookmarks.read(id).filter(one -> Bookmarks.id(one.source()).equals(id)).stream())
+    return bookmarks
+        .all()
         .flatMap(Loader::loadsOf)
         .sorted(Comparator.comparing((Found found) -> Instant.parse(found.load.time)).reversed())
         .toList();
@@ -184,7 +240,11 @@ public final class Loader {
             .flatMap(Loader::loadsOf)
             .filter(one -> name.endsWith("@" + one.load.number))
             .findFirst()
-            .or(() -> all().stream().filter(one -> isCalled(one, name)).findFirst())
+            .or(
+                () ->
+                    all().stream()
+                        .filter(one -> one.stored.isCalled(name, one.load.file))
+                        .findFirst())
             .orElseThrow(
                 () ->
                     LoadException.refusal(
@@ -199,11 +259,5 @@ public final class Loader {
       bookmarks.saveRecent(recent().json());
     }
     return result;
-  }
-
-  private static boolean isCalled(Found found, String name) {
-    return found.stored.source().equals(name)
-        || found.stored.alias().equals(name)
-        || ("/" + found.load.file).replace('\\', '/').endsWith("/" + name.replace('\\', '/'));
   }
 }

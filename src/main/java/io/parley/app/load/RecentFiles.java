@@ -1,5 +1,6 @@
 package io.parley.app.load;
 
+import io.parley.app.load.IdColumns.Proposal;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
@@ -8,6 +9,8 @@ import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import io.parley.app.load.table.ColumnNames;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,45 +39,40 @@ final class RecentFiles {
 
   private static final int HASH_CHARS = 12;
 
-  /** {@code met} is when it last met entries of another load, in microseconds since 1970; or 0. */
-  private record File(String source, String path, String ids, String rows, long met) {}
+  /** A member that an older command did not write is empty. */
+  private record File(JsonObject json) {
+    String source() {
+      return json.getString("source", "");
+    }
+
+    String path() {
+      return json.getString("path", "");
+    }
+
+    String ids() {
+      return json.getString("ids", "");
+    }
+
+    /** When it last met entries of another load, in microseconds since 1970; or 0. */
+    long met() {
+      return JsonText.number(json, "met");
+    }
+
+    JsonObject coverage() {
+      return JsonText.member(json, "coverage");
+    }
+  }
 
   private final Set<String> columns = new LinkedHashSet<>();
   private final List<File> files = new ArrayList<>();
 
   RecentFiles(JsonObject value) {
     columns.addAll(JsonText.texts(value, "columns"));
-    for (JsonObject file : JsonText.objects(value, "files")) {
-      files.add(
-          new File(
-              file.getString("source", ""),
-              file.getString("path", ""),
-              file.getString("ids", ""),
-              file.getString("rows", ""),
-              JsonText.number(file, "met")));
-    }
+    JsonText.objects(value, "files").forEach(file -> files.add(new File(file)));
   }
 
   JsonObject json() {
-    return JsonText.object(
-        "columns",
-        columns,
-        "files",
-        files.stream()
-            .map(
-                file ->
-                    JsonText.object(
-                        "source",
-                        file.source,
-                        "path",
-                        file.path,
-                        "ids",
-                        file.ids,
-                        "rows",
-                        file.rows,
-                        "met",
-                        file.met))
-            .toList());
+    return JsonText.object("columns", columns, "files", files.stream().map(File::json).toList());
   }
 
   Set<String> columns() {
@@ -84,8 +83,9 @@ final class RecentFiles {
   List<String> relyingOn(Bookmarks.Stored stored, Load load) {
     return files.stream()
         .filter(
-            file -> !file.source.equals(stored.source()) && file.ids.equals(stored.history().ids()))
-        .filter(file -> file.met >= micros(Instant.parse(load.time)))
+            file ->
+                !file.source().equals(stored.source()) && file.ids().equals(stored.history().ids()))
+        .filter(file -> file.met() >= micros(Instant.parse(load.time)))
         .map(File::path)
         .distinct()
         .toList();
@@ -97,11 +97,22 @@ final class RecentFiles {
 
   /** Returns whether it knew the source. */
   boolean forget(String source) {
-    return files.removeIf(file -> file.source.equals(source));
+    return files.removeIf(file -> file.source().equals(source));
   }
 
   /** Compares one input with the others, and samples it. */
   final class Scan {
+    final TimeCoverage coverage = new TimeCoverage();
+    private final IdColumns idColumns = new IdColumns();
+
+    /** A short hash of the key that the user gave all rows; 0 if there is none. */
+    private final int producer;
+
+    /** The other files that may have the same producer, newest first. */
+    private final List<File> related = new ArrayList<>();
+
+    private final RewrittenRows rewritten;
+    private boolean hasNewLines;
     private final Input input;
     private final String source;
     private final String ids;
@@ -118,13 +129,33 @@ final class RecentFiles {
       this.input = input;
       this.source = source;
       this.ids = History.idRule(input.options());
-      for (File file : files) {
-        if (!file.source.equals(source) && (ids.isEmpty() || !ids.equals(file.ids))) {
-          for (int at = 0; at + HASH_CHARS <= file.rows.length(); at += HASH_CHARS) {
-            others.put(Long.parseLong(file.rows, at, at + HASH_CHARS, 16), file);
-          }
+      String key = input.options().text(Option.KEY);
+      this.producer = key == null ? 0 : (key.hashCode() & 0xffff) + 1;
+      files.stream()
+          .filter(file -> !file.source().equals(source) && !hasOtherKey(file))
+          .forEach(file -> related.add(0, file));
+      for (File file : related) {
+        String rows = sharesIds(file) ? "" : file.json.getString("rows", "");
+        for (int at = 0; at + HASH_CHARS <= rows.length(); at += HASH_CHARS) {
+          others.putIfAbsent(Long.parseLong(rows, at, at + HASH_CHARS, 16), file);
         }
       }
+      boolean settled =
+          related.isEmpty() || (sharesIds(related.get(0)) && !ids.equals(History.ROW_IDS));
+      this.rewritten =
+          new RewrittenRows(
+              settled
+                  ? JsonValue.EMPTY_JSON_OBJECT
+                  : JsonText.member(related.get(0).json, "cells"));
+    }
+
+    private boolean hasOtherKey(File file) {
+      int other = file.json.getInt("producer", 0);
+      return producer != 0 && other != 0 && other != producer;
+    }
+
+    private boolean sharesIds(File file) {
+      return !ids.isEmpty() && ids.equals(file.ids());
     }
 
     /** Lines of text and bare values are often equal by chance, so only objects are compared. */
@@ -132,6 +163,10 @@ final class RecentFiles {
       if (line.fields().isEmpty()) {
         return;
       }
+      hasNewLines |= isNew;
+      coverage.see(line);
+      idColumns.see(line);
+      rewritten.see(line.fields());
       last = hash(line);
       if (first < 0) {
         first = last;
@@ -164,16 +199,25 @@ final class RecentFiles {
 
     /** Warns of rows that count twice, and remembers the input. */
     void finish(Report report) {
-      if (overlapped != null) {
-        report.warning(overlap(overlapped));
-      }
+      Proposal found =
+          idColumns.propose(rewritten.columns(), input.options().text(Option.KEY_FIELD));
+      // An id from columns lacks the key, so the rows of two shops would replace each other.
+      boolean proposes =
+          !input.options().has(Option.ID_FIELD, Option.CLOUDEVENTS)
+              && files.stream().noneMatch(this::hasOtherKey);
+      Proposal proposal = proposes ? found : null;
+      report.proposedIds = proposal == null ? null : proposal.options();
+      related.stream()
+          .flatMap(file -> Stream.ofNullable(overlap(file, proposal, report)))
+          .findFirst()
+          .ifPresent(report::warning);
       List<String> added =
           header.stream().filter(name -> ColumnNames.find(name, columns) == null).toList();
       if (ids.equals(History.ROW_IDS) && !columns.isEmpty() && !added.isEmpty()) {
         report.warning(
             Problem.of(
-                    "the stream's earlier files lack the column %s, so a row with a value in it gets another id than it had there. If the files overlap, name the columns that they share with --id-field, beside --row-ids, from the first file on"
-                        .formatted(JsonText.shown(added.get(0))))
+                    "the stream's earlier files lack the column %s, so a row with a value in it gets another id than it had there. If the files overlap, %s"
+                        .formatted(JsonText.shown(added.get(0)), reload(proposal)))
                 .in(added.get(0)));
       }
       added.stream().limit(Math.max(0, MAX_COLUMNS - columns.size())).forEach(columns::add);
@@ -183,39 +227,92 @@ final class RecentFiles {
             report.hasMetOthers()
                 ? micros(Instant.now())
                 : files.stream()
-                    .filter(file -> file.source.equals(source))
+                    .filter(file -> file.source().equals(source))
                     .mapToLong(File::met)
                     .max()
                     .orElse(0);
         forget(source);
-        files.add(
-            new File(
-                source,
-                input.path(),
-                ids,
-                lowest.stream()
-                    .map(hash -> HexFormat.of().toHexDigits(hash, HASH_CHARS))
-                    .collect(Collectors.joining()),
-                met));
+        JsonObjectBuilder file = JsonText.builder().add("source", source).add("path", input.path());
+        var rows = lowest.stream().map(hash -> HexFormat.of().toHexDigits(hash, HASH_CHARS));
+        file.add("ids", ids).add("rows", rows.collect(Collectors.joining())).add("met", met);
+        file.add("producer", producer).add("coverage", coverage.summary());
+        if (found != null) {
+          file.add("cells", RewrittenRows.summary(idColumns.sample, found.columns()));
+        }
+        files.add(new File(file.build()));
         files.subList(0, Math.max(0, files.size() - MAX_FILES)).clear();
       }
     }
 
-    private Problem overlap(File other) {
-      String start =
-          "%s has this row too, so the files overlap in at least %s, which will count twice. "
-              .formatted(other.path, Plural.rows(shared));
-      if (other.ids.equals(ids)) {
-        return Problem.at(
-                place,
-                start
-                    + "To count each row once, take back what is loaded with --undo, and load all files with --row-ids")
-            .settledBy(Option.ROW_IDS);
+    /** Null unless rows of the two files may count twice. */
+    private @Nullable Problem overlap(File other, @Nullable Proposal proposal, Report report) {
+      // A reload goes through the files oldest first, so the later ones are still to come.
+      if (input.options().has(Option.RELOAD) && coverage.endsBefore(other.coverage())) {
+        return null;
       }
-      return Problem.at(
-          place,
-          start
-              + "That file got its ids in another way. Take back what is loaded with --undo, and give all files the same --id-field or --row-ids");
+      // A growing file is compared by its time only once.
+      boolean compared =
+          hasNewLines
+              && coverage.sharesOwners(other.coverage())
+              && files.stream().noneMatch(file -> file.source().equals(source));
+      boolean restated =
+          report.hasMetOthers() && (input.options().replaces() || ids.equals(History.ROW_IDS));
+      TimeCoverage.Overlap time = compared ? coverage.overlap(other.coverage(), restated) : null;
+      List<String> facts = new ArrayList<>();
+      if (other.equals(overlapped)) {
+        facts.add(
+            "%s: %s has this row too, so the files overlap in at least %s, which will count twice"
+                .formatted(place, other.path(), Plural.rows(shared)));
+      } else if (time != null && (!sharesIds(other) || time.lacking() > 0)) {
+        String effect =
+            sharesIds(other)
+                ? "This file lacks or changes %s of that time, which will still count"
+                    .formatted(Plural.rows(time.lacking()))
+                : "The rows of both files will count";
+        facts.add(
+            "the time from %s to %s is already loaded from %s. %s"
+                .formatted(time.from(), time.to(), other.path(), effect));
+      }
+      // Where consecutive files touch, two different rows may be that similar by chance.
+      boolean telling =
+          !facts.isEmpty() || report.hasMetOthers() || (proposal != null && !proposal.numbered());
+      if (compared && telling && other.equals(related.get(0)) && !rewritten.columns().isEmpty()) {
+        facts.add(
+            "%s has rows that differ from this file's only in %s, and both versions will count"
+                .formatted(other.path(), String.join(" or ", rewritten.columns())));
+      }
+      if (facts.isEmpty()) {
+        return null;
+      }
+      if (!other.ids().equals(ids)) {
+        facts.add("That file got its ids in another way");
+      }
+      if (!sharesIds(other) || ids.equals(History.ROW_IDS)) {
+        facts.add("To count each row once, " + reload(proposal));
+      }
+      // Superseding the previous export of a rolling window would void the rows that have left it.
+      boolean whole = time != null && time.whole();
+      String option = "--supersede " + JsonText.quote(other.source());
+      facts.add(
+          whole
+              ? "If this file replaces that one, load it with " + option
+              : "To void all rows of that file that this one lacks, also those of other times, use "
+                  + option);
+      Problem problem =
+          Problem.of(
+              other.equals(overlapped) ? Problem.numberOf(place) : 0, String.join(". ", facts));
+      problem =
+          ids.isEmpty() && other.ids().isEmpty() ? problem.settledBy(Option.ROW_IDS) : problem;
+      return whole
+          ? problem.or("It replaces " + other.path(), Option.SUPERSEDE, other.source())
+          : problem;
+    }
+
+    private String reload(@Nullable Proposal proposal) {
+      String plain = ids.isEmpty() ? "--row-ids" : "the same --id-field and";
+      String flags = proposal == null ? plain : proposal.flags();
+      return "load all files again, oldest first, with %s --reload, and later ones with --replace in place of --reload"
+          .formatted(flags);
     }
   }
 }

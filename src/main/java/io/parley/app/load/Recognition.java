@@ -37,10 +37,14 @@ final class Recognition {
   private final String stream;
   private final String name;
   private final boolean newFile;
+  private final boolean supersedes;
   private final Map<String, Optional<String>> fingerprints;
 
-  /** With {@code --new-file}, a file is new unless it continues an appended one. */
-  Recognition(Target target, Bookmarks bookmarks, String stream, Input input) {
+  /**
+   * With {@code --new-file}, or if it supersedes another, a file is new unless it continues an
+   * appended one.
+   */
+  Recognition(Target target, Bookmarks bookmarks, String stream, Input input, boolean supersedes) {
     this.target = target;
     this.bookmarks = bookmarks;
     this.names = new SourceNames(target, bookmarks, stream, input);
@@ -48,7 +52,8 @@ final class Recognition {
     this.input = input;
     this.options = input.options();
     this.name = input.fileName();
-    this.newFile = options.has(Option.NEW_FILE);
+    this.supersedes = supersedes;
+    this.newFile = supersedes || options.has(Option.NEW_FILE);
     this.fingerprints = bookmarks.list();
   }
 
@@ -96,7 +101,7 @@ final class Recognition {
       return new Result(resumption(continued.get().source(), alias), 0);
     }
     for (Stored undone : candidates) {
-      if (undone.bookmark().lines() == 0 && !newFile) {
+      if (undone.bookmark().lines() == 0 && !options.has(Option.NEW_FILE)) {
         requireNoneComesBack(undone.history(), options);
       }
     }
@@ -107,7 +112,7 @@ final class Recognition {
       comparison
           .changeOf(earlier.bookmark())
           .ifPresent(change -> refuse(earlier, change, longer, report));
-      if (!sharesIds(earlier)) {
+      if (!sharesIds(earlier) && !supersedes) {
         report.note(
             "differs from the earlier file with this name, so all of it is new, as source \"%s\""
                 .formatted(alias));
@@ -136,12 +141,17 @@ final class Recognition {
   /** Without the same ids, nothing tells which rows of a file were erased or voided before. */
   static void requireNoneComesBack(History history, LoadOptions options) {
     if (history.removed() > 0 && !history.sharesIds(options) && !options.restores()) {
-      throw LoadException.refusal(
-          Problem.of(
-                  "%s of the undone load of %s had been erased or voided, and this file may bring them back. Nothing was appended. Delete the rows that must stay out from the file, and add --removed-rows restore"
-                      .formatted(Plural.entries(history.removed()), history.path()))
-              .or("Store all rows of this file", Option.REMOVED_ROWS, "restore"));
+      throw mayComeBack(
+          Plural.entries(history.removed()) + " of the undone load of " + history.path());
     }
+  }
+
+  static LoadException mayComeBack(String entries) {
+    return LoadException.refusal(
+        Problem.of(
+                entries
+                    + " had been erased or voided, and this file may bring them back. Nothing was appended. Delete the rows that must stay out from the file, and add --removed-rows restore")
+            .or("Store all rows of this file", Option.REMOVED_ROWS, "restore"));
   }
 
   /** Adds to the candidates the files that begin alike. */
@@ -215,7 +225,7 @@ final class Recognition {
   private boolean sharesIds(Stored other) {
     return other.history().sharesIds(options)
         || (other.history().ids() == null
-            && options.has(Option.REPLACE)
+            && options.replaces()
             && JsonText.number(target.source(other.source()), "highest") == 0);
   }
 
@@ -232,17 +242,26 @@ final class Recognition {
     String start =
         "the file looks like the %s already appended as source \"%s\", but %s. "
             .formatted(Plural.entries(similar.bookmark().lines()), similar.alias(), difference);
-    String undo = "If it corrects that file, first take that back with --undo";
+    String advice =
+        "If it corrects that file, add --supersede %s, or first take that back with --undo"
+            .formatted(JsonText.quote(similar.alias()));
+    String label = "It replaces the earlier file";
     if (shared && longer) {
-      report.warning(Problem.of(start + "A changed row counts beside its old entry. " + undo));
+      report.warning(
+          Problem.of(start + "A changed row counts beside its old entry. " + advice)
+              .or(label, Option.SUPERSEDE, similar.alias()));
       return;
     }
+    boolean same = difference.equals(Comparison.OPTION_DIFFERS);
+    String way =
+        same
+            ? "To give its entries the new options, add --reload, or first take it back with --undo"
+            : advice;
     throw new LoadException(
         Problem.of(
-                start
-                    + "Nothing was appended. "
-                    + undo
-                    + ". If it is another file, add --new-file, which appends all of it")
-            .or("It is another file", Option.NEW_FILE, true));
+                "%sNothing was appended. %s. If it is another file, add --new-file, which appends all of it"
+                    .formatted(start, way))
+            .or(same ? "Replace the earlier load" : label, Option.SUPERSEDE, similar.alias())
+            .or("It is another file, and both count", Option.NEW_FILE, true));
   }
 }

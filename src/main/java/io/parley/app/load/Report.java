@@ -1,6 +1,7 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
@@ -51,6 +52,13 @@ public final class Report {
   }
 
   final Listener listener;
+
+  /** How many entries of earlier files it voids. */
+  long superseded;
+
+  /** The options that would give the rows ids; null if it has none to propose. */
+  @Nullable JsonObject proposedIds;
+
   private final Map<String, Alike> problems = new LinkedHashMap<>();
   private final Map<String, Alike> warnings = new LinkedHashMap<>();
   private final List<JsonObject> entries = new ArrayList<>();
@@ -160,8 +168,9 @@ public final class Report {
   }
 
   void note(String text) {
-    var unused = add(warnings, Problem.of("the file " + text));
-    listener.note(text);
+    if (add(warnings, Problem.of("the file " + text))) {
+      listener.note(text);
+    }
   }
 
   /** Returns whether it is the first of its kind. */
@@ -197,6 +206,17 @@ public final class Report {
     return !problems.isEmpty();
   }
 
+  void requireNoProblems() {
+    if (hasProblems()) {
+      String first = problems.values().iterator().next().first.message();
+      throw LoadException.refusal(Problem.of(first + ". Nothing was voided"));
+    }
+  }
+
+  boolean isEmpty() {
+    return rows == 0;
+  }
+
   private long count(Standing standing) {
     return counts.getOrDefault(standing, 0L);
   }
@@ -228,6 +248,10 @@ public final class Report {
         count(Standing.ERASED),
         "voided",
         count(Standing.VOIDED),
+        "superseded",
+        superseded,
+        "proposedIds",
+        dryRun && !hasProblems() ? proposedIds : null,
         "compared",
         compared,
         "source",

@@ -3,7 +3,6 @@ package io.parley.app.load;
 import io.parley.app.load.Bookmarks.Stored;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
-import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
@@ -43,6 +42,15 @@ final class Resumption {
   private final Input input;
   private final Bookmark start;
   private final History history;
+
+  /** The entries of the source's rows with ids, and those of them that this run has found there. */
+  private final EntrySet held = new EntrySet();
+
+  final EntrySet found = new EntrySet();
+
+  /** Is saved with each batch; see {@link History#superseding}. */
+  List<String> superseding;
+
   private Kind kind;
   private Load load;
 
@@ -66,6 +74,8 @@ final class Resumption {
     this.history = stored.map(Stored::history).orElse(History.NONE);
     this.start = startOf(numbers, stored.map(Stored::bookmark).orElse(Bookmark.START));
     this.reached = start;
+    this.held.addAll(history.rows());
+    this.superseding = history.superseding();
     this.load =
         history
             .latest()
@@ -101,7 +111,7 @@ final class Resumption {
                   stored.entries())));
     }
     // A corrected input need not begin as before, and its ids tell what is known.
-    boolean corrected = input.options().has(Option.REPLACE) && history.sharesIds(input.options());
+    boolean corrected = input.options().replaces() && history.sharesIds(input.options());
     return kind == Kind.NAMED && corrected ? Bookmark.START : stored;
   }
 
@@ -141,6 +151,14 @@ final class Resumption {
 
   long sequenceOf(long row) {
     return history.sequenceOf(row, start);
+  }
+
+  /** Notes the entry that the stream already has for a row. */
+  void hold(Row row) {
+    if (input.options().hasIds() && !row.needsAppending()) {
+      held.add(row.entry);
+      found.add(row.entry);
+    }
   }
 
   /** Notes that the last line is appended once more, now that it is whole. */
@@ -216,7 +234,16 @@ final class Resumption {
   }
 
   private String lines(Bookmark end, Load next) {
-    History now = new History(History.idRule(input.options()), input.path(), history.loads());
+    // A superseded file that grows has rows that count again.
+    String successor = end.lines() > start.lines() ? null : history.successor();
+    History now =
+        new History(
+            History.idRule(input.options()),
+            input.path(),
+            history.loads(),
+            held,
+            superseding,
+            successor);
     Stored stored = new Stored(source, alias, end, next.isEmpty() ? now : now.with(next));
     return switch (kind) {
       case UNCHECKED -> "";
@@ -243,11 +270,12 @@ final class Resumption {
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       JsonObject result = results.get(i);
+      held.add(result);
       if (row.standing == Standing.NEW && !result.containsKey("origin")) {
         load.unconfirmed.add(row.event);
       } else if (row.standing == Standing.NEW
           || (result.containsKey("origin") && !result.getBoolean("duplicate", false))) {
-        load.stored(result);
+        load.added.add(result);
       }
     }
     if (!rows.isEmpty()) {

@@ -1,6 +1,8 @@
 package io.parley.app.load;
 
 import io.parley.app.load.read.Line;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 
 /** A line on its way to the node. */
 final class Row {
@@ -16,6 +18,9 @@ final class Row {
   final Bookmark end;
 
   Standing standing;
+
+  /** The place of its event's first entry. It is empty if the node has none, or it has expired. */
+  JsonObject entry = JsonValue.EMPTY_JSON_OBJECT;
 
   /** Why the node would refuse to correct its entry. */
   String obstacle = "";

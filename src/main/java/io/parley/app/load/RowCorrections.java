@@ -8,6 +8,7 @@ import io.parley.replica.EntryAttributes;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the node how rows relate to its entries, and replaces entries with rows. */
@@ -19,6 +20,7 @@ final class RowCorrections {
   private static final String LOADED = "Loaded from ";
 
   static final String UNDID = "Undid the load ";
+  static final String SUPERSEDED = "Superseded by ";
 
   private final Target target;
   private final LoadOptions options;
@@ -40,6 +42,12 @@ final class RowCorrections {
     return "\"reason\":"
         + JsonText.quote(
             all.substring(0, end - (Character.isHighSurrogate(all.charAt(end - 1)) ? 1 : 0)));
+  }
+
+  /** Whether a load made the correction that was current, and no person. */
+  static boolean isByALoad(JsonObject answer) {
+    return Stream.of(LOADED, UNDID, SUPERSEDED)
+        .anyMatch(answer.getString("reason", "")::startsWith);
   }
 
   boolean isAvailable() {
@@ -68,7 +76,7 @@ final class RowCorrections {
         } else {
           rows.get(0).obstacle = e.reason();
         }
-      } else if (options.has(Option.REPLACE)
+      } else if (options.replaces()
           || options.restores()
           || !Set.of(403, 404, 405, 409, 501).contains(e.status)) {
         throw e;
@@ -89,10 +97,14 @@ final class RowCorrections {
     String earlier = answer.getString("reason", "");
     row.obstacle = answer.getString("detail", "");
     row.warning = answer.getString("warning", "");
+    row.entry = was.equals("expired") ? row.entry : JsonText.member(answer, "corrects");
     if (was.equals("erased")) {
       row.standing = Standing.ERASED;
     } else if (was.equals("voided")) {
-      row.standing = earlier.startsWith(UNDID) ? Standing.UNDONE : Standing.VOIDED;
+      // A script that loads a whole folder again must not bring a superseded file back.
+      boolean returns =
+          earlier.startsWith(SUPERSEDED) && (options.supersedes() || !row.wasAppended());
+      row.standing = returns || earlier.startsWith(UNDID) ? Standing.UNDONE : Standing.VOIDED;
     } else if (outcome.equals("unchanged")) {
       row.standing = Standing.KNOWN;
     } else if (outcome.equals("unknown") && !row.wasAppended()) {
@@ -100,8 +112,7 @@ final class RowCorrections {
     } else if (outcome.equals("replaced") || (outcome.equals("refused") && differs(was))) {
       if (was.equals("replaced") && (row.wasAppended() || !earlier.startsWith(LOADED))) {
         row.standing = Standing.CORRECTED;
-      } else if (!row.wasAppended()
-          && (options.has(Option.REPLACE) || !options.has(Option.CLOUDEVENTS))) {
+      } else if (!row.wasAppended() && (options.replaces() || !options.has(Option.CLOUDEVENTS))) {
         // One CloudEvent can be written in many ways, which only the append sees through.
         row.standing = Standing.CHANGED;
         row.differsFromOriginal = was.equals("original");
@@ -114,13 +125,13 @@ final class RowCorrections {
    * and may then count beside its entry. {@code was} is empty if several events have the id.
    */
   private boolean differs(String was) {
-    return was.isEmpty() ? options.has(Option.REPLACE) : !was.equals("expired");
+    return was.isEmpty() ? options.replaces() : !was.equals("expired");
   }
 
   /** Whether the row is to be stored as a correction. */
   boolean applies(Row row) {
     return switch (row.standing) {
-      case CHANGED, CORRECTED -> options.has(Option.REPLACE);
+      case CHANGED, CORRECTED -> options.replaces();
       case VOIDED, ERASED -> options.restores();
       case UNDONE -> true;
       default -> false;

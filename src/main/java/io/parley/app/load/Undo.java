@@ -5,7 +5,6 @@ import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.Problem;
 import jakarta.json.JsonObject;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +20,6 @@ final class Undo {
   private final Load load;
   private final String name;
   private final String reason;
-  private final List<String> pending = new ArrayList<>();
 
   /** The positions of the events that need no void, as the dry run has found. */
   private final BitSet spared = new BitSet();
@@ -95,7 +93,7 @@ final class Undo {
   }
 
   private void requirePossible() {
-    if (load.overflowed) {
+    if (load.added.isLossy()) {
       throw refusal("its entries lie between too many others to be remembered");
     }
     for (Load later : stored.history().loads()) {
@@ -112,30 +110,15 @@ final class Undo {
 
   private void voidAll(boolean dryRun) {
     position = 0;
+    Voids voids = new Voids(target, reason, dryRun, dryRun ? this::count : answer -> {});
     load.forEachEvent(
         stored.source(),
         event -> {
-          pending.add("{" + event + "," + reason + "}\n");
-          if (pending.size() == RowCorrections.MAX_LINES) {
-            flush(dryRun);
+          if (dryRun || !spared.get(position++)) {
+            voids.add(event);
           }
         });
-    flush(dryRun);
-  }
-
-  private void flush(boolean dryRun) {
-    List<String> due = new ArrayList<>();
-    List<JsonObject> answers = dryRun ? post(pending, true) : List.of();
-    for (int i = 0; i < pending.size(); i++, position++) {
-      if (dryRun) {
-        count(answers.get(i));
-        spared.set(position, !isDue(answers.get(i)));
-      } else if (!spared.get(position)) {
-        due.add(pending.get(i));
-      }
-    }
-    pending.clear();
-    var unused = post(due, false);
+    voids.flush();
   }
 
   /**
@@ -148,10 +131,9 @@ final class Undo {
   }
 
   private void count(JsonObject answer) {
+    spared.set(position++, !isDue(answer));
     String was = answer.getString("was", "");
-    if (isDue(answer)
-        || (was.equals("voided")
-            && answer.getString("reason", "").startsWith(RowCorrections.UNDID))) {
+    if (isDue(answer) || (was.equals("voided") && RowCorrections.isByALoad(answer))) {
       voided++;
     } else if (was.equals("erased") || was.equals("voided")) {
       removed++;
@@ -159,12 +141,5 @@ final class Undo {
       refused++;
       obstacle = answer.getString("detail", "");
     }
-  }
-
-  private List<JsonObject> post(List<String> lines, boolean dryRun) {
-    return lines.isEmpty()
-        ? List.of()
-        : JsonText.objects(
-            target.retrying(() -> target.corrections(String.join("", lines), dryRun)), "items");
   }
 }

@@ -109,6 +109,17 @@ public final class AppendCommand extends NodeCommand {
   boolean replace;
 
   @Option(
+      names = "--supersede",
+      paramLabel = "LOAD",
+      description = "The file replaces this earlier file or load: void the rows that it lacks.")
+  @Nullable String supersede;
+
+  @Option(
+      names = "--reload",
+      description = "Each file supersedes its own earlier load, which had other options.")
+  boolean reload;
+
+  @Option(
       names = "--removed-rows",
       paramLabel = "skip|restore",
       description =
@@ -193,6 +204,10 @@ public final class AppendCommand extends NodeCommand {
                     batch,
                     "replace",
                     replace,
+                    "supersede",
+                    supersede == null ? null : loadName(supersede),
+                    "reload",
+                    reload,
                     "removedRows",
                     removedRows,
                     "reason",
@@ -202,6 +217,9 @@ public final class AppendCommand extends NodeCommand {
     reading.check();
     if (source != null && !more.isEmpty()) {
       throw CommandException.usage("--source identifies one input; give one file, or leave it out");
+    }
+    if (supersede != null && !more.isEmpty()) {
+      throw CommandException.usage("--supersede takes one new file; load the others afterwards");
     }
     if ((loads || undo != null) && (!file.equals(STANDARD_INPUT) || (loads && undo != null))) {
       throw CommandException.usage("give only one of files to load, --undo and --loads");
@@ -223,10 +241,8 @@ public final class AppendCommand extends NodeCommand {
       print(list, () -> LoadText.loads(list, terminal()));
       return Exit.OK;
     }
-    // A path means that very file, and a bare name the latest file of that name.
-    boolean isPath = new File(undo).getParent() != null && new File(undo).isFile();
-    Fields result =
-        NodeTarget.fields(loader.undo(isPath ? name(Path.of(undo)) : undo, reason, dryRun));
+
+    Fields result = NodeTarget.fields(loader.undo(loadName(undo), reason, dryRun));
     print(result, LoadText.undone(result, dryRun));
     if (!result.texts("overlapping").isEmpty()) {
       terminal()
@@ -241,6 +257,12 @@ public final class AppendCommand extends NodeCommand {
                   .formatted(result.number("reused")));
     }
     return Exit.OK;
+  }
+
+  /** A path means that very file, and a bare name the latest file of that name. */
+  private static String loadName(String given) {
+    File path = new File(given);
+    return path.getParent() != null && path.isFile() ? name(path.toPath()) : given;
   }
 
   private static String name(Path path) {
@@ -341,7 +363,7 @@ public final class AppendCommand extends NodeCommand {
     } else {
       result.json().addProperty("appended", report.number("new"));
       result.json().addProperty("skipped", report.number("known") + report.number("repeated"));
-      Stream.of("source", "load", "erased", "voided")
+      Stream.of("source", "load", "erased", "voided", "superseded")
           .filter(report::has)
           .forEach(name -> result.json().add(name, report.json().get(name)));
       result.json().addProperty("replaced", report.number("changed"));
@@ -360,7 +382,7 @@ public final class AppendCommand extends NodeCommand {
       return problems.isEmpty() ? Exit.OK : Exit.USAGE;
     }
     for (Fields warning : report.objects("warnings")) {
-      if (warning.number("count") > 1) {
+      if (warning.number("count") > 1 && warning.has("line")) {
         warn(
             path,
             "the warning for line %s applies to %s rows"

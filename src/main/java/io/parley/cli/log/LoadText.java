@@ -14,6 +14,7 @@ final class LoadText {
   static String loaded(Fields report, String stream) {
     return "Appended %s to %s".formatted(Units.entries(report.number("new")), stream)
         + part(report, "changed", "; replaced %s")
+        + part(report, "superseded", "; voided %s of the earlier load")
         + part(report, "known", "; skipped %s appended before")
         + part(report, "repeated", "; skipped %s repeated in the input")
         + part(report, "erased", "; left out %s erased")
@@ -61,6 +62,12 @@ final class LoadText {
       columns.print(terminal);
     }
     terminal.print("");
+    if (report.has("proposedIds")) {
+      Fields ids = report.object("proposedIds");
+      terminal.print(
+          "If exports may overlap, load each with --id-field \"%s\"%s --replace"
+              .formatted(ids.text("idField"), ids.flag("rowIds") ? " --row-ids" : ""));
+    }
     report.objects("warnings").forEach(warning -> terminal.print("warning: " + counted(warning)));
     report.objects("problems").forEach(problem -> terminal.print("problem: " + counted(problem)));
     terminal.print(
@@ -73,6 +80,7 @@ final class LoadText {
             + part(report, "repeated", ", %s repeated in the input")
             + part(report, "erased", ", %s erased")
             + part(report, "voided", ", %s voided")
+            + part(report, "superseded", "; would void %s of the earlier load")
             + (report.flag("compared")
                 ? ""
                 : ". They could not be compared with the stream, so some of the new ones may be known"));
@@ -86,7 +94,7 @@ final class LoadText {
           Units.time(load.text("time")),
           Units.number(load.number("entries")),
           Units.number(load.number("replaced")),
-          load.text("state"),
+          load.has("supersededBy") ? "superseded" : load.text("state"),
           load.text("file"));
     }
     table.print(terminal);

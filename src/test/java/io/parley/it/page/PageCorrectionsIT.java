@@ -118,6 +118,25 @@ class PageCorrectionsIT extends ApiTest {
     page.press("dialog", "Close");
   }
 
+  @Test
+  void aFileIsLoadedAgainWithTheKeyThatWasForgotten() throws IOException {
+    String tips = Files.readString(Path.of("src/test/resources/exports/small/tips.csv"));
+    page.logIn(server);
+    page.browser().executeScript(DROP, "tips.csv", tips);
+    page.see("Use Receipt as the ID");
+    page.press("Load");
+    page.see("Loaded into tips");
+    page.browser().executeScript(DROP, "tips.csv", tips);
+    page.see("There is nothing to add");
+    page.find("[name=keyField]").sendKeys("Customer\t");
+    page.see("it has the same rows, and a key or an option differs");
+    page.press("Replace the earlier load");
+    page.see("This voids 4 entries");
+    page.press("Load");
+    page.see("Voided 4 entries");
+    page.see(keyed("Loads"), "Superseded");
+  }
+
   private void closeTheMonth(String button, String statement) {
     page.click(".sections a[href*='show=periods']");
     page.press(MONTH, button);

@@ -14,6 +14,8 @@ final class Choices {
   private static final List<Option> FOR_ONE_FILE =
       List.of(
           Option.REPLACE,
+          Option.SUPERSEDE,
+          Option.RELOAD,
           Option.REASON,
           Option.REMOVED_ROWS,
           Option.NEW_FILE,

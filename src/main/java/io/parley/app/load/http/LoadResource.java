@@ -100,7 +100,7 @@ public class LoadResource {
     boolean dryRun = QueryFlag.of("dryRun", dryRunFlag);
     boolean progress = QueryFlag.of("progress", progressFlag);
     LoadOptions options = options(given);
-    if (!dryRun && options.has(Option.REPLACE)) {
+    if (!dryRun && (options.has(Option.REPLACE) || options.supersedes())) {
       requireCorrector(call.caller(), "Replacing rows");
     }
     String fileName = requireFileName(name);

@@ -145,6 +145,16 @@ public final class LoadOptions {
     return has(CLOUDEVENTS, ID_FIELD, ROW_IDS);
   }
 
+  /** Whether the file takes the place of an earlier one. */
+  public boolean supersedes() {
+    return has(Option.SUPERSEDE, Option.RELOAD);
+  }
+
+  /** Whether a row corrects the entry that has its id and other content. */
+  public boolean replaces() {
+    return has(REPLACE) || (supersedes() && hasIds());
+  }
+
   /** Whether rows that were erased or voided are to be brought back. */
   public boolean restores() {
     return "restore".equals(text(REMOVED_ROWS));
@@ -183,7 +193,10 @@ public final class LoadOptions {
         "--new-file cannot be combined with --source or --unchecked");
     refuse(
         has(REPLACE) && !hasIds(),
-        "--replace needs --id-field, which tells the entry that a row replaces. If the file was loaded without ids, take that load back with --undo, and load the corrected file");
+        "--replace needs --id-field, which tells the entry that a row replaces. If the file was loaded without ids, name it with --supersede, or take it back with --undo");
+    refuse(
+        supersedes() && has(UNCHECKED),
+        "--unchecked cannot be combined with --supersede or --reload");
     refuse(
         has(UNCHECKED) && (has(REPLACE) || restores()),
         "--unchecked cannot be combined with --replace or --removed-rows restore");

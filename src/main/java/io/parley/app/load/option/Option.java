@@ -20,6 +20,8 @@ public enum Option {
   UNCHECKED(Type.FLAG),
   NEW_FILE(Type.FLAG),
   REPLACE(Type.FLAG),
+  SUPERSEDE(Type.TEXT),
+  RELOAD(Type.FLAG),
   REMOVED_ROWS(Type.TEXT),
   REASON(Type.TEXT),
   GROWING(Type.FLAG),

@@ -49,7 +49,7 @@ final class SeenIds {
       throw new BadLineException(
           Problem.at(
                   line.place(),
-                  "%s has the id \"%s\" too, with other content. Name columns that are unique together, as in --id-field receipt,line, or add --row-ids to number such rows"
+                  "%s has the id \"%s\" too, with other content. Name columns that are unique together, as in --id-field receipt,line, or add --row-ids to number such rows. A --dry-run without --id-field proposes columns"
                       .formatted(place, id))
               .settledBy(Option.ID_FIELD)
               .or("Number the rows that share an id", Option.ROW_IDS, true),

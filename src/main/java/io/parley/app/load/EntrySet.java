@@ -1,0 +1,110 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Places in the log, as ranges of sequence numbers by origin. */
+final class EntrySet {
+  /** Keeps the set within a register's size. */
+  private static final int MAX_STORED_RANGES = 5000;
+
+  /** Entries that come in random order leave many gaps, which close later. */
+  private static final int MAX_RANGES = 300_000;
+
+  private final Map<String, NavigableMap<Long, Long>> origins = new TreeMap<>();
+  private boolean lossy;
+
+  EntrySet() {}
+
+  /** Reads the members that {@link #writeTo} has added. */
+  EntrySet(JsonObject json) {
+    lossy = json.getBoolean("overflowed", false);
+    JsonText.member(json, "ranges")
+        .forEach(
+            (origin, array) -> {
+              List<Long> ends = array.asJsonArray().getValuesAs(JsonNumber::longValue);
+              for (int i = 0; i < ends.size(); i += 2) {
+                add(origin, ends.get(i), ends.get(i + 1));
+              }
+            });
+  }
+
+  JsonObject writeTo(JsonObject members) {
+    JsonObjectBuilder ranges = JsonText.builder();
+    boolean overflowed = lossy;
+    for (var origin : origins.entrySet()) {
+      overflowed |= origin.getValue().size() > MAX_STORED_RANGES;
+      var kept = origin.getValue().entrySet().stream().limit(MAX_STORED_RANGES);
+      var ends = kept.flatMap(range -> Stream.of(range.getKey(), range.getValue()));
+      ranges.add(origin.getKey(), JsonText.array(ends.toList()));
+    }
+    JsonObjectBuilder json = JsonText.builder();
+    members.forEach(json::add);
+    return json.add("ranges", ranges).add("overflowed", overflowed).build();
+  }
+
+  /** Whether it had more ranges than it could keep. */
+  boolean isLossy() {
+    return lossy;
+  }
+
+  /** Adds the entry that a response names, if it names one. */
+  void add(JsonObject place) {
+    if (place.containsKey("origin")) {
+      long sequence = JsonText.number(place, "sequence");
+      add(place.getString("origin"), sequence, sequence);
+    }
+  }
+
+  private void add(String origin, long first, long last) {
+    NavigableMap<Long, Long> ranges = origins.computeIfAbsent(origin, none -> new TreeMap<>());
+    var near = ranges.floorEntry(last + 1);
+    for (; near != null && near.getValue() >= first - 1; near = ranges.floorEntry(last + 1)) {
+      first = Math.min(first, near.getKey());
+      last = Math.max(last, near.getValue());
+      ranges.remove(near.getKey());
+    }
+    if (ranges.size() < MAX_RANGES) {
+      ranges.put(first, last);
+    } else {
+      lossy = true;
+    }
+  }
+
+  void addAll(EntrySet other) {
+    lossy |= other.lossy;
+    other.origins.forEach((origin, ranges) -> ranges.forEach((from, to) -> add(origin, from, to)));
+  }
+
+  boolean contains(JsonObject place) {
+    long sequence = JsonText.number(place, "sequence");
+    var ranges = origins.get(place.getString("origin", ""));
+    var range = ranges == null ? null : ranges.floorEntry(sequence);
+    return range != null && range.getValue() >= sequence;
+  }
+
+  long size() {
+    var ranges = origins.values().stream().flatMap(one -> one.entrySet().stream());
+    return ranges.mapToLong(range -> range.getValue() - range.getKey() + 1).sum();
+  }
+
+  /** Gives the members that name each entry in a correction. */
+  void forEachEvent(Consumer<String> events) {
+    for (var origin : origins.entrySet()) {
+      String start = "\"origin\":" + JsonText.quote(origin.getKey()) + ",\"sequence\":";
+      for (var range : origin.getValue().entrySet()) {
+        LongStream.rangeClosed(range.getKey(), range.getValue())
+            .forEach(sequence -> events.accept(start + sequence));
+      }
+    }
+  }
+}

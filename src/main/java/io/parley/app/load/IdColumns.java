@@ -1,0 +1,163 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.read.JsonValues.Numeral;
+import io.parley.app.load.read.Line;
+import io.parley.app.load.table.ColumnNames;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proposes the columns that identify a row in this export and in the next.
+ *
+ * <p>A column can be unique in one file by chance, as the customer is in a monthly bill. So a
+ * proposal begins with the number of a transaction or else with a time, and takes more columns only
+ * to tell rows apart. Each further column is one that the exporter may rewrite, so the few rows
+ * that share a time of day are numbered instead.
+ */
+final class IdColumns {
+  private static final int SAMPLED = 1000;
+  private static final int MAX_COLUMNS = 4;
+  private static final int MAX_VALUE_CHARS = 100;
+  private static final String NUMBER = "(id|uuid|guid|no|nr|number|ref|reference)";
+  private static final Pattern TRANSACTION =
+      Pattern.compile(
+          "id|uuid|guid|invoice|order|receipt|(invoice|order|receipt|transaction|payment|event|request) ?"
+              + NUMBER);
+  private static final Pattern CODE =
+      Pattern.compile(".*\\b(line|position|sku|code|" + NUMBER + ")");
+  private static final Pattern UNSTABLE =
+      Pattern.compile(
+          "\\b(amount|cost|price|total|fee|status|state|updated?|modified|export(ed)?|generated)\\b");
+  private static final Pattern AMOUNT =
+      Pattern.compile("([A-Z]{3} )?[-+(\\p{Sc} ]*\\d[\\d.,' ]*([-)%\\p{Sc}]| [A-Z]{3})*");
+
+  /** The first and the latest rows. */
+  final List<Map<?, ?>> sample = new ArrayList<>();
+
+  /** The columns that have a short value in every row. */
+  private final Set<String> filled = new LinkedHashSet<>();
+
+  private long rows;
+
+  /** {@code numbered} says that rows may share the values, in this file or in a later one. */
+  record Proposal(List<String> columns, boolean numbered) {
+    JsonObject options() {
+      return JsonText.object("idField", String.join(",", columns), "rowIds", numbered);
+    }
+
+    String flags() {
+      return "--id-field "
+          + JsonText.quote(String.join(",", columns))
+          + (numbered ? " --row-ids" : "");
+    }
+  }
+
+  void see(Line line) {
+    if (rows++ == 0) {
+      line.fields().keySet().forEach(name -> filled.add(name.toString()));
+    }
+    filled.removeIf(name -> !fits(line.fields().get(name)));
+    // Long rows would fill the heap.
+    if (line.payload().length() > 10_000) {
+      return;
+    }
+    if (sample.size() < SAMPLED) {
+      sample.add(line.fields());
+    } else {
+      sample.set(SAMPLED / 2 + (int) (rows % (SAMPLED / 2)), line.fields());
+    }
+  }
+
+  private static boolean fits(@Nullable Object value) {
+    return value instanceof Numeral
+        || (value instanceof String text && !text.isBlank() && text.length() <= MAX_VALUE_CHARS);
+  }
+
+  /** A column's name as words in lower case. */
+  static String words(String name) {
+    return ColumnNames.folded(name.replaceAll("(?<=[a-z])(?=[A-Z])|[-_.#]", " ")).strip();
+  }
+
+  static boolean isStable(String name) {
+    return !UNSTABLE.matcher(words(name)).find();
+  }
+
+  /** Null if the rows have neither a number of their own nor a time. */
+  @Nullable Proposal propose(Set<String> rewritten, @Nullable String keyField) {
+    List<String> usable =
+        filled.stream().filter(name -> !rewritten.contains(name) && mayIdentify(name)).toList();
+    Comparator<String> byValues = Comparator.comparingLong(name -> distinct(List.of(name)));
+    Optional<String> number = usable.stream().filter(IdColumns::isTransaction).max(byValues);
+    Optional<String> time =
+        usable.stream().filter(name -> values(name).allMatch(TimeCoverage::isTime)).max(byValues);
+    String first = number.or(() -> time).orElse(null);
+    if (first == null || sample.isEmpty()) {
+      return null;
+    }
+    List<String> chosen = new ArrayList<>(List.of(first));
+    boolean precise =
+        number.isEmpty()
+            && values(first).allMatch(value -> value.contains(":"))
+            && 2 * distinct(chosen) > sample.size();
+    // Another shop's file may have the same numbers, and another customer's the same times.
+    usable.stream()
+        .filter(
+            name ->
+                TimeCoverage.isShop(name) || (number.isEmpty() && name.equalsIgnoreCase(keyField)))
+        .limit(2)
+        .forEach(chosen::add);
+    for (String name : precise ? List.<String>of() : usable) {
+      long before = distinct(chosen);
+      chosen.add(name);
+      if (chosen.size() > MAX_COLUMNS || distinct(chosen) == before) {
+        chosen.remove(chosen.size() - 1);
+      }
+    }
+    return new Proposal(chosen, number.isEmpty() || distinct(chosen) < rows);
+  }
+
+  private static boolean isTransaction(String name) {
+    return TRANSACTION.matcher(words(name)).matches();
+  }
+
+  private boolean mayIdentify(String name) {
+    boolean code =
+        isTransaction(name) || TimeCoverage.isShop(name) || CODE.matcher(words(name)).matches();
+    // A counter of the file's rows begins again in the next export.
+    List<String> start = values(name).limit(SAMPLED / 2).toList();
+    boolean counter =
+        IntStream.range(0, start.size()).allMatch(i -> start.get(i).equals(String.valueOf(i + 1)));
+    return isStable(name)
+        && !name.contains(",")
+        && !counter
+        && values(name)
+            .filter(AMOUNT.asMatchPredicate())
+            .allMatch(value -> code && value.matches("\\d+"));
+  }
+
+  private Stream<String> values(String name) {
+    return sample.stream().map(row -> String.valueOf(row.get(name)));
+  }
+
+  private long distinct(List<String> columns) {
+    return sample.stream().map(row -> id(row, columns)).distinct().count();
+  }
+
+  static String id(Map<?, ?> row, List<String> columns) {
+    return columns.stream()
+        .map(name -> String.valueOf(row.get(name)))
+        .collect(Collectors.joining("/"));
+  }
+}

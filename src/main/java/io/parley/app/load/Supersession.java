@@ -1,0 +1,207 @@
+package io.parley.app.load;
+
+import io.parley.app.load.Bookmarks.Stored;
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
+import io.parley.app.load.option.Option;
+import io.parley.app.load.option.Problem;
+import io.parley.app.load.read.Input;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Puts a file in the place of earlier ones, its <b>predecessors</b>, and voids the rows that it
+ * lacks.
+ *
+ * <p>A dry run of the file finds the entries that it shares with them by id. {@link #plan} checks
+ * that all their other entries can be voided. Only then is the file loaded, and {@link #complete}
+ * voids last, so that a row which the node refuses costs no data.
+ *
+ * <p>After a crash, a predecessor's name may already mean the new file. That file's batches
+ * therefore record its predecessors, which a repeated run or the next file takes over. A superseded
+ * file keeps its bookmark, so that loading it again adds nothing.
+ */
+final class Supersession {
+  private final Target target;
+  private final Bookmarks bookmarks;
+  private final Input input;
+  private final String reason;
+  private final Map<String, Stored> predecessors = new LinkedHashMap<>();
+  private final EntrySet lacking = new EntrySet();
+
+  Supersession(Target target, Bookmarks bookmarks, Input input) throws IOException {
+    this.target = target;
+    this.bookmarks = bookmarks;
+    this.input = input;
+    this.reason =
+        RowCorrections.reason(
+            RowCorrections.SUPERSEDED + input.fileName(), input.options().text(Option.REASON));
+    if (!input.isFile()) {
+      throw new LoadException("--supersede and --reload need a file, and cannot read a pipe");
+    }
+    String given = input.options().text(Option.SUPERSEDE);
+    if (given != null) {
+      String name = given.replaceFirst("@[0-9]+$", "");
+      List<Stored> named = called(name);
+      if (named.isEmpty()) {
+        throw refusal("the stream remembers no load of %s; --loads lists them".formatted(given));
+      }
+      Stored last = named.get(named.size() - 1);
+      Stored current = current(last);
+      include(current.isCalled(name, current.history().path()) ? current : last);
+    }
+    if (input.options().has(Option.RELOAD)) {
+      List<Stored> named = called(input.fileName());
+      Comparison comparison = new Comparison(input, named);
+      for (Stored one : named) {
+        if (comparison.changeOf(one.bookmark()).orElse("").equals(Comparison.OPTION_DIFFERS)) {
+          include(one);
+        }
+      }
+    }
+  }
+
+  /** Oldest first, by the number in the alias, but those from the input's own folder come last. */
+  private List<Stored> called(String name) {
+    return bookmarks
+        .all()
+        .filter(one -> one.history().ids() != null && one.isCalled(name, one.history().path()))
+        .sorted(
+            Comparator.comparing((Stored one) -> one.history().path().equals(input.path()))
+                .thenComparingInt(one -> one.alias().length())
+                .thenComparing(Stored::alias))
+        .toList();
+  }
+
+  private void include(Stored file) {
+    if (predecessors.putIfAbsent(file.source(), file) == null) {
+      file.history().superseding().forEach(source -> read(source).ifPresent(this::include));
+    }
+  }
+
+  private Optional<Stored> read(String source) {
+    return bookmarks.read(Bookmarks.id(source));
+  }
+
+  /** The end of a file's chain of successors. Two runs that raced may have made it a ring. */
+  private Stored current(Stored file) {
+    Set<String> seen = new HashSet<>();
+    while (seen.add(file.source())) {
+      file = Optional.ofNullable(file.history().successor()).flatMap(this::read).orElse(file);
+    }
+    return file;
+  }
+
+  List<String> sources() {
+    return List.copyOf(predecessors.keySet());
+  }
+
+  /** Finds the entries to void, after a dry run of the file that has met no problem. */
+  void plan(Resumption tried, Report report) {
+    read(tried.source()).ifPresent(this::include);
+    for (Stored file : List.copyOf(predecessors.values())) {
+      Stored current = current(file);
+      if (current.bookmark().lines() > 0 && !predecessors.containsKey(current.source())) {
+        throw refusal(
+            "%s has been superseded by %s. To replace that, give --supersede %s"
+                .formatted(
+                    file.history().path(),
+                    current.history().path(),
+                    JsonText.quote(current.alias())));
+      }
+      include(current);
+    }
+    // Only a source that the user names can have had other rows than the file has now.
+    if (!input.options().has(Option.SOURCE) || !input.options().hasIds()) {
+      predecessors.remove(tried.source());
+    }
+    predecessors.values().removeIf(file -> file.history().successor() != null);
+    predecessors.values().forEach(file -> survey(file, tried.found, report));
+    if (predecessors.isEmpty() && input.options().has(Option.SUPERSEDE)) {
+      report.note("is the named load or has superseded it already, so nothing is voided");
+    }
+    report.superseded = lacking.size();
+  }
+
+  private void survey(Stored file, EntrySet kept, Report report) {
+    History history = file.history();
+    Voids voids = new Voids(target, reason, true, answer -> note(answer, history, kept, report));
+    EntrySet entries = new EntrySet();
+    entries.addAll(history.rows());
+    if ("".equals(history.ids())) {
+      Load.forEachNumber(file.source(), 1, file.bookmark().entries(), voids::add);
+    }
+    for (Load load : history.loads()) {
+      entries.addAll(load.added);
+      load.unconfirmed.forEach(voids::add);
+    }
+    entries.forEachEvent(voids::add);
+    voids.flush();
+    if (entries.isLossy() || kept.isLossy() || lacking.isLossy()) {
+      throw refusal("the entries of %s lie between too many others".formatted(history.path()));
+    }
+  }
+
+  private void note(JsonObject answer, History file, EntrySet kept, Report report) {
+    String was = answer.getString("was", "");
+    boolean byLoad = RowCorrections.isByALoad(answer);
+    if (kept.contains(JsonText.member(answer, "corrects")) || (was.equals("voided") && byLoad)) {
+      return;
+    }
+    if (was.equals("erased") || was.equals("voided")) {
+      // A hash of the row does not recognise it once a value has changed.
+      boolean known = file.sharesIds(input.options()) && !History.ROW_IDS.equals(file.ids());
+      if (!known && !input.options().restores()) {
+        throw Recognition.mayComeBack("entries of " + file.path());
+      }
+    } else if (answer.getString("outcome", "").equals("voided")) {
+      lacking.add(JsonText.member(answer, "replaces"));
+      if (was.equals("replaced") && !byLoad) {
+        report.note("voids entries of %s that somebody had corrected".formatted(file.path()));
+      }
+    } else {
+      String why = answer.getString("detail", "It has expired, or is only in the archive.");
+      throw refusal("an entry of %s cannot be voided: %s".formatted(file.path(), why));
+    }
+  }
+
+  static LoadException refusal(String why) {
+    return LoadException.refusal(Problem.of("nothing was changed, because " + why));
+  }
+
+  /** A dry run needs no role, so this sends an invalid correction: the role is checked first. */
+  void requireCorrector() {
+    try {
+      var unused = target.retrying(() -> target.corrections("{}\n", false));
+    } catch (Target.Failure e) {
+      if (e.status != 400) {
+        throw e.saying("nothing was changed: " + e.reason());
+      }
+    }
+  }
+
+  /** Runs once the file is stored as this source. */
+  void complete(String successor) {
+    Voids voids = new Voids(target, reason, false, answer -> {});
+    lacking.forEachEvent(voids::add);
+    voids.flush();
+    read(successor).ifPresent(own -> predecessors.put(successor, own));
+    StringBuilder lines = new StringBuilder();
+    for (Stored file : predecessors.values()) {
+      History old = file.history();
+      String next = file.source().equals(successor) ? null : successor;
+      History now = new History(old.ids(), old.path(), old.loads(), old.rows(), List.of(), next);
+      Stored marked = new Stored(file.source(), file.alias(), file.bookmark(), now);
+      lines.append(bookmarks.save(marked, !file.bookmark().marks().isEmpty()));
+    }
+    var unused = target.retrying(() -> target.write(lines.toString()));
+    target.requireReplicated();
+  }
+}

@@ -1,0 +1,163 @@
+package io.parley.cli;
+
+import static io.parley.client.testing.LoopbackCluster.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exports that cover a time again: the warnings, their advice, and files that replace others. */
+@NullMarked
+class AppendSupersedeTest extends ExportsFixture {
+  private static final String ROUTE = "/streams/s/corrections";
+
+  private Path small(String name) throws IOException {
+    return write(name, Files.readString(Path.of("src/test/resources/exports/small", name)));
+  }
+
+  /** A row such as b25 has the id b, the day 2 and the cost 5. */
+  private Path costs(String name, String rows) throws IOException {
+    return write(
+        name, "Id,Date,Cost\n" + rows.replaceAll("(\\w)(\\d)(\\d) ?", "$1,2020-03-0$2,$3\n"));
+  }
+
+  private static String advice(Run run, String pattern) {
+    Matcher found = Pattern.compile(pattern).matcher(run.err() + run.out());
+    assertTrue(found.find(), run.err() + run.out());
+    return "append s " + found.group().replace("\"", "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--csv", "--row-ids"})
+  void theAdviceForARewrittenColumnCountsEachRowOnce(String ids) throws IOException {
+    defineView("Date", "Tokens");
+    Object files = new Path[] {small("rolling-1.csv"), small("rolling-2.csv")};
+    String advised =
+        advice(parley("append s", ids, files).expect(0, "only in Cost"), "--id-field .*? --reload");
+    for (int run = 0; run < 2; run++) {
+      assertEquals("", parley(advised, files).expect(0).err());
+      assertEquals("3 for 700", totals());
+    }
+  }
+
+  @Test
+  void theProposalOutlastsEqualTimesAndChangedColumns() throws IOException {
+    defineView("At", "N");
+    String advised = "";
+    for (int day = 3; day <= 9; day++) {
+      StringBuilder rows = new StringBuilder(day > 5 ? "N,Kind,At,More\n" : "N,Kind,At\n");
+      for (int n = 3 * day + 2; n > 3 * day - 6; n--) {
+        rows.append(
+            "%s,k%s,2020-03-0%sT10:0%s:00Z%s\n"
+                .formatted(n, n * day, n / 3, n == 17 ? 1 : n % 3, day > 5 ? ",x" : ""));
+      }
+      Path file = write("usage.csv", rows.toString());
+      advised = day > 3 ? advised : advice(parley("append s --dry-run", file), "--id-field .*");
+      assertEquals("", parley(advised, file).expect(0).err());
+    }
+    assertEquals("26 for 429", totals());
+    Path bill = write("b.csv", "Id,Units,User ID,Day\n1,5,71,2020-04-01\n2,6,72,2020-04-01\n");
+    parley("append t --dry-run", bill).expect(0, "--id-field \"Day,User ID\" --row-ids");
+  }
+
+  @Test
+  void aRestatedFileIsNoticedAndItsAdviceVoidsWhatItLacks() throws IOException {
+    defineView("Date", "Cost");
+    Path restated = small("restated-2.csv");
+    Run run = parley("append s --id-field Id --replace", small("restated-1.csv"), restated);
+    String advised = advice(run.expect(0, "lacks or changes 1 row"), "--supersede .*");
+    parley(advised + " --id-field Id --dry-run", restated).expect(0, "would void 1");
+    assertEquals("3 for 48.00", totals());
+    parley(advised + " --id-field Id", restated).expect(0, "voided 1");
+    assertEquals("2 for 28.00", totals());
+    parley("append t --id-field Id --replace", costs("a.csv", "a11 b12"), costs("b.csv", "a11 c13"))
+        .expect(0, "lacks or changes 1 row");
+  }
+
+  @Test
+  void aForgottenKeyIsAddedByAReload() throws IOException {
+    defineView("Date", "Amount");
+    Path tips = small("tips.csv");
+    parley("append s", tips).expect(0);
+    parley("append s --key-field Customer", tips).expect(2, "the same rows", "--reload");
+    parley("append s --key-field Customer --reload", tips).expect(0, "voided 4");
+    assertEquals("4 for 125.00", totals());
+    assertEquals("2 for 40.00", totals("--key", "acme"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--csv", "--row-ids", "--id-field=Id"})
+  void onlyATimeThatTheSameShopHasLoadedGetsAWarning(String ids) throws IOException {
+    Object consecutive = new Path[] {costs("a.csv", "a11 b31"), costs("b.csv", "c31 d51")};
+    assertEquals("", parley("append s --key x", ids, consecutive).err());
+    assertEquals("", parley("append s --key x", ids, costs("b.csv", "c31 d51 e21")).err());
+    assertEquals("", parley("append s --key y", ids, costs("c.csv", "f11 g31")).err());
+    parley("append s --key y", ids, costs("d.csv", "h12 i32"))
+        .expect(0, "2020-03-01 to 2020-03-03 is already loaded", "c.csv");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--csv", "--row-ids", "--id-field=Id", "--id-field=Id --source=till"})
+  void onlyTheLastVersionOfAFileCountsDespiteLostResponses(String ids) throws IOException {
+    defineView("Date", "Cost");
+    parley("append s " + ids, costs("t.csv", "a11 b22 c33")).expect(0);
+    String command = "append s --batch 2 --retry 0s --supersede t.csv " + ids;
+    for (String rows : List.of("a11 b25 d44", "a11 b25", "b25 c33 e51", "a11 b22 c33", "f19")) {
+      Path file = costs("t.csv", rows);
+      cluster.next("/batch", cluster::swallow);
+      parley(command, file).expect(3);
+      int[] costs = Stream.of(rows.split(" ")).mapToInt(row -> row.charAt(2) - '0').toArray();
+      for (int run = 0; run < 2; run++) {
+        parley(command, file).expect(0);
+        assertEquals(costs.length + " for " + IntStream.of(costs).sum(), totals(), rows);
+      }
+    }
+  }
+
+  @Test
+  void billedRowsThatAFileOnlyFoundAreCreditedAndStayOut() throws IOException {
+    defineView("Date", "Cost");
+    Object files = new Path[] {costs("a.csv", "a11 b27"), costs("b.csv", "b27 c33")};
+    parley("append s --id-field Id", files).expect(0);
+    parley("close v 2020-03").expect(0);
+    parley("append s --id-field Id --supersede b.csv", costs("c.csv", "c33")).expect(0);
+    parley("append s --id-field Id", files).expect(0, "left out 1 voided");
+    parley("append s --supersede b.csv", costs("d.csv", "d33")).expect(6, "s:c.csv");
+    parley("close v 2020-03").expect(0);
+    parley("statement v 2020-03 2").expect(0, "-7");
+    assertEquals("2 for 4", totals());
+  }
+
+  @Test
+  void anObstacleChangesNothing() throws IOException {
+    defineView("Date", "Cost");
+    parley("append s --key-field Id", costs("a.csv", "a11 b22")).expect(0);
+    String command = "append s --key-field Id --supersede a.csv";
+    parley(command, write("bad.jsonl", "{\"Id\":\"c\"}\n{]\n")).expect(6, "line 2");
+    parley(command, write("empty.jsonl", "")).expect(6, "no rows");
+    Path file = costs("b.csv", "a15");
+    cluster.next(ROUTE, problem(403, "forbidden", "needs the role parley-corrector"));
+    parley(command, file).expect(3, "nothing was changed");
+    assertEquals("2 for 3", totals());
+    parley("erase --key b --reason asked").expect(0);
+    parley(command, file).expect(6, "may bring them back");
+    parley(command + " --removed-rows restore", file).expect(0, "voided 1");
+    assertEquals("1 for 5", totals());
+    parley("streams set s --retention 1h").expect(0);
+    piped(numbers(1, 512), "append s").expect(0);
+    cluster.advance(Duration.ofDays(1));
+    parley("append s --supersede b.csv", costs("c.csv", "c11")).expect(6, "expired");
+  }
+}
