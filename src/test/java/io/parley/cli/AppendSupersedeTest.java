@@ -155,9 +155,14 @@ class AppendSupersedeTest extends ExportsFixture {
     parley(command, file).expect(6, "may bring them back");
     parley(command + " --removed-rows restore", file).expect(0, "voided 1");
     assertEquals("1 for 5", totals());
+  }
+
+  @Test
+  void anExpiredLoadCannotBeSuperseded() throws IOException {
     parley("streams set s --retention 1h").expect(0);
-    piped(numbers(1, 512), "append s").expect(0);
+    parley("append s", write("old", numbers(1, 512))).expect(0);
     cluster.advance(Duration.ofDays(1));
-    parley("append s --supersede b.csv", costs("c.csv", "c11")).expect(6, "expired");
+    parley("append s --supersede old", write("new", "7\n")).expect(6, "expired");
+    assertEquals("", payloads());
   }
 }
