@@ -52,8 +52,9 @@ class AppendCellsTest extends FilesFixture {
             write("old.csv", "id,day,qty,price,amount\na,2027-01-05,3,2.8,1900-01-08T09:36:00\n"))
         .expect(0);
     parley(append, SMALL.resolve("conditional-format.xlsx")).expect(6, "line 2", "1.0.0");
-    parley("append s --undo old.csv").expect(0);
-    parley(append, SMALL.resolve("conditional-format.xlsx")).expect(0, "Appended 3");
+    parley(append, SMALL.resolve("conditional-format.xlsx"), "--supersede=old.csv")
+        .expect(0, "Appended 3");
+    parley(append, SMALL.resolve("conditional-format.xlsx")).expect(0, "Appended 0");
   }
 
   @Test

@@ -43,9 +43,10 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
     if (stored != null) {
       throw LoadException.refusal(
           Problem.at(
-              stored.place(),
-              "%s, so the file's rows would count twice. Nothing was appended. Undo the earlier load, and load the file again; --undo does that, and --loads lists them. If that load must stay, or some of its rows were erased or voided, delete those rows from the file"
-                  .formatted(cause)));
+                  stored.place(),
+                  "%s, so the file's rows would count twice. Nothing was appended. Name the earlier file with --supersede, or undo its load first. If that load must stay, or some of its rows were erased or voided, delete those rows from the file"
+                      .formatted(cause))
+              .settledBy(Option.SUPERSEDE));
     }
   }
 
@@ -113,6 +114,7 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
                         .map(text -> text.startsWith(own) || own.startsWith(text))
                         .orElse(true))
             .flatMap(source -> bookmarks.cached(source.getKey()).stream())
+            .filter(stored -> stored.history().successor() == null)
             .filter(stored -> stored.bookmark().lines() >= read.lines())
             .toList();
     return reaching.stream().anyMatch(stored -> stored.bookmark().includes(read))
