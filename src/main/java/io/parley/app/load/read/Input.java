@@ -155,7 +155,9 @@ public final class Input implements Closeable {
   private boolean isJson() throws IOException {
     TextReader text = text();
     peeked = file == null ? text : null;
-    return options.namesOtherFormat() || JSON_START.matcher(text.peek()).lookingAt();
+    return options.namesOtherFormat()
+        || name.matches("(?is).*\\.(nd)?jsonl?(\\.gz)?")
+        || JSON_START.matcher(text.peek()).lookingAt();
   }
 
   private boolean isCsvByName() throws IOException {
