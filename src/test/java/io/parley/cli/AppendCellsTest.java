@@ -68,4 +68,15 @@ class AppendCellsTest extends FilesFixture {
     piped(json, "append s --leave-out mail --decimal-comma n").expect(0);
     assertEquals("n:1 n:2 n:3 n:4.5 ", payloads().replaceAll("[{\"\n]", "").replace('}', ' '));
   }
+
+  @Test
+  void aMisreadValueUnderTheSameIdCanBeReplaced() throws IOException {
+    String append = "append s --row-ids --decimal-comma price";
+    parley(append, write("old.csv", "id,day,qty,price,amount\na,2027-01-05,3,1.789,8.4\n"))
+        .expect(0);
+    Path book = SMALL.resolve("mixed-comma.xlsx");
+    parley(append, book).expect(6, "1.0.0");
+    parley(append, book, "--replace").expect(0, "Appended 2");
+    parley(append, book).expect(0, "Appended 0");
+  }
 }

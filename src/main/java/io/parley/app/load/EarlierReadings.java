@@ -65,23 +65,25 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
         rows++;
       }
       String id = then.id();
-      if (now != null
-          && now.number() == then.number()
-          && (id == null
-              ? rows == read.lines() && now.hashed().equals(then.hashed())
-              : id.equals(now.id()))) {
+      Line same = now != null && now.number() == then.number() ? now : null;
+      boolean equal = same != null && same.hashed().equals(then.hashed());
+      // Once the node has forgotten an id, it would store the right value beside the wrong one.
+      boolean keepsId = same != null && id != null && id.equals(same.id());
+      if (keepsId
+          ? equal || input.options().has(Option.REPLACE, Option.LEAVE_OUT)
+          : equal && rows == read.lines()) {
         continue;
       }
       // The question has no payload, because a left-out value must not reach the node.
       Line bare = new Line(then.place(), "", id, null, "\"json\":{}", null, "", false, null);
       Row row =
           new Row(
-              bare,
+              keepsId ? then : bare,
               BatchSender.OWN + "\"id\":" + JsonText.quote(String.valueOf(id)),
               "?",
               read,
               Standing.UNCERTAIN);
-      first = first == null ? row : first;
+      first = first == null && !keepsId ? row : first;
       if (id == null) {
         break;
       }
@@ -121,12 +123,16 @@ record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
         || new Comparison(other, reaching).continued().isPresent();
   }
 
-  /** Empties the list. An erased row counts, because it would come back under its new id. */
+  /**
+   * Empties the list. A row with a payload counts only if its entry still has that. An erased row
+   * counts, because it would come back under its new id.
+   */
   private @Nullable Line firstKnown(List<Row> rows) {
     new RowCorrections(target, input).lookUp(rows);
     rows.removeIf(
         row ->
             row.needsAppending()
+                || (row.line.value() != null && row.standing != Standing.KNOWN)
                 || row.standing == Standing.UNDONE
                 || (row.standing.isRemoved() && input.options().restores()));
     Line known = rows.isEmpty() ? null : rows.get(0).line;
