@@ -26,6 +26,7 @@ const OPTIONS = /** @type {Record<string, [label: string, example?: string | num
   decimalPoint: ['Numbers with a decimal point', ['Price']],
   date: ['Dates', ['Date=dd.MM.yyyy']],
   zone: ['Time zone', 'Europe/Berlin'],
+  leaveOut: ['Leave out', ['Email']],
   verbatim: ['Keep as written', ['Code']],
   fillDown: ['Fill empty cells from above', ['Customer']],
   fillWithin: ['Fill only within the same', 'Order'],
@@ -36,6 +37,8 @@ const OPTIONS = /** @type {Record<string, [label: string, example?: string | num
   plainKeys: ['Keys without .0'],
   removedRows: ['Erased or voided rows', 'skip'],
   replace: ['Replace changed rows'],
+  supersede: ['Replaces the load', 'sales.csv'],
+  reload: ['Replaces its own earlier load'],
   reason: ['Reason for replacing', 'Corrected export'],
   newFile: ['It is another file'],
   source: ['Source', 'till-2'],
@@ -46,7 +49,7 @@ const OPTIONS = /** @type {Record<string, [label: string, example?: string | num
 const ALWAYS_SHOWN = ['idField', 'keyField', 'rowIds'];
 
 /** @type {(options: Options, patch: Options) => Options} A list is added to, and an empty value removes an option. */
-function patched(options, patch) {
+export function patched(options, patch) {
   const all = {...options};
   for (const [name, value] of Object.entries(patch)) {
     const present = all[name];
@@ -80,13 +83,15 @@ export function questions({problems, warnings}, options, change, mayCorrect) {
   /** @type {(problem: Problem, tone: 'bad' | 'warning') => HTMLElement} */
   function question(problem, tone) {
     const {choices, option = '', count, column} = problem;
-    const allowed = choices.filter(choice => mayCorrect || !choice.options.replace);
+    const allowed = choices.filter(choice => mayCorrect || !(choice.options.replace || choice.options.supersede));
     const typed = choices.length === 0 && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(options, patch)));
+    // The preview lists no columns while each row has a problem.
+    const omit = column && choices.some(choice => choice.options.verbatim) && button(`Leave out ${column}`, () => change(patched(options, {leaveOut: [column]})));
     const content = [
       el('p', {}, el('strong', {}, tone === 'bad' ? 'Needs an answer' : 'Worth a look'), count > 1 && ` · ${number(count)} times`),
       el('p', {}, wording(problem)),
       allowed.length < choices.length && hint('Replacing rows needs the role parley-corrector.'),
-      toolbar(allowed.map(choice => button(choice.label, () => change(patched(options, choice.options))))),
+      toolbar(allowed.map(choice => button(choice.label, () => change(patched(options, choice.options)))), omit),
       typed,
     ];
     return keyed(problem.message, notice(tone, el('div', {class: 'load-note'}, content)));

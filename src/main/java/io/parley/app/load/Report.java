@@ -1,9 +1,11 @@
 package io.parley.app.load;
 
 import io.parley.app.load.option.JsonText;
+import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
 import io.parley.app.load.option.Problem;
+import io.parley.app.load.option.Questions;
 import io.parley.app.load.read.Input;
 import io.parley.app.load.read.Line;
 import jakarta.json.JsonObject;
@@ -13,6 +15,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a load has done so far, or what a dry run has found. */
@@ -43,14 +46,21 @@ public final class Report {
       this.first = first;
     }
 
-    JsonObject json() {
+    JsonObject json(Problem shown) {
       JsonObjectBuilder json = JsonText.builder();
-      first.json().forEach(json::add);
+      shown.json().forEach(json::add);
       return json.add("count", count).build();
     }
   }
 
   final Listener listener;
+
+  /** How many entries of earlier files it voids. */
+  long superseded;
+
+  /** The options that would give the rows ids; null if it has none to propose. */
+  @Nullable JsonObject proposedIds;
+
   private final Map<String, Alike> problems = new LinkedHashMap<>();
   private final Map<String, Alike> warnings = new LinkedHashMap<>();
   private final List<JsonObject> entries = new ArrayList<>();
@@ -160,8 +170,9 @@ public final class Report {
   }
 
   void note(String text) {
-    var unused = add(warnings, Problem.of("the file " + text));
-    listener.note(text);
+    if (add(warnings, Problem.of("the file " + text))) {
+      listener.note(text);
+    }
   }
 
   /** Returns whether it is the first of its kind. */
@@ -197,6 +208,17 @@ public final class Report {
     return !problems.isEmpty();
   }
 
+  void requireNoProblems() {
+    if (hasProblems()) {
+      String first = problems.values().iterator().next().first.message();
+      throw LoadException.refusal(Problem.of(first + ". Nothing was voided"));
+    }
+  }
+
+  boolean isEmpty() {
+    return rows == 0;
+  }
+
   private long count(Standing standing) {
     return counts.getOrDefault(standing, 0L);
   }
@@ -213,9 +235,11 @@ public final class Report {
         "columns",
         columns.json(),
         "problems",
-        problems.values().stream().map(Alike::json).toList(),
+        Questions.grouped(problems.values().stream().map(alike -> alike.first).toList()).stream()
+            .map(problem -> Objects.requireNonNull(problems.get(problem.kind())).json(problem))
+            .toList(),
         "warnings",
-        warnings.values().stream().map(Alike::json).toList(),
+        warnings.values().stream().map(alike -> alike.json(alike.first)).toList(),
         "new",
         count(Standing.NEW),
         "known",
@@ -228,6 +252,10 @@ public final class Report {
         count(Standing.ERASED),
         "voided",
         count(Standing.VOIDED),
+        "superseded",
+        superseded,
+        "proposedIds",
+        dryRun && !hasProblems() ? proposedIds : null,
         "compared",
         compared,
         "source",

@@ -135,6 +135,12 @@ public final class LoadOptions {
     return EnumSet.range(CSV, SUMMARY_ROWS).stream().anyMatch(values::containsKey);
   }
 
+  /** Whether the user has said how some columns or members are written. */
+  public boolean namesValues() {
+    return EnumSet.range(Option.DECIMAL_COMMA, Option.VERBATIM).stream()
+        .anyMatch(values::containsKey);
+  }
+
   /** Whether the user has said that the input is something else. */
   public boolean namesOtherFormat() {
     return has(TEXT, ELEMENTS, RECORDS, CLOUDEVENTS);
@@ -143,6 +149,16 @@ public final class LoadOptions {
   /** Whether the entries bring their own identities, and need no sequence numbers. */
   public boolean hasIds() {
     return has(CLOUDEVENTS, ID_FIELD, ROW_IDS);
+  }
+
+  /** Whether the file takes the place of an earlier one. */
+  public boolean supersedes() {
+    return has(Option.SUPERSEDE, Option.RELOAD);
+  }
+
+  /** Whether a row corrects the entry that has its id and other content. */
+  public boolean replaces() {
+    return has(REPLACE) || (supersedes() && hasIds());
   }
 
   /** Whether rows that were erased or voided are to be brought back. */
@@ -167,6 +183,9 @@ public final class LoadOptions {
     refuse(
         has(CLOUDEVENTS) && has(TEXT, KEY, KEY_FIELD, ID_FIELD, ROW_IDS),
         "--cloudevents cannot be combined with --text, --key, --key-field, --id-field or --row-ids; an event has its own id, and partitionkey is its key");
+    refuse(
+        (namesValues() || has(Option.LEAVE_OUT)) && has(TEXT, CLOUDEVENTS),
+        "--leave-out and the options for dates and numbers cannot be combined with --text or --cloudevents");
     refuse(has(ID_FIELD) && has(TEXT), "give either --id-field or --text");
     refuse(has(KEY_FIELD) && has(TEXT, KEY), "--key-field cannot be combined with --text or --key");
     String missingKey = text(MISSING_KEY);
@@ -183,7 +202,10 @@ public final class LoadOptions {
         "--new-file cannot be combined with --source or --unchecked");
     refuse(
         has(REPLACE) && !hasIds(),
-        "--replace needs --id-field, which tells the entry that a row replaces. If the file was loaded without ids, take that load back with --undo, and load the corrected file");
+        "--replace needs --id-field, which tells the entry that a row replaces. If the file was loaded without ids, name it with --supersede, or take it back with --undo");
+    refuse(
+        supersedes() && has(UNCHECKED),
+        "--unchecked cannot be combined with --supersede or --reload");
     refuse(
         has(UNCHECKED) && (has(REPLACE) || restores()),
         "--unchecked cannot be combined with --replace or --removed-rows restore");
