@@ -8686,6 +8686,7 @@ components:
             origin: {type: string}
             sequence: {type: integer, format: int64}
         detail: {type: string, description: Why it is refused}
+        rejections: {type: array, items: {type: string}, description: 'In a dry run of a single correction, which views would reject the new content, and why. It needs the right to read the stream'}
         warning: {type: string, description: 'In a dry run for an event that is gone, why a view would not count the payload if it were appended again'}
     AppendResult:
       oneOf:

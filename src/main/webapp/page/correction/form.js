@@ -3,13 +3,14 @@
 import {path, send} from '../client.js';
 import {el} from '../dom.js';
 import {Numeral, isScalar} from '../statement/json.js';
+import {capitalised} from '../text.js';
 import {button, field, hint, input, notice} from '../ui.js';
 import {jsonOf, membersOf, readContent, treeOf} from './content.js';
 
 /** @import {Row} from '../entry.js' */
 /** @import {View} from '../view.js' */
 /** @import {Member, Place} from './content.js' */
-/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, corrects?: Place, replaces?: Place}} Outcome */
+/** @typedef {Place & {outcome: string, was?: string, reason?: string, detail?: string, rejections?: string[], corrects?: Place, replaces?: Place}} Outcome */
 
 /** A larger payload is easier to edit as text. */
 const MAX_MEMBERS = 100;
@@ -32,8 +33,8 @@ async function open(view, {stream, origin, sequence}) {
   const content = current.isVoid && current.replaces ? await readContent(current.replaces) : current;
   const editor = content.text === undefined ? undefined : payloadEditor(content.text);
 
-  /** @type {(form: FormData, replacement: object) => Promise<Outcome>} */
-  const correct = (form, replacement) => send('POST', where, {origin, sequence, reason: String(form.get('reason')).trim(), ...replacement});
+  /** @type {(form: FormData, replacement: object, query?: string) => Promise<Outcome>} */
+  const correct = (form, replacement, query = '') => send('POST', where + query, {origin, sequence, reason: String(form.get('reason')).trim(), ...replacement});
 
   /** @param {FormData} form */
   async function replace(form) {
@@ -42,7 +43,12 @@ async function open(view, {stream, origin, sequence}) {
     if (!isVoided && text === content.text && key === current.key) {
       throw new Error('Nothing is changed yet. Edit a value, or press Void.');
     }
-    await correct(form, {text, ...(key !== current.key && {key: key || null})});
+    const replacement = {text, ...(key !== current.key && {key: key || null})};
+    const {rejections = []} = await correct(form, replacement, '?dryRun=true');
+    if (rejections.length > 0) {
+      await view.confirm('Replace anyway', [rejections.map(reason => notice('warning', capitalised(reason))), hint('A rejected entry is in none of the view’s totals. Press Cancel to change it.')]);
+    }
+    await correct(form, replacement);
     return 'The event is replaced. Totals follow in a moment.';
   }
 

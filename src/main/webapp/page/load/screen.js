@@ -11,7 +11,6 @@ import {addressOf} from '../views/views/query.js';
 import {onFile} from './drop.js';
 import {historyPanel} from './history.js';
 import {countsOf, preview} from './preview.js';
-import {proposal} from './proposal.js';
 import {optionsPanel, questions} from './questions.js';
 import {sendFile, uploadOf} from './upload.js';
 
@@ -190,8 +189,7 @@ export function loadScreen(view, stream) {
   /** @param {NonNullable<typeof loaded>} result */
   function outcome({report, views}) {
     const columns = tried?.columns ?? [];
-    const hasKeys = Boolean(tried?.entries.some(entry => entry.key));
-    const propose = () => (location.hash = addressOf({show: 'editor', name: stream, definition: JSON.stringify(JSON.parse(proposal(stream, columns, hasKeys)))}));
+    const propose = () => (location.hash = addressOf({show: 'proposal', stream}));
     const next = toolbar(
       view.user.may('parley-admin') && columns.length > 0 && button('Propose a view', propose, {class: views.length === 0 && 'primary'}),
       views.map(name => el('a', {href: addressOf({view: name})}, `Open the view ${name}`)),

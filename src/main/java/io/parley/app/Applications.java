@@ -104,6 +104,7 @@ public final class Applications {
                 node.time(),
                 transfers == null ? SiteReports.NONE : transfers.sites(),
                 restores::latest));
+    corrections.checkReplacementsWith(views::all, node.time());
     VoidedEvents voided = new VoidedEvents(views, statements);
     corrections.checkGoneEventsWith(
         (stream, entries) -> voided.warnings(stream, () -> entries.apply(node.time().getAsLong())));

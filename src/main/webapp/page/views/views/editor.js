@@ -72,7 +72,6 @@ function edit(tab, head, present, streams, proposal) {
     tab.show(
       head(),
       rulesNote(present),
-      proposed && notice('info', 'This is a guess from the file’s columns. Check the time zone and the values, then save it.'),
       present && earlierNote(tab, present),
       source(),
       sample.render(draft, formChanged),
@@ -106,25 +105,7 @@ function edit(tab, head, present, streams, proposal) {
 
   async function save() {
     const name = target.name.trim();
-    const body = json;
-    // Checked here, because a name such as ".." would change the request's path.
-    if (!/[^.]/.test(name)) {
-      /** @type {HTMLElement | null} */ (document.querySelector('.editor [name=name]'))?.focus();
-      throw new Error('Give the view a name, such as usage.');
-    }
-    /** @type {Status | undefined} */
-    const stored = await get(path('views', name)).catch(failure => (failure instanceof Refusal && failure.status === 404 ? undefined : Promise.reject(failure)));
-    if (stored && stored.defined !== present?.defined) {
-      const conflict = present ? `Somebody has changed ${name} since you began to edit it.` : `A view named ${name} exists already.`;
-      await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
-    }
-    const from = target.from.trim();
-    const request = {body, headers: {'Content-Type': 'application/json'}};
-    if (stored?.earlier) {
-      const trial = await call('PUT', `${path('views', name)}?${new URLSearchParams({dryRun: 'true', ...(from && {from})})}`, request);
-      await confirmDrops(tab, (await trial.json()).dropped ?? []);
-    }
-    await call('PUT', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, request);
+    await saveView(tab, name, json, present, target.from.trim());
     location.hash = addressOf({view: name});
   }
 
@@ -136,6 +117,27 @@ function edit(tab, head, present, streams, proposal) {
   }
 
   draw();
+}
+
+/** @type {(tab: View, name: string, body: string, present?: Status, from?: string) => Promise<void>} it asks before it replaces any other view than `present` */
+export async function saveView(tab, name, body, present, from = '') {
+  // Checked here, because a name such as ".." would change the request's path.
+  if (!/[^.]/.test(name)) {
+    /** @type {HTMLElement | null} */ (document.querySelector('.editor [name=name]'))?.focus();
+    throw new Error('Give the view a name, such as usage.');
+  }
+  /** @type {Status | undefined} */
+  const stored = await get(path('views', name)).catch(failure => (failure instanceof Refusal && failure.status === 404 ? undefined : Promise.reject(failure)));
+  if (stored && stored.defined !== present?.defined) {
+    const conflict = present ? `Somebody has changed ${name} since you began to edit it.` : `A view named ${name} exists already.`;
+    await tab.confirm('Replace view', el('p', {}, `${conflict} Your definition would take its place.`));
+  }
+  const request = {body, headers: {'Content-Type': 'application/json'}};
+  if (stored?.earlier) {
+    const trial = await call('PUT', `${path('views', name)}?${new URLSearchParams({dryRun: 'true', ...(from && {from})})}`, request);
+    await confirmDrops(tab, (await trial.json()).dropped ?? []);
+  }
+  await call('PUT', `${path('views', name)}${from && `?${new URLSearchParams({from})}`}`, request);
 }
 
 /** @param {Status} status */

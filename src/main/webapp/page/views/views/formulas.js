@@ -5,10 +5,10 @@ import {el} from '../../dom.js';
 const KEYWORD = /^(and|or|not|in|between|i?like|is|null|true|false|case|when|then|else|end|distinct|from)$/i;
 
 /** @param {string} name */
-const quoted = name => (/^[A-Za-z_]\w*$/.test(name) && !KEYWORD.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
+export const quoted = name => (/^[A-Za-z_]\w*$/.test(name) && !KEYWORD.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
 
 /** @param {string} text */
-const literal = text => `'${text.replaceAll("'", "''")}'`;
+export const literal = text => `'${text.replaceAll("'", "''")}'`;
 
 /** @param {string} text */
 const escaped = text => text.replace(/[\\%_]/g, '\\$&');

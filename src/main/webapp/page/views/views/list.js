@@ -6,6 +6,7 @@ import {badge, button, empty, heading, loading, panel} from '../../ui.js';
 import {verifyFileButton} from '../../verify-file.js';
 import {detail} from './detail.js';
 import {editor} from './editor.js';
+import {proposal} from './proposal/screen.js';
 import {addressOf, sectionOf} from './query.js';
 import {statementPage} from './statement.js';
 import {stateOf} from './status.js';
@@ -22,6 +23,8 @@ export function views(tab) {
   const name = query.get('view');
   if (query.get('show') === 'editor' && tab.user.may('parley-admin')) {
     editor(tab, name, {name: query.get('name') ?? '', json: query.get('definition')});
+  } else if (query.get('show') === 'proposal' && tab.user.may('parley-admin')) {
+    proposal(tab, query.get('stream') ?? '');
   } else if (name && sectionOf(query) === 'statement') {
     statementPage(tab, query);
   } else if (name) {

@@ -145,7 +145,7 @@ function uses(draft, {path, value}, onChanged) {
  * @param {Pick<Entry, 'json' | 'text'>} entry
  * @returns {unknown}
  */
-function jsonIn({json, text}) {
+export function jsonIn({json, text}) {
   try {
     return json === undefined && text !== undefined ? exact(text) : json;
   } catch {
@@ -163,7 +163,7 @@ const decoded = value => (typeof value === 'string' && /^\s*[{[]/.test(value) ? 
  * An array of plain values is one leaf, because a field matches each of its elements.
  * @type {(value: unknown, path: string) => Leaf[]}
  */
-function leavesOf(value, path) {
+export function leavesOf(value, path) {
   const isPlain = (/** @type {unknown} */ one) => one === null || scalarText(one) !== undefined;
   const inner = decoded(value);
   if (isPlain(inner)) {

@@ -87,6 +87,14 @@ class CorrectCommandTest extends CommandFixture {
   }
 
   @Test
+  void contentThatAViewWouldRejectGetsAWarning() {
+    String command = "correct s --id 100-02 --reason typo --set Total=";
+    parley(command + "6,00 --dry-run").expect(0, "the view bill would reject", "\"6,00\"");
+    parley(command + "6,00").expect(0, "the view bill would reject", "Replaced");
+    assertEquals("", parley(command + "6.00").expect(0).err());
+  }
+
+  @Test
   void aVoidAloneMakesANegativeAccountAndNoWarning() {
     parley("close bill 2020-03").expect(0);
     parley("correct s --id 100-03 --void --reason test").expect(0, "Voided the event 100-03");

@@ -172,6 +172,9 @@ public final class CorrectCommand extends NodeCommand {
     if (key != null) {
       request.addProperty("key", key);
     }
+    if (!dryRun && !voids) {
+      preview(request);
+    }
     Fields result = dryRun ? trial(request) : api().postOnce(path(), new Fields(request));
     print(result, describe(result));
   }
@@ -220,9 +223,16 @@ public final class CorrectCommand extends NodeCommand {
     request.addProperty("base64", Base64.getEncoder().encodeToString(payload));
   }
 
+  /** Makes a dry run, and warns of the views that would reject the new content. */
+  private Fields preview(JsonObject request) {
+    Fields result = api().change("POST", path() + "?dryRun=true", new Fields(request));
+    result.texts("rejections").forEach(terminal()::warn);
+    return result;
+  }
+
   /** Fails as the real request would. */
   private Fields trial(JsonObject request) {
-    Fields result = api().change("POST", path() + "?dryRun=true", new Fields(request));
+    Fields result = preview(request);
     return switch (result.text("outcome")) {
       case "unknown" ->
           throw new CommandException(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PageCorrectionsIT extends ApiTest {
   private static final String MONTH = keyed("2026-03");
   private static final String LINE_ROWS = keyed("Lines") + " tbody";
-  private static final String DROP =
+  static final String DROP =
       """
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([arguments[1]], arguments[0]));
@@ -53,6 +53,7 @@ class PageCorrectionsIT extends ApiTest {
 
   @Test
   void aWrongRowOfAnExportIsCreditedAfterTheClosing(@TempDir Path downloads) throws IOException {
+    page.emulateZone("UTC");
     page.logIn(server);
     loadAndChart();
     closeTheMonth("Close", "Statement 1");
@@ -60,7 +61,7 @@ class PageCorrectionsIT extends ApiTest {
     closeTheMonth("Add supplement", "Supplement 2");
 
     page.click(MONTH + " a[href*='number=2']");
-    page.seeMatch(LINE_ROWS, "502.0\\s+1\\s+1\\s+-72.00\\s+0\\s+0\\s*");
+    page.seeMatch(LINE_ROWS, "502.0\\s+1\\s+1\\s+-72.00\\s+0\\s*");
     page.click(LINE_ROWS + " a");
     page.browser()
         .executeCdpCommand(
@@ -87,8 +88,13 @@ class PageCorrectionsIT extends ApiTest {
     page.press("Load");
     page.see("Loaded into " + name);
     page.press("Propose a view");
+    page.click(keyed("Quantity × price"));
+    page.choose("Quantity", "Quantity");
+    page.choose("Price", "UnitPrice");
+    page.click(keyed("Customer") + keyed("CustomerID"));
+    page.click(keyed("All rows"));
     page.press("Save view");
-    page.seeMatch(keyed("Totals") + " tbody", "2026-03\\s+114.00\\s+7\\s+4\\s*");
+    page.seeMatch(keyed("/figures"), "amount\\s+114.00\\s+count\\s+4\\s*");
     page.find(keyed("/answer") + " canvas");
   }
 
@@ -103,9 +109,13 @@ class PageCorrectionsIT extends ApiTest {
     page.click(".sections a[href*='show=entries']");
     page.click("tr:has([title='WOOL RUG']) .expander");
     page.press("Correct");
-    page.fill("dialog", "UnitPrice", "8.00");
+    page.fill("dialog", "UnitPrice", "8,00");
     page.fill("dialog", "Reason", "A zero too many");
     assertEquals(List.of(), page.accessibilityViolations("dialog"));
+    page.press("Replace");
+    page.seeMatch("dialog + dialog", ".*The view till would reject.*8,00.*");
+    page.press("dialog + dialog", "Cancel");
+    page.fill("dialog", "UnitPrice", "8.00");
     page.press("Replace");
     page.see("tr:has([title='WOOL RUG'])", "Corrected");
     page.click("tr:has([title='WOOL RUG']) .expander");

@@ -121,6 +121,10 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
         Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", false));
   }
 
+  void emulateZone(String zone) {
+    browser.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+  }
+
   boolean fitsPhone() {
     return isTrue("document.documentElement.scrollWidth <= 400");
   }
@@ -183,6 +187,11 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
           assertTrue(button.isEnabled());
           button.click();
         });
+  }
+
+  void choose(String label, String option) {
+    String path = ".//label[span='%s']//option[starts-with(., '%s')]".formatted(label, option);
+    find("main").findElement(By.xpath(path)).click();
   }
 
   void fill(String within, String label, String text) {

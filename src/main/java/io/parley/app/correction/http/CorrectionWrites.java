@@ -85,7 +85,15 @@ public final class CorrectionWrites {
     if (dryRun) {
       List<Outcome> outcomes = corrections.dryRun(stream, changes, by());
       Map<Long, String> warnings = corrections.warnings(stream, changes, outcomes);
-      return CompletableFuture.completedFuture(() -> json(outcomes, warnings));
+      JsonObjectBuilder json = json(outcomes, warnings);
+      // Views are hidden from those who may not read their streams.
+      if (!many && caller.rights().mayReadStream(stream)) {
+        List<String> rejections = corrections.rejections(stream, changes.get(0));
+        if (!rejections.isEmpty()) {
+          json.add("rejections", Json.strings(rejections));
+        }
+      }
+      return CompletableFuture.completedFuture(() -> json);
     }
     List<String> places = lines.stream().map(Lines.Line::place).toList();
     return new DataWrite<>(

@@ -2,7 +2,10 @@ package io.parley.app.correction.service;
 
 import io.parley.access.ForbiddenException;
 import io.parley.app.view.Correction;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
 import io.parley.archive.ArchiveException;
 import io.parley.crdt.VersionVector;
@@ -17,6 +20,7 @@ import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
@@ -29,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -44,6 +50,8 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private volatile Consumer<Entry> guard = event -> {};
   private volatile ToLongFunction<String> forgotten = stream -> 0;
   private volatile GoneEvents.Check goneEvents = (stream, entries) -> Map.of();
+  private volatile Supplier<List<View>> views = List::of;
+  private volatile LongSupplier time = () -> 0;
 
   /** {@code siteKind} is the kind of the definitions of sites. */
   public CorrectionService(
@@ -95,6 +103,35 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   /** By the position of a change in a {@link #dryRun}; see {@link GoneEvents}. */
   public Map<Long, String> warnings(String stream, List<Change> changes, List<Outcome> outcomes) {
     return goneEvents.warnings(stream, now -> GoneEvents.entries(stream, changes, outcomes, now));
+  }
+
+  public void checkReplacementsWith(Supplier<List<View>> all, LongSupplier clock) {
+    time = clock;
+    views = all;
+  }
+
+  /** Which views would reject the replacement of a {@link #dryRun}, and why. */
+  public List<String> rejections(String stream, Change change) {
+    if (change.replacement() == null) {
+      return List.of();
+    }
+    EntryAttributes attributes = new EntryAttributes(change.key(), null, null);
+    Entry entry =
+        GoneEvents.unwritten(
+            stream, change.replacement().apply(""), attributes, 0, time.getAsLong());
+    return views.get().stream()
+        .filter(view -> view.isServed() && view.definition().reads(stream))
+        .flatMap(
+            view ->
+                new EntryReader(view.definition())
+                        .read(entry)
+                        .map(Reading::rejection)
+                        .map(
+                            why ->
+                                "the view %s would reject the new content: %s"
+                                    .formatted(view.name(), why))
+                        .stream())
+        .toList();
   }
 
   private static Runnable permission(String stream, CorrectionLocks locks) {

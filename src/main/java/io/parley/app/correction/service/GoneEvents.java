@@ -1,6 +1,7 @@
 package io.parley.app.correction.service;
 
 import io.parley.crdt.Origin;
+import io.parley.node.state.Value;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
@@ -28,7 +29,7 @@ public final class GoneEvents {
   /** Each has the position of its change as its sequence. */
   static List<Entry> entries(
       String stream, List<Change> changes, List<Outcome> outcomes, long now) {
-    Stamp stamp = new Stamp(new Origin("dry-run", 0), changes.size() + 1L, now);
+
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
@@ -39,16 +40,22 @@ public final class GoneEvents {
           && change.replacement() != null
           && change.event() instanceof EventName.ByIdentity name
           && name.site() == null) {
-        var value = change.replacement().apply("");
         entries.add(
-            new NewEntry(
-                    stream,
-                    value.mediaType(),
-                    value.bytes(),
-                    new EntryAttributes(change.key(), name.identity(), null))
-                .at(stamp, i, new byte[Entry.SALT_BYTES]));
+            unwritten(
+                stream,
+                change.replacement().apply(""),
+                new EntryAttributes(change.key(), name.identity(), null),
+                i,
+                now));
       }
     }
     return entries;
+  }
+
+  static Entry unwritten(
+      String stream, Value value, EntryAttributes attributes, int sequence, long now) {
+    Stamp stamp = new Stamp(new Origin("dry-run", 0), sequence + 1L, now);
+    return new NewEntry(stream, value.mediaType(), value.bytes(), attributes)
+        .at(stamp, sequence, new byte[Entry.SALT_BYTES]);
   }
 }

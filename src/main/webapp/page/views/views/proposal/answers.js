@@ -1,0 +1,143 @@
+/** The answers about a first view, with the totals and the definition that follow from them. An open answer is undefined, and "none" is null. */
+
+import {integer, minus, plus, times} from '../../../formula/exact.js';
+import {plain, sum} from '../../../statement/decimal.js';
+import {count} from '../../../text.js';
+import {draftOf, jsonOf, nameFor, newJson, newValue} from '../draft.js';
+import {rounded} from '../figures.js';
+import {allOf, literal} from '../formulas.js';
+import {FILLED, mostly, ranked} from './columns.js';
+
+/** @import {Draft} from '../draft.js' */
+/** @import {Amount, Column, Sheet, Source} from './columns.js' */
+/** @import {Time} from './times.js' */
+/** @typedef {(typeof COMBINATIONS)[0]} Combination */
+
+/**
+ * @typedef {object} Answers
+ * @property {Amount | Combination | null} [amount]
+ * @property {(Amount | undefined)[]} operands of a combination
+ * @property {boolean} [inCents]
+ * @property {Column | null} [currency]
+ * @property {Time | null} [time]
+ * @property {boolean} [isUtc] of a time without an offset
+ * @property {string} zone
+ * @property {Column | null} [customer]
+ * @property {'all' | 'ticked' | 'others'} [rows] with 'others', a value that is new counts too
+ * @property {Map<Column, string[]>} unticked
+ */
+
+/** A view has 16 computed values, and three may be needed for other things. */
+const MAX_CURRENCIES = 13;
+const MAX_FIELDS = 12;
+
+export const COMBINATIONS = [
+  {name: 'Quantity × price', labels: ['Quantity', 'Price'], operator: '*', apply: times},
+  {name: 'Credit − debit', labels: ['Credit', 'Debit'], operator: '-', apply: minus},
+  {name: 'The sum of two columns', labels: ['First column', 'Second column'], operator: '+', apply: plus},
+];
+
+/** @type {(how: Combination, one: Amount, other: Amount) => Amount} */
+function combined({operator, apply}, one, other) {
+  // A bank fills either the credit or the debit.
+  const absent = operator === '*' ? null : integer(0);
+  const numbers = one.numbers.map((first, row) => {
+    const [left, right] = [first, other.numbers[row]].map(number => (number === null ? absent : number));
+    return left && right && apply(left, right);
+  });
+  return {name: 'amount', term: [one, other].map(({term}) => (absent ? `coalesce(${term}, 0)` : term)).join(` ${operator} `), numbers};
+}
+
+/** @type {(answers: Answers) => Amount | null | undefined} */
+export function amountOf({amount, operands: [one, other], inCents}) {
+  const whole = amount && 'operator' in amount ? one && other && combined(amount, one, other) : amount;
+  return whole && inCents ? {name: whole.name, term: `(${whole.term}) * 0.01`, numbers: whole.numbers.map(number => number && {...number, scale: number.scale + 2})} : whole;
+}
+
+/** @type {(sheet: Sheet, answers: Answers, ignored?: Column) => number[]} */
+export const tickedRows = ({keys}, {unticked}, ignored) =>
+  [...unticked].reduce((rows, [column, values]) => (column === ignored ? rows : rows.filter(row => !values.includes(column.texts[row]))), [...keys.texts.keys()]);
+
+/** @param {Answers} answers a day is empty if the row's time is unreadable */
+export const daysOf = ({time, isUtc, zone}) => (isUtc ? time?.utcDays(zone) : time?.localDays(zone));
+
+/** @type {(currency: Column, amount: Amount) => string[]} */
+const codesOf = ({values, texts}, {numbers}) => values.filter(code => texts.some((text, row) => text === code && numbers[row] !== null)).slice(0, MAX_CURRENCIES);
+
+/**
+ * Adds up rows as the view would. Currencies stay apart until the user says that there is only one.
+ * @type {(sheet: Sheet, answers: Answers) => (rows: number[]) => {total: string, rejected: number, empty: number}}
+ */
+export function adder(sheet, answers) {
+  const [amount, days] = [amountOf(answers), daysOf(answers)];
+  const currency = answers.currency === undefined ? ranked(sheet.currencies, one => one.values.length)[0] : answers.currency;
+  const codes = amount && answers.currency && codesOf(answers.currency, amount);
+  return rows => {
+    const sums = new Map();
+    let [rejected, empty] = [0, 0];
+    for (const row of rows) {
+      const number = amount ? amount.numbers[row] : null;
+      const code = currency?.texts[row] ?? '';
+      if (number === undefined || days?.[row] === '' || (number && codes && !codes.includes(code))) {
+        rejected++;
+      } else if (number) {
+        sums.set(code, sums.has(code) ? sum(sums.get(code), number) : number);
+      } else if (amount) {
+        empty++;
+      }
+    }
+    const totals = [...sums].map(([code, total]) => `${rounded(plain(total), {})}${code && (answers.currency ? ` ${code}` : ` in ${code} rows`)}`);
+    return {total: amount ? totals.join(' · ') || '0' : count(rows.length - rejected, 'row'), rejected, empty};
+  };
+}
+
+/** @type {(column: Column, unticked: string[], countsOthers: boolean) => string} */
+function conditionOf({term, values}, unticked, countsOthers) {
+  const isOpen = values.includes(FILLED) ? !unticked.includes(FILLED) : countsOthers;
+  const listed = values.filter(value => value && value !== FILLED && unticked.includes(value) === isOpen);
+  const test = listed.length > 0 ? `${term} ${isOpen ? 'not in' : 'in'} (${listed.map(literal).join(', ')})` : String(isOpen);
+  const countsEmpty = values.includes('') ? !unticked.includes('') : countsOthers;
+  return (countsEmpty ? `${term} is null or ${test}` : `${term} is not null and ${test}`).replace(/ (or false|and true)$/, '');
+}
+
+/** @type {(stream: string, sheet: Sheet, answers: Answers) => string} */
+export function definitionOf(stream, sheet, answers) {
+  const {currency, time, isUtc, zone, customer, rows, unticked} = answers;
+  const filter = allOf([...unticked].map(([column, values]) => conditionOf(column, values, rows === 'others')));
+  const draft = {.../** @type {Draft} */ (draftOf(newJson())), streams: stream, period: 'month', zone, key: customer?.path ?? '', filter};
+
+  /** @type {(name: string, formula: string) => string} a computed value would hide a member of its name from the other formulas */
+  function compute(name, formula) {
+    if (sheet.members.includes(name) || draft.computed.some(one => one.name === name)) {
+      return compute(`${name}_`, formula);
+    }
+    draft.computed.push({name, formula});
+    return name;
+  }
+
+  /** @type {(source: Source, optional: boolean, unit?: string) => void} the first value is charted, so the count stays last */
+  function addSum({name, path, term}, optional, unit = '') {
+    const valid = nameFor(draft, `amount/${name.replaceAll('/', ' ')}`);
+    draft.values.splice(-1, 0, {...newValue(valid, 'sum', path ?? compute(valid, term)), optional, unit});
+  }
+
+  draft.time = time ? (isUtc ? compute('event_time', `trim(${time.term}) || 'Z'`) : (time.path ?? compute('event_time', time.term))) : '';
+  const amount = amountOf(answers);
+  if (amount && currency) {
+    // Each currency is a value of its own, so that no chart, statement or threshold can mix them.
+    const codes = codesOf(currency, amount);
+    const actual = compute('currency_code', `upper(coalesce(nullif(trim(${currency.term}), ''), 'NONE'))`);
+    // A text in place of a number rejects the row and says why. Otherwise a new currency would be missing unnoticed.
+    const unlisted = compute('unlisted', `case when (${amount.term}) is not null and ${actual} not in (${codes.map(literal).join(', ')}) then 'the unlisted currency ' || ${actual} end`);
+    for (const code of codes) {
+      addSum({name: codes.length > 1 ? `${amount.name} ${code}` : amount.name, term: `case ${actual} when ${literal(code)} then ${amount.term} else ${unlisted} end`}, true, code === 'NONE' ? '' : code.slice(0, 16));
+    }
+  } else if (amount) {
+    addSum(amount, sheet.isSample || amount.numbers.includes(null));
+  }
+  // A column whose values never repeat gives a group for each row.
+  const labels = ranked(sheet.columns.filter(one => !mostly(one, text => /^[-+\d.,:/ TZ]+$/.test(text))), ({values, texts}) => values.length > 1 && 2 * values.length <= texts.filter(Boolean).length);
+  const paths = new Set([...unticked.keys(), ...sheet.currencies, ...sheet.states.filter(one => !one.values.includes(FILLED)).slice(0, 2), ...labels].map(one => one.path ?? ''));
+  [...paths].filter(path => path !== draft.key && path !== amount?.path).slice(0, MAX_FIELDS).forEach(path => draft.fields.push({name: nameFor(draft, path), path}));
+  return jsonOf(draft);
+}

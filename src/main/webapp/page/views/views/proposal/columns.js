@@ -1,0 +1,114 @@
+/** A stream's latest rows as columns, and what their values allow each column to be. */
+
+import {call, exact} from '../../../client.js';
+import {asDecimal, plain, sum, withoutZeros} from '../../../statement/decimal.js';
+import {isBlank} from '../../../statement/path.js';
+import {scalarText} from '../draft.js';
+import {quoted} from '../formulas.js';
+import {jsonIn, leavesOf} from '../sample.js';
+
+/** @import {Decimal} from '../../../statement/decimal.js' */
+/** @typedef {{name: string, term: string, path?: string}} Source `term` is its formula, and only a plain column has a path */
+/** @typedef {Source & {texts: string[], values: string[]}} Column a text for each row, empty if absent, and the distinct ones, most frequent first */
+/** @typedef {Source & {numbers: (Decimal | null | undefined)[], values?: string[]}} Amount null is absent, and undefined is unreadable */
+/** @typedef {Awaited<ReturnType<typeof readColumns>>} Sheet */
+
+/** Each answer adds up all columns again, which must not keep the user waiting. */
+const MAX_CELLS = 1_000_000;
+const MAX_ROWS = 50_000;
+const MAX_COLUMNS = 300;
+const MAX_STATES = 30;
+
+/** This stands for every value of a column that has too many to list, such as the date of a cancellation. */
+export const FILLED = '(any value)';
+
+const CURRENCIES = new Set(Intl.supportedValuesOf('currency').flatMap(code => (code === 'ALL' ? [] : [code, code.toLowerCase()])));
+
+/** Columns with such values are listed first. That decides nothing. */
+const DOUBTFUL = /void|cancel|fail|refund|pending|declin|denied|revers|revert|payout|storn|annul/i;
+
+/** @type {<T>(items: T[], rank: (item: T) => number | boolean) => T[]} the highest first, and otherwise in their order */
+export const ranked = (items, rank) => items.map(item => ({item, at: Number(rank(item))})).sort((one, other) => other.at - one.at).map(one => one.item);
+
+/** @type {(column: Column, test: (text: string) => unknown) => boolean} */
+export const mostly = ({values}, test) => 2 * values.slice(0, 100).filter(test).length >= Math.min(100, values.length || 1);
+
+/** @type {(source: Source, texts: string[]) => Column} */
+export function columnOf(source, texts) {
+  const counts = new Map();
+  texts.forEach(text => text && counts.set(text, (counts.get(text) ?? 0) + 1));
+  return {...source, texts, values: ranked([...counts.keys()], text => counts.get(text))};
+}
+
+/**
+ * The events that count now, oldest first: a correction comes after its event, and takes its place.
+ * @type {(stream: string, signal: AbortSignal, progress: (rows: number) => void) => Promise<{rows: {key?: string, leaves: ReturnType<typeof leavesOf>}[], isSample: boolean}>}
+ */
+async function readRows(stream, signal, progress) {
+  const rows = [];
+  const seen = new Set();
+  const query = new URLSearchParams({stream, limit: '1000', corrections: 'true'});
+  for (let cells = 0; ; progress(rows.length)) {
+    const {items, more, archived, before} = exact(await (await call('GET', `log/latest?${query}`, {signal})).text());
+    for (const entry of items) {
+      const {origin, sequence} = entry.correction?.corrects ?? entry;
+      const leaves = seen.has(`${origin}/${sequence}`) ? [] : leavesOf(jsonIn(entry.correction ? {text: entry.json?.text} : entry), '');
+      seen.add(`${origin}/${sequence}`);
+      cells += leaves.length;
+      rows.push(...(leaves.length > 0 ? [{key: entry.key, leaves}] : []));
+    }
+    if (!more || cells >= MAX_CELLS || rows.length >= MAX_ROWS) {
+      return {rows: rows.reverse(), isSample: Boolean(more || archived)};
+    }
+    query.set('before', before ?? `${items.at(-1).origin}/${items.at(-1).sequence}`);
+  }
+}
+
+/** @type {(value: unknown) => Decimal | null | undefined} an array gives its sum */
+function numberOf(value) {
+  if (Array.isArray(value)) {
+    return value.map(numberOf).reduce((all, one) => (all === null ? one : one === null ? all : all && one && sum(all, one)), null);
+  }
+  return isBlank(value) ? null : asDecimal(scalarText(value));
+}
+
+/** @param {unknown} value a JSON number has one spelling, as in a view */
+function textOf(value) {
+  const number = typeof value !== 'string' && numberOf(value);
+  return number ? withoutZeros(plain(number)) : isBlank(value) ? '' : (scalarText(value) ?? '');
+}
+
+/** @param {Parameters<typeof readRows>} request */
+export async function readColumns(...request) {
+  const {rows, isSample} = await readRows(...request);
+  /** @type {Map<string, unknown[]>} */
+  const found = new Map();
+  rows.forEach(({leaves}, row) => leaves.forEach(({path, value}) => path && ((found.get(path) ?? found.set(path, []).get(path) ?? [])[row] = value)));
+  const all = ranked([...found], ([, cells]) => cells.filter(() => true).length).slice(0, MAX_COLUMNS).map(([path, sparse]) => {
+    const cells = rows.map((_, row) => sparse[row] ?? null);
+    const steps = path.split('/').slice(1).map(step => step.replaceAll('~1', '/').replaceAll('~0', '~'));
+    const term = steps.map((step, i) => (i === 0 ? quoted(step) : /^(\*|\d)$/.test(step) ? `[${step}]` : `.${quoted(step)}`)).join('');
+    const isList = cells.some(Array.isArray);
+    const column = columnOf({name: steps.join('.'), path, term: isList ? `sum(${term})` : term}, cells.map(textOf));
+    // A view rejects an entry that has an object in place of a text.
+    const isScalar = !isList && ![...found.keys()].some(other => other.startsWith(`${path}/`));
+    return {...column, isScalar, numbers: mostly(column, text => asDecimal(text) || /^[-(\p{Sc} ]*\d[\d.]*,[\d.,]+[-)\p{Sc} ]*$|^-?\p{Sc}-?\d/u.test(text)) ? cells.map(numberOf) : []};
+  });
+  const columns = ranked(all.filter(one => one.isScalar && one.values.length > 0), one => 2 * Number(one.values.length > 1) + Number(one.numbers.length === 0));
+  const hasFractions = (/** @type {(typeof all)[0]} */ one) => one.numbers.some(number => number?.scale && number.units);
+  const states = columns.map(one => (one.values.length > MAX_STATES || hasFractions(one) || one.values.some(text => /^\d{4}-\d\d|.{100}|[\r\n]/.test(text)) ? columnOf(one, one.texts.map(text => text && FILLED)) : one));
+  return {
+    isSample,
+    columns,
+    members: all.map(one => one.path?.split('/')[1]),
+    keys: columnOf({name: 'The entry’s own key', term: ''}, rows.map(row => row.key ?? '')),
+    amounts: ranked(all.filter(one => one.numbers.length > 0), one => Number(hasFractions(one)) + Number(one.values.length > 1)),
+    currencies: columns
+      .filter(one => mostly(one, text => CURRENCIES.has(text.trim()) || /^[A-Z]{0,2}\p{Sc}$/u.test(text) || (/currency|währung|devise|moneda/i.test(one.name) && /^(\p{L}[\p{L} ]*|\d{3})$/u.test(text))))
+      .map(one => columnOf(one, one.texts.map(text => text.trim().toUpperCase() || 'NONE'))),
+    states: ranked(
+      states.map(one => ({...one, values: one.texts.includes('') ? [...one.values, ''] : one.values})).filter(one => one.values.length > 1),
+      one => 2 * Number(one.values.some(text => DOUBTFUL.test(text))) + Number(!one.values.includes(FILLED)) + 1 / one.values.length,
+    ),
+  };
+}

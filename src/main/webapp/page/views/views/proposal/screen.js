@@ -1,0 +1,185 @@
+/** Asks what a stream's columns mean, shows what each answer would give, and defines the view. */
+
+import {el} from '../../../dom.js';
+import {zoneOf} from '../../../statement/time.js';
+import {count, number} from '../../../text.js';
+import {badge, button, checkbox, empty, field, filter, footer, heading, hint, input, keyed, notice, panel, select, toolbar} from '../../../ui.js';
+import {messageOf} from '../../../view.js';
+import {saveView} from '../editor.js';
+import {ALL_TIME, addressOf} from '../query.js';
+import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, tickedRows} from './answers.js';
+import {mostly, readColumns} from './columns.js';
+import {timesAmong} from './times.js';
+
+/** @import {View} from '../../../view.js' */
+/** @import {Answers} from './answers.js' */
+/** @import {Column, Sheet} from './columns.js' */
+/** @import {Time} from './times.js' */
+
+const SHOWN = 6;
+
+/** @param {string[]} values */
+const examples = values => values.slice(0, 3).map(text => (text.length > 40 ? `${text.slice(0, 40)}…` : text)).join(' · ');
+
+/** @param {ReturnType<ReturnType<typeof adder>>} outcome */
+const figures = ({total, rejected, empty}) => [el('strong', {}, total), empty > 0 && el('small', {}, `${count(empty, 'row')} without an amount`), rejected > 0 && badge('warning', `Rejects ${count(rejected, 'row')}`)];
+
+/** @type {(control: object, label: string, note: string, result: unknown) => HTMLElement} */
+const option = (control, label, note, result) => el('label', {class: 'candidate', 'data-key': label}, el('input', control), el('span', {}, label, el('small', {}, note)), el('span', {}, result));
+
+/** @type {(tab: View, stream: string) => Promise<void>} */
+export async function proposal(tab, stream) {
+  const head = () => heading('Propose a view', `Say what the columns of ${stream} mean`, el('a', {href: '#views'}, 'Cancel'));
+  const progress = (/** @type {number} */ rows) => tab.show(head(), empty('Reading the stream…', count(rows, 'row')));
+  try {
+    progress(0);
+    const sheet = await readColumns(stream, tab.signal, progress);
+    return sheet.keys.texts.length > 0 ? ask(tab, head, stream, sheet) : tab.show(head(), empty('No rows', 'The stream has no JSON entries that count.'));
+  } catch (failure) {
+    tab.show(head(), notice('bad', messageOf(failure)));
+  }
+}
+
+/** @type {(tab: View, head: () => HTMLElement, stream: string, sheet: Sheet) => void} */
+function ask(tab, head, stream, sheet) {
+  const {amounts, currencies, columns, keys, states} = sheet;
+  const times = timesAmong(columns);
+  const withTime = (/** @type {Time} */ time) => ({time, isUtc: time.saysUtc || undefined});
+
+  /** @type {Answers} Even a single column of numbers is no clear amount, because it may be a version or an id. */
+  const answers = {
+    amount: amounts.length > 0 ? undefined : null,
+    operands: [],
+    currency: new Set(currencies.flatMap(one => one.values)).size > 1 ? undefined : (currencies[0] ?? null),
+    ...(times.length === 1 && !mostly(times[0], Number) && !times[0].localDays('UTC').includes('') && withTime(times[0])),
+    zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
+    customer: keys.texts.includes('') ? undefined : keys,
+    rows: states.length > 0 ? undefined : 'all',
+    unticked: new Map(),
+  };
+  let name = stream;
+
+  /** @type {Record<string, {search?: string, showsAll?: boolean}>} by the question's title */
+  const lists = {};
+
+  /** @type {<T extends object>(state: T, changes: Partial<T>) => void} */
+  function change(state, changes) {
+    Object.assign(state, changes);
+    draw();
+  }
+
+  /** @param {Answers} given */
+  const total = given => adder(sheet, given)(tickedRows(sheet, given));
+
+  /** @type {(changes: Partial<Answers>, label: string, note?: string, result?: (given: Answers) => unknown) => HTMLElement} the first change is the answer */
+  function choice(changes, label, note = '', result = (/** @type {Answers} */ given) => figures(total(given))) {
+    const name = /** @type {keyof Answers} */ (Object.keys(changes)[0]);
+    const checked = answers[name] === changes[name];
+    return option({type: 'radio', name, checked, onchange: () => change(answers, changes)}, label, note, result(checked ? answers : {...answers, ...changes}));
+  }
+
+  /** @type {<T extends Column>(title: string, description: string, candidates: T[], render: (column: T) => unknown, ...others: unknown[]) => HTMLElement} */
+  function question(title, description, candidates, render, ...others) {
+    const list = (lists[title] ??= {});
+    const found = candidates.filter(one => `${one.name} ${one.values.slice(0, 30).join(' ')}`.toLowerCase().includes(list.search ?? ''));
+    const shown = found.filter((one, i) => list.showsAll || i < SHOWN || Object.values(answers).includes(one) || answers.unticked.has(one));
+    const tools = candidates.length > SHOWN && filter('Column or value', text => change(list, {search: text.trim().toLowerCase()}));
+    const more = found.length > SHOWN && footer(button(list.showsAll ? 'Show fewer columns' : `Show all ${found.length} columns`, () => change(list, {showsAll: !list.showsAll})));
+    return panel({title, description, tools}, el('div', {class: 'candidates', role: 'group', 'aria-label': title}, shown.map(render), more, others));
+  }
+
+  /** @type {(label: string, position: number) => HTMLElement} */
+  function operand(label, position) {
+    const choose = (/** @type {number} */ i) => ({operands: Object.assign([...answers.operands], {[position]: amounts[i]})});
+    const choices = amounts.map((one, i) => [String(i), `${one.name} (${examples(one.values)})${answers.operands[1 - position] ? ` gives ${total({...answers, ...choose(i)}).total}` : ''}`]);
+    const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => change(answers, choose(Number(event.target.value)));
+    return field(label, select([['-1', 'Choose a column'], ...choices], String(amounts.findIndex(one => one === answers.operands[position])), {onchange}));
+  }
+
+  /** @param {Answers} given */
+  function months(given) {
+    const [days, rows, add] = [daysOf(given) ?? [], tickedRows(sheet, given), adder(sheet, given)];
+    const dates = [...new Set(rows.map(row => days[row]))].filter(Boolean).sort();
+    const all = [...new Set(dates.map(date => date.slice(0, 7)))];
+    const some = all.length > 3 ? [all[0], all[all.length - 1]] : all;
+    return [
+      figures({...add(rows), empty: 0, total: all.length > 0 ? `${dates[0]} to ${dates.at(-1)}, ${count(all.length, 'month')}` : 'No dates'}),
+      some.map(month => el('small', {}, `${month}: ${add(rows.filter(row => days[row].startsWith(month))).total}`)),
+    ];
+  }
+
+  /** @type {(customer: Column, add: ReturnType<typeof adder>) => HTMLElement} */
+  function customerChoice(customer, add) {
+    const {name, texts, values} = customer;
+    const rows = tickedRows(sheet, answers);
+    const shares = [values[0], ...(texts.includes('') ? [''] : [])].map(value => el('small', {}, `${examples([value || '(empty)'])}: ${add(rows.filter(row => texts[row] === value)).total}`));
+    return choice({customer}, name, examples(values), () => [el('strong', {}, count(new Set(rows.map(row => texts[row]).filter(Boolean)).size, 'customer')), shares]);
+  }
+
+  /** @type {(column: Column, add: ReturnType<typeof adder>) => HTMLElement} */
+  function ticks(column, add) {
+    const [off, rows] = [answers.unticked.get(column) ?? [], tickedRows(sheet, answers, column)];
+    /** @param {string[]} toggled */
+    function toggle(toggled) {
+      const unticked = new Map([...answers.unticked.set(column, column.values.filter(value => off.includes(value) !== toggled.includes(value)))].filter(([, values]) => values.length > 0));
+      change(answers, {unticked, rows: unticked.size === 0 || answers.rows === 'all' ? undefined : answers.rows});
+    }
+    const boxes = column.values.map(value => {
+      const own = rows.filter(row => column.texts[row] === value);
+      return option({type: 'checkbox', checked: !off.includes(value), onchange: () => toggle([value])}, value || '(empty)', answers.amount ? count(own.length, 'row') : '', add(own).total);
+    });
+    return el('div', {class: 'ticks', role: 'group', 'aria-label': column.name, 'data-key': column.path}, toolbar(el('h3', {}, column.name), boxes.length > 3 && button('Invert', () => toggle(column.values))), boxes);
+  }
+
+  async function save() {
+    const days = [...new Set(daysOf(answers))].filter(Boolean);
+    const window = days.length > 1 && days.every(day => day.startsWith(days[0].slice(0, 7))) ? 'day' : 'month';
+    await saveView(tab, name.trim(), definitionOf(stream, sheet, answers));
+    location.hash = addressOf({view: name.trim(), window, ...(!answers.amount && answers.customer && {window: ALL_TIME, by: 'key'})});
+  }
+
+  function draw() {
+    const {amount, inCents, currency, time, isUtc, zone, customer, rows, unticked} = answers;
+    const add = adder(sheet, answers);
+    const asksZone = Boolean(time?.lacksOffset) && zone !== 'UTC';
+    const given = {amount: amountOf(answers), currency: amount ? currency : null, time, 'time zone': zone && zoneOf(zone) ? asksZone && isUtc : undefined, customer, rows};
+    const open = Object.entries(given).flatMap(([title, answer]) => (answer === undefined ? [title] : []));
+    const scope = sheet.isSample ? `only the latest ${count(keys.texts.length, 'row')}` : `all ${count(keys.texts.length, 'row')}`;
+    const form = (/** @type {string} */ key, /** @type {unknown} */ content) => keyed(key, el('div', {class: 'form fields editor'}, content));
+    const zoneInput = input('zone', {value: zone, list: 'zones', onchange: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {zone: event.target.value.trim()})});
+    const edit = () => (location.hash = addressOf({show: 'editor', name, definition: JSON.stringify(JSON.parse(definitionOf(stream, sheet, answers)))}));
+    tab.show(
+      head(),
+      sheet.isSample && notice('warning', `These totals and values come from a sample: ${scope}. The view will count the whole stream.`),
+      question('Amount', 'Which column do you want to add up?', amounts, one => choice({amount: one}, one.name, examples(one.values)), [
+        amounts.length > 1 && COMBINATIONS.map(one => [choice({amount: one}, one.name, '', it => one === amount && given.amount && figures(total(it))), one === amount && form('/operands', one.labels.map(operand))]),
+        choice({amount: null}, 'Only count the rows'),
+        (inCents || given.amount?.numbers.every(one => !one?.scale)) && form('/cents', checkbox('The amounts are in cents, so divide them by 100', {checked: inCents, onchange: () => change(answers, {inCents: !inCents})})),
+      ]),
+      amount && currencies.length > 0 && question('Currency', 'Which column has the currency of this amount? Each currency gets its own total, and a new one is rejected until you add it to the view.', currencies, one => choice({currency: one}, one.name, examples(one.values)), [
+        choice({currency: null}, 'None: add up all rows', 'Only if the amount is in one currency already, or is no money'),
+      ]),
+      question('Time', 'Which time decides the month of a row?', times, one => choice(withTime(one), one.name, examples(one.values), months), [
+        choice({time: null}, 'The time of loading', 'If your date column is missing here, undo the load, and load the file with its date format', () => ''),
+        form('/zone', [field('Time zone', zoneInput, 'Days and months begin in this zone, such as Europe/Berlin'), el('datalist', {id: 'zones'}, ['UTC', ...Intl.supportedValuesOf('timeZone')].map(value => el('option', {value})))]),
+      ]),
+      asksZone && question('Time zone', `In which zone is ${time?.name} written? If in neither, enter its zone above.`, [], String, choice({isUtc: false}, zone, '', months), choice({isUtc: true}, 'UTC', '', months)),
+      question('Customer', 'Whom is a row about? A statement has a line for each customer or user.', [keys, ...columns].filter(one => one.values.length > 0), one => customerChoice(one, add), keys.values.length === 0 && choice({customer: null}, 'No customer')),
+      question('Rows', 'Which rows count? Untick those that do not, such as voided payments.', states, one => ticks(one, add), [
+        choice({rows: 'all', unticked: new Map()}, 'All rows'),
+        unticked.size > 0 && [choice({rows: 'ticked'}, 'Only the ticked values', 'A new value in a later file is left out'), choice({rows: 'others'}, 'All but the unticked values', 'A new value in a later file counts')],
+      ]),
+      panel({title: 'View', tools: button('Edit the definition first', edit, {disabled: open.length > 0})}, form('/name', field('Name', input('name', {value: name, oninput: (/** @type {{target: HTMLInputElement}} */ event) => (name = event.target.value)})))),
+      el(
+        'div',
+        {class: 'panel saving', 'data-key': '/saving'},
+        el('div', {class: 'verdict', role: 'status'}, toolbar(figures(total(answers))), hint(open.length > 0 ? `Still to answer: ${open.join(', ')}` : `From ${number(tickedRows(sheet, answers).length)} of ${scope}`)),
+        button('Save view', tab.action(save), {class: 'primary', disabled: open.length > 0}),
+      ),
+    );
+    // A box that the user has touched no longer follows its attribute.
+    /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('.candidate input')).forEach(box => (box.checked = box.defaultChecked));
+  }
+
+  draw();
+}

@@ -1,0 +1,55 @@
+/** The columns that can be a row's time, and the days on which a view would count the rows. */
+
+import {parseEventTime, zoneOf} from '../../../statement/time.js';
+import {dateOf} from '../times.js';
+import {columnOf, mostly, ranked} from './columns.js';
+
+/** @import {Zone} from '../../../statement/time.js' */
+/** @import {Column} from './columns.js' */
+/** @typedef {ReturnType<typeof timeOf>} Time */
+
+const DAY = 86_400_000;
+
+/** @type {<K, V>(compute: (key: K) => V) => (key: K) => V} */
+function memoized(compute) {
+  const known = new Map();
+  return key => (known.has(key) ? known : known.set(key, compute(key))).get(key);
+}
+
+/** @type {(text: string, zone: Zone) => number} NaN if a view rejects it */
+function instantOf(text, zone) {
+  try {
+    const micros = parseEventTime('time', text, zone);
+    // The times of mail, Git and access logs name their month.
+    return micros === undefined ? (/\d (GMT|[+-]\d{4})$/.test(text) ? Date.parse(text.replace(/(\d{4}):/, '$1 ')) : NaN) : Number(micros / 1000n);
+  } catch {
+    return NaN;
+  }
+}
+
+/** @param {Column} column */
+function timeOf(column) {
+  const daysWith = (/** @type {string} */ suffix) =>
+    memoized((/** @type {string} */ name) => {
+      const slow = zoneOf(name) ?? (() => 0);
+      const steady = memoized((/** @type {number} */ day) => (slow(day * DAY) === slow((day + 1) * DAY) ? slow(day * DAY) : undefined));
+      const zone = (/** @type {number} */ at) => steady(Math.floor(at / DAY)) ?? slow(at);
+      return column.texts.map(memoized(text => [instantOf(text.trim() + suffix, zone)].map(at => (Number.isNaN(at) ? '' : dateOf(at + zone(at))))[0]));
+    });
+  const lacksOffset = mostly(column, text => instantOf(`${text.trim()}Z`, () => 0));
+  const saysUtc = lacksOffset && /(UTC|Utc|GMT|(?<![a-z])(utc|gmt))(?![a-z]| ?[+-]\d)/.test(column.name);
+  return {...column, lacksOffset, saysUtc, localDays: daysWith(''), utcDays: daysWith('Z')};
+}
+
+/** @param {Column[]} columns */
+export function timesAmong(columns) {
+  const like = (/** @type {RegExp} */ form) => columns.filter(one => mostly(one, text => form.test(text)));
+  const clocks = like(/^\d\d?:\d\d(:[\d.]+)? ?(Z|UTC|[+-][\d:]+)?$/);
+  const pairs = like(/^\d{4}[-/]\d\d?[-/]\d\d?$/).flatMap(date =>
+    clocks.map(clock => columnOf({name: `${date.name} and ${clock.name}`, term: `${date.term} || ' ' || ${clock.term}`}, date.texts.map((day, row) => day && clock.texts[row] && `${day} ${clock.texts[row]}`))),
+  );
+  const months = like(/^\d{4}-(0\d|1[0-2])$/).map(({name, term, texts}) => columnOf({name, term: `${term} || '-01'`}, texts.map(text => text && `${text}-01`)));
+  const whole = columns.filter(one => mostly(one, text => instantOf(text, () => 0)));
+  // A long number may be a Unix time, but is more often an id.
+  return ranked([...whole, ...pairs, ...months], one => !mostly(one, Number)).map(timeOf);
+}
