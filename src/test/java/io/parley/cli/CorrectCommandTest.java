@@ -88,10 +88,10 @@ class CorrectCommandTest extends CommandFixture {
 
   @Test
   void contentThatAViewWouldRejectGetsAWarning() {
-    String command = "correct s --id 100-02 --reason typo --set Total=";
-    parley(command + "6,00 --dry-run").expect(0, "the view bill would reject", "\"6,00\"");
-    parley(command + "6,00").expect(0, "the view bill would reject", "Replaced");
-    assertEquals("", parley(command + "6.00").expect(0).err());
+    String command = "correct s --id 100-02 --reason typo --set Date=";
+    parley(command + "3.3.2020 --dry-run").expect(0, "the view bill would reject", "year first");
+    parley(command + "3.3.2020").expect(0, "the view bill would reject", "Replaced");
+    assertEquals("", parley(command + "2020-03-05").expect(0).err());
   }
 
   @Test

@@ -30,12 +30,18 @@ import {FILLED, mostly, ranked} from './columns.js';
 /** A view has 16 computed values, and three may be needed for other things. */
 const MAX_CURRENCIES = 13;
 const MAX_FIELDS = 12;
+const [MINUS, PLUS] = [-1, 1].map(integer);
 
 export const COMBINATIONS = [
   {name: 'Quantity × price', labels: ['Quantity', 'Price'], operator: '*', apply: times},
   {name: 'Credit − debit', labels: ['Credit', 'Debit'], operator: '-', apply: minus},
   {name: 'The sum of two columns', labels: ['First column', 'Second column'], operator: '+', apply: plus},
+  {name: 'An amount whose sign is in another column', labels: ['Unsigned amount', 'Negative if'], operator: '*', apply: times, takesSign: true},
 ];
+
+/** @type {(column: Column) => Amount[]} for each value, a factor that is -1 in its rows */
+export const signsOf = ({name, term, texts, values}) =>
+  values.filter(value => value && value !== FILLED).map(value => ({name: `${name} is ${value}`, term: `case when ${term} = ${literal(value)} then -1 else 1 end`, numbers: texts.map(text => (text === value ? MINUS : PLUS))}));
 
 /** @type {(how: Combination, one: Amount, other: Amount) => Amount} */
 function combined({operator, apply}, one, other) {
@@ -61,8 +67,8 @@ export const tickedRows = ({keys}, {unticked}, ignored) =>
 /** @param {Answers} answers a day is empty if the row's time is unreadable */
 export const daysOf = ({time, isUtc, zone}) => (isUtc ? time?.utcDays(zone) : time?.localDays(zone));
 
-/** @type {(currency: Column, amount: Amount) => string[]} */
-const codesOf = ({values, texts}, {numbers}) => values.filter(code => texts.some((text, row) => text === code && numbers[row] !== null)).slice(0, MAX_CURRENCIES);
+/** @type {(currency: Column, amount: Amount, rows: number[]) => string[]} */
+const codesOf = ({values, texts}, {numbers}, rows) => values.filter(code => rows.some(row => texts[row] === code && numbers[row] !== null)).slice(0, MAX_CURRENCIES);
 
 /**
  * Adds up rows as the view would. Currencies stay apart until the user says that there is only one.
@@ -71,7 +77,7 @@ const codesOf = ({values, texts}, {numbers}) => values.filter(code => texts.some
 export function adder(sheet, answers) {
   const [amount, days] = [amountOf(answers), daysOf(answers)];
   const currency = answers.currency === undefined ? ranked(sheet.currencies, one => one.values.length)[0] : answers.currency;
-  const codes = amount && answers.currency && codesOf(answers.currency, amount);
+  const codes = amount && answers.currency && codesOf(answers.currency, amount, tickedRows(sheet, answers));
   return rows => {
     const sums = new Map();
     let [rejected, empty] = [0, 0];
@@ -86,7 +92,7 @@ export function adder(sheet, answers) {
         empty++;
       }
     }
-    const totals = [...sums].map(([code, total]) => `${rounded(plain(total), {})}${code && (answers.currency ? ` ${code}` : ` in ${code} rows`)}`);
+    const totals = [...sums].sort().map(([code, total]) => `${rounded(plain(total), {})}${code && (answers.currency ? ` ${code}` : ` in ${code} rows`)}`);
     return {total: amount ? totals.join(' · ') || '0' : count(rows.length - rejected, 'row'), rejected, empty};
   };
 }
@@ -125,7 +131,7 @@ export function definitionOf(stream, sheet, answers) {
   const amount = amountOf(answers);
   if (amount && currency) {
     // Each currency is a value of its own, so that no chart, statement or threshold can mix them.
-    const codes = codesOf(currency, amount);
+    const codes = codesOf(currency, amount, tickedRows(sheet, answers));
     const actual = compute('currency_code', `upper(coalesce(nullif(trim(${currency.term}), ''), 'NONE'))`);
     // A text in place of a number rejects the row and says why. Otherwise a new currency would be missing unnoticed.
     const unlisted = compute('unlisted', `case when (${amount.term}) is not null and ${actual} not in (${codes.map(literal).join(', ')}) then 'the unlisted currency ' || ${actual} end`);

@@ -24,8 +24,8 @@ export const FILLED = '(any value)';
 
 const CURRENCIES = new Set(Intl.supportedValuesOf('currency').flatMap(code => (code === 'ALL' ? [] : [code, code.toLowerCase()])));
 
-/** Columns with such values are listed first. That decides nothing. */
-const DOUBTFUL = /void|cancel|fail|refund|pending|declin|denied|revers|revert|payout|storn|annul/i;
+/** Columns with such values or names are listed first. That decides nothing. */
+const DOUBTFUL = /void|cancel|fail|refund|pending|declin|denied|revers|revert|payout|storn|annul|status/i;
 
 /** @type {<T>(items: T[], rank: (item: T) => number | boolean) => T[]} the highest first, and otherwise in their order */
 export const ranked = (items, rank) => items.map(item => ({item, at: Number(rank(item))})).sort((one, other) => other.at - one.at).map(one => one.item);
@@ -108,7 +108,7 @@ export async function readColumns(...request) {
       .map(one => columnOf(one, one.texts.map(text => text.trim().toUpperCase() || 'NONE'))),
     states: ranked(
       states.map(one => ({...one, values: one.texts.includes('') ? [...one.values, ''] : one.values})).filter(one => one.values.length > 1),
-      one => 2 * Number(one.values.some(text => DOUBTFUL.test(text))) + Number(!one.values.includes(FILLED)) + 1 / one.values.length,
+      one => 4 * Number(one.values.some(text => DOUBTFUL.test(text))) + 2 * Number(DOUBTFUL.test(one.name)) + Number(!one.values.includes(FILLED)) + 1 / one.values.length,
     ),
   };
 }

@@ -7,13 +7,14 @@ import {badge, button, checkbox, empty, field, filter, footer, heading, hint, in
 import {messageOf} from '../../../view.js';
 import {saveView} from '../editor.js';
 import {ALL_TIME, addressOf} from '../query.js';
-import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, tickedRows} from './answers.js';
+import {addDays, rangeName} from '../times.js';
+import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, signsOf, tickedRows} from './answers.js';
 import {mostly, readColumns} from './columns.js';
 import {timesAmong} from './times.js';
 
 /** @import {View} from '../../../view.js' */
 /** @import {Answers} from './answers.js' */
-/** @import {Column, Sheet} from './columns.js' */
+/** @import {Amount, Column, Sheet} from './columns.js' */
 /** @import {Time} from './times.js' */
 
 const SHOWN = 6;
@@ -44,13 +45,15 @@ export async function proposal(tab, stream) {
 function ask(tab, head, stream, sheet) {
   const {amounts, currencies, columns, keys, states} = sheet;
   const times = timesAmong(columns);
+  const signs = states.filter(one => one.values.length <= SHOWN).flatMap(signsOf);
   const withTime = (/** @type {Time} */ time) => ({time, isUtc: time.saysUtc || undefined});
+  // These answers hold for one amount only, so another amount opens them again.
+  const aboutAmount = {operands: [], inCents: false, currency: new Set(currencies.flatMap(one => one.values)).size > 1 ? undefined : (currencies[0] ?? null)};
 
   /** @type {Answers} Even a single column of numbers is no clear amount, because it may be a version or an id. */
   const answers = {
     amount: amounts.length > 0 ? undefined : null,
-    operands: [],
-    currency: new Set(currencies.flatMap(one => one.values)).size > 1 ? undefined : (currencies[0] ?? null),
+    ...aboutAmount,
     ...(times.length === 1 && !mostly(times[0], Number) && !times[0].localDays('UTC').includes('') && withTime(times[0])),
     zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
     customer: keys.texts.includes('') ? undefined : keys,
@@ -88,12 +91,12 @@ function ask(tab, head, stream, sheet) {
     return panel({title, description, tools}, el('div', {class: 'candidates', role: 'group', 'aria-label': title}, shown.map(render), more, others));
   }
 
-  /** @type {(label: string, position: number) => HTMLElement} */
-  function operand(label, position) {
-    const choose = (/** @type {number} */ i) => ({operands: Object.assign([...answers.operands], {[position]: amounts[i]})});
-    const choices = amounts.map((one, i) => [String(i), `${one.name} (${examples(one.values)})${answers.operands[1 - position] ? ` gives ${total({...answers, ...choose(i)}).total}` : ''}`]);
+  /** @type {(label: string, position: number, offered: Amount[]) => HTMLElement} */
+  function operand(label, position, offered) {
+    const choose = (/** @type {number} */ i) => ({...aboutAmount, operands: Object.assign([...answers.operands], {[position]: offered[i]})});
+    const choices = offered.map((one, i) => [String(i), `${one.name}${one.values ? ` (${examples(one.values)})` : ''}${answers.operands[1 - position] ? ` gives ${total({...answers, ...choose(i)}).total}` : ''}`]);
     const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => change(answers, choose(Number(event.target.value)));
-    return field(label, select([['-1', 'Choose a column'], ...choices], String(amounts.findIndex(one => one === answers.operands[position])), {onchange}));
+    return field(label, select([['-1', 'Choose a column'], ...choices], String(offered.findIndex(one => one === answers.operands[position])), {onchange}));
   }
 
   /** @param {Answers} given */
@@ -103,7 +106,7 @@ function ask(tab, head, stream, sheet) {
     const all = [...new Set(dates.map(date => date.slice(0, 7)))];
     const some = all.length > 3 ? [all[0], all[all.length - 1]] : all;
     return [
-      figures({...add(rows), empty: 0, total: all.length > 0 ? `${dates[0]} to ${dates.at(-1)}, ${count(all.length, 'month')}` : 'No dates'}),
+      figures({...add(rows), empty: 0, total: all.length > 0 ? `${rangeName(dates[0], addDays(dates[dates.length - 1], 1), {})}, ${count(all.length, 'month')}` : 'No dates'}),
       some.map(month => el('small', {}, `${month}: ${add(rows.filter(row => days[row].startsWith(month))).total}`)),
     ];
   }
@@ -142,7 +145,7 @@ function ask(tab, head, stream, sheet) {
     const {amount, inCents, currency, time, isUtc, zone, customer, rows, unticked} = answers;
     const add = adder(sheet, answers);
     const asksZone = Boolean(time?.lacksOffset) && zone !== 'UTC';
-    const given = {amount: amountOf(answers), currency: amount ? currency : null, time, 'time zone': zone && zoneOf(zone) ? asksZone && isUtc : undefined, customer, rows};
+    const given = {amount: amountOf(answers), currency: amount ? currency : null, time, 'time zone': zone && zoneOf(zone) ? asksZone && isUtc : undefined, customer, rows: tickedRows(sheet, answers).length > 0 ? rows : undefined};
     const open = Object.entries(given).flatMap(([title, answer]) => (answer === undefined ? [title] : []));
     const scope = sheet.isSample ? `only the latest ${count(keys.texts.length, 'row')}` : `all ${count(keys.texts.length, 'row')}`;
     const form = (/** @type {string} */ key, /** @type {unknown} */ content) => keyed(key, el('div', {class: 'form fields editor'}, content));
@@ -151,9 +154,12 @@ function ask(tab, head, stream, sheet) {
     tab.show(
       head(),
       sheet.isSample && notice('warning', `These totals and values come from a sample: ${scope}. The view will count the whole stream.`),
-      question('Amount', 'Which column do you want to add up?', amounts, one => choice({amount: one}, one.name, examples(one.values)), [
-        amounts.length > 1 && COMBINATIONS.map(one => [choice({amount: one}, one.name, '', it => one === amount && given.amount && figures(total(it))), one === amount && form('/operands', one.labels.map(operand))]),
-        choice({amount: null}, 'Only count the rows'),
+      question('Amount', 'Which column do you want to add up?', amounts, one => choice({amount: one, ...aboutAmount}, one.name, examples(one.values)), [
+        COMBINATIONS.filter(one => (one.takesSign ? amounts.length > 0 && signs.length > 0 : amounts.length > 1)).map(one => [
+          choice({amount: one, ...aboutAmount}, one.name, '', it => one === amount && given.amount && figures(total(it))),
+          one === amount && form(`/${one.name}`, one.labels.map((label, i) => operand(label, i, one.takesSign && i > 0 ? signs : amounts))),
+        ]),
+        choice({amount: null, ...aboutAmount}, 'Only count the rows'),
         (inCents || given.amount?.numbers.every(one => !one?.scale)) && form('/cents', checkbox('The amounts are in cents, so divide them by 100', {checked: inCents, onchange: () => change(answers, {inCents: !inCents})})),
       ]),
       amount && currencies.length > 0 && question('Currency', 'Which column has the currency of this amount? Each currency gets its own total, and a new one is rejected until you add it to the view.', currencies, one => choice({currency: one}, one.name, examples(one.values)), [

@@ -88,11 +88,11 @@ class PageCorrectionsIT extends ApiTest {
     page.press("Load");
     page.see("Loaded into " + name);
     page.press("Propose a view");
-    page.click(keyed("Quantity × price"));
+    page.find(keyed("Quantity × price") + " input").sendKeys(" ");
     page.choose("Quantity", "Quantity");
     page.choose("Price", "UnitPrice");
-    page.click(keyed("Customer") + keyed("CustomerID"));
-    page.click(keyed("All rows"));
+    page.find(keyed("Customer") + keyed("CustomerID") + " input").sendKeys(" ");
+    page.find(keyed("All rows") + " input").sendKeys(" ");
     page.press("Save view");
     page.seeMatch(keyed("/figures"), "amount\\s+114.00\\s+count\\s+4\\s*");
     page.find(keyed("/answer") + " canvas");
