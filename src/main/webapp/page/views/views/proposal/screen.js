@@ -9,7 +9,7 @@ import {saveView} from '../editor.js';
 import {ALL_TIME, addressOf} from '../query.js';
 import {addDays, rangeName} from '../times.js';
 import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, signsOf, tickedRows} from './answers.js';
-import {mostly, readColumns} from './columns.js';
+import {mostly, ranked, readColumns} from './columns.js';
 import {timesAmong} from './times.js';
 
 /** @import {View} from '../../../view.js' */
@@ -18,6 +18,9 @@ import {timesAmong} from './times.js';
 /** @import {Time} from './times.js' */
 
 const SHOWN = 6;
+
+/** Such columns are listed first, but never chosen for the user. */
+const PERSON = /customer|client|account|tenant|user|mail|kunde/i;
 
 /** @param {string[]} values */
 const examples = values => values.slice(0, 3).map(text => (text.length > 40 ? `${text.slice(0, 40)}…` : text)).join(' · ');
@@ -170,7 +173,7 @@ function ask(tab, head, stream, sheet) {
         form('/zone', [field('Time zone', zoneInput, 'Days and months begin in this zone, such as Europe/Berlin'), el('datalist', {id: 'zones'}, ['UTC', ...Intl.supportedValuesOf('timeZone')].map(value => el('option', {value})))]),
       ]),
       asksZone && question('Time zone', `In which zone is ${time?.name} written? If in neither, enter its zone above.`, [], String, choice({isUtc: false}, zone, '', months), choice({isUtc: true}, 'UTC', '', months)),
-      question('Customer', 'Whom is a row about? A statement has a line for each customer or user.', [keys, ...columns].filter(one => one.values.length > 0), one => customerChoice(one, add), keys.values.length === 0 && choice({customer: null}, 'No customer')),
+      question('Customer', 'Whom is a row about? A statement has a line for each customer or user.', [keys, ...ranked(columns, one => PERSON.test(one.name))].filter(one => one.values.length > 0), one => customerChoice(one, add), keys.values.length === 0 && choice({customer: null}, 'No customer')),
       question('Rows', 'Which rows count? Untick those that do not, such as voided payments.', states, one => ticks(one, add), [
         choice({rows: 'all', unticked: new Map()}, 'All rows'),
         unticked.size > 0 && [choice({rows: 'ticked'}, 'Only the ticked values', 'A new value in a later file is left out'), choice({rows: 'others'}, 'All but the unticked values', 'A new value in a later file counts')],
