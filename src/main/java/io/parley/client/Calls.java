@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import io.parley.text.internal.LongUrls;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -305,7 +306,8 @@ final class Calls {
     boolean said =
         answer.headers().firstValue("Content-Type").filter(t -> t.startsWith(PROBLEM)).isPresent();
     if (!said) {
-      return Optional.empty();
+      return LongUrls.explain(answer.statusCode(), answer.uri())
+          .map(why -> new RefusedException(answer.statusCode(), "about:blank", why));
     }
     try {
       // Gateways send problem documents too, and cannot know what a node has done.

@@ -72,6 +72,13 @@ class RepeatableCallTest {
   }
 
   @Test
+  void aServersRefusalOfALongUrlIsFinalAndNamesTheLimit() {
+    cluster.next(TOTALS, json(400, ""));
+    ViewQuery query = both.view("v").filter("я".repeat(3400));
+    assertTrue(assertThrows(RefusedException.class, query::totals).detail().contains("32 KiB"));
+  }
+
+  @Test
   void aViewThatIsFillingIsAskedAgainInTheSameSession() {
     List<String> sessions = new CopyOnWriteArrayList<>();
     cluster.next(

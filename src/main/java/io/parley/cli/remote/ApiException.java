@@ -3,6 +3,7 @@ package io.parley.cli.remote;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Http;
+import io.parley.text.internal.LongUrls;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -32,7 +33,7 @@ public final class ApiException extends CommandException {
   }
 
   ApiException(HttpResponse<?> response, Fields problem) {
-    super(exitOf(response.statusCode(), problem), describe(response, problem));
+    super(exitOf(response, problem), describe(response, problem));
     this.status = response.statusCode();
     this.problem = problem;
     // A server that is starting responds 404 itself, without a problem document.
@@ -55,12 +56,14 @@ public final class ApiException extends CommandException {
     return problem.text("type").equals("urn:parley:problem:" + type);
   }
 
-  private static Exit exitOf(int status, Fields problem) {
+  private static Exit exitOf(HttpResponse<?> response, Fields problem) {
+    int status = response.statusCode();
     return switch (problem.has("type") ? status : 0) {
       case 400, 413, 415 -> Exit.USAGE;
       case 404, 409, 410, 412, 507 -> Exit.REFUSED;
       case 422 -> Exit.FAILED;
-      default -> Exit.UNAVAILABLE;
+      default ->
+          LongUrls.explain(status, response.uri()).isPresent() ? Exit.USAGE : Exit.UNAVAILABLE;
     };
   }
 
@@ -83,7 +86,9 @@ public final class ApiException extends CommandException {
     } else if (problem.text("detail").matches("query parameter \\S+: unknown.*")) {
       hint = " (the node's release is too old for one of these options)";
     }
-    return (problem.has("detail") ? problem.text("detail") : response.uri() + ": HTTP " + status)
+    return (problem.has("detail")
+            ? problem.text("detail")
+            : LongUrls.explain(status, response.uri()).orElse(response.uri() + ": HTTP " + status))
         + hint;
   }
 }
