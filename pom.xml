@@ -87,7 +87,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
-    <indexed.libraries>aalto-xml|bc.*-jdk18on|commons-codec|commons-compress|commons-io|commons-lang3|flyway-core|hazelcast|httpc.*|lucene-co.*|micrometer-core|nimbus-jose-jwt|oauth2-oidc-sdk|protobuf-java</indexed.libraries>
+    <indexed.libraries>aalto-xml|bc.*-jdk18on|commons-codec|commons-compress|commons-io|commons-lang3|flyway-core|hazelcast|httpc.*|lucene-.*|micrometer-core|nimbus-jose-jwt|oauth2-oidc-sdk|protobuf-java</indexed.libraries>
     <empty.index>${project.build.directory}/index/empty</empty.index>
     <classes.index>${project.build.directory}/index/classes</classes.index>
     <outside.war>cli|client|local|run|verify</outside.war>
@@ -250,6 +250,11 @@
     <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
       <version>${lucene.version}</version>
     </dependency>
     <dependency>
@@ -1251,6 +1256,7 @@
                 <indexed jar="${org.apache.httpcomponents.client5:httpclient5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5:jar}"/>
                 <indexed jar="${org.apache.httpcomponents.core5:httpcore5-h2:jar}"/>
+                <indexed jar="${org.apache.lucene:lucene-analysis-common:jar}"/>
                 <indexed jar="${org.apache.lucene:lucene-codecs:jar}"/>
                 <indexed jar="${org.apache.lucene:lucene-core:jar}"/>
                 <indexed jar="${io.micrometer:micrometer-core:jar}"/>

@@ -44,5 +44,11 @@
       <version>9.12.3</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
+      <version>9.12.3</version>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -6216,6 +6216,7 @@ paths:
       - $ref: '#/components/parameters/viewFilter'
       - $ref: '#/components/parameters/words'
       - {name: order, in: query, schema: {type: string, enum: [desc]}}
+      - {name: sort, in: query, description: 'Sorts by a `sum`, `min`, `max` or `avg` value, with `-` in front for descending. Entries without it come last, and equal ones newest first', schema: {type: string}}
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/partial'
@@ -10275,10 +10276,10 @@ components:
         rejected: {type: integer, format: int64}
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
-        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
-        warnings: {type: array, items: {type: string}, description: 'The definitions of some periods that its last change has dropped'}
+        warnings: {type: array, items: {type: string}, description: 'The definitions of some periods that its last change has dropped, and the formulas that may not do what was meant'}
     ViewOrDryRun:
       type: object
       description: The fields of a View; after a dry run, only `items`, `warnings` and `dropped`
@@ -10296,7 +10297,7 @@ components:
         rejected: {type: integer, format: int64}
         voided: {type: integer, format: int64, description: 'The entries that corrections have voided or replaced'}
         bytes: {type: integer, format: int64, description: 'The size of its index at this node, if the caller may read all streams'}
-        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text'}
+        rules: {type: integer, description: 'How it reads payloads. Rules 2 add JSON in texts, `*`, `NULL` and long texts to rules 1. Rules 3 give equal numbers one text, and formulas time zones and fractions of seconds'}
         earlier: {type: array, items: {$ref: '#/components/schemas/EarlierDefinition'}, description: 'What it was before each change from a period on, the oldest first'}
         problem: {type: string, description: Why it is failing}
         items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
@@ -11796,7 +11797,7 @@ components:
     eventFrom: {name: from, in: query, description: Only events at or after this time. A date or a local time is in the view's time zone, schema: {type: string}}
     eventTo: {name: to, in: query, description: Only events before this time, schema: {type: string}}
     viewFilter: {name: filter, in: query, description: 'Only entries for which this formula is true. Its names are the view''s fields, an entry''s own values, `key`, `stream` and `site`', schema: {type: string, maxLength: 4096, example: "item like 'MUG%' and revenue < 0"}}
-    words: {name: q, in: query, description: 'Only entries whose texts have all these words, "phrases" and prefixes*', schema: {type: string, maxLength: 512}}
+    words: {name: q, in: query, description: 'Only entries whose texts have all these words, "phrases" and prefixes*, and none that has a minus sign in front', schema: {type: string, maxLength: 512}}
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
     missing: {name: missing, in: query, description: 'Only entries without these: `key`, `site` and names of fields, separated by commas', schema: {type: string}}
     partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}

@@ -5,7 +5,7 @@
 
 import {DIGITS, asDecimal, plain, withinLimits} from '../statement/decimal.js';
 import {decoded, follow, isBlank} from '../statement/path.js';
-import {DATE_FIELDS, parseDate} from './dates.js';
+import {DATE_FIELDS, atZone, parseDate} from './dates.js';
 import {alwaysDivides, integer, negated, plus, quotient, rounded, writtenOut} from './exact.js';
 import {OPERATIONS} from './operations.js';
 import {parse} from './parser.js';
@@ -17,18 +17,18 @@ import {applied, asBoolean, asNumber, asText, demand, fromJson} from './types.js
 /** @import {Scope, Term, Type} from './types.js' */
 /** @typedef {{names: string[], run: (scope: Scope) => unknown}} Formula `names` begin the paths that it asks its scope for */
 
-/** @type {(text: string, numbers?: (plain: string) => unknown) => Formula} it gives null, a boolean, a string or a number, or an array or object of the payload */
-export function valueFormula(text, numbers = String) {
-  const tree = parse(text);
+/** @type {(text: string, reading: number, numbers?: (plain: string) => unknown) => Formula} it gives null, a boolean, a string or a number, or an array or object of the payload */
+export function valueFormula(text, reading, numbers = String) {
+  const tree = parse(text, reading);
   const term = termOf(tree);
   demand(term.type !== 'fraction');
   const {run} = term.type === 'number' ? applied('text', [term], number => numbers(plain(withinLimits('result', number)))) : term;
   return {names: namesIn(tree), run};
 }
 
-/** @type {(text: string) => Formula} it gives null or a boolean */
-export function filterFormula(text) {
-  const tree = parse(text);
+/** @type {(text: string, reading: number) => Formula} it gives null or a boolean */
+export function filterFormula(text, reading) {
+  const tree = parse(text, reading);
   return {names: namesIn(tree), run: asBoolean(termOf(tree)).run};
 }
 
@@ -61,8 +61,14 @@ function termOf(node) {
       return summation(args);
     case 'extract()': {
       const field = known(DATE_FIELDS.get(text));
-      return applied('number', [asText(termOf(args[0]))], date => integer(field(...parseDate(date))));
+      return applied('number', [asText(termOf(args[0]))], date => {
+        const {wall, offset = 0, fraction} = parseDate(date);
+        const whole = integer(field(wall, offset));
+        return node.fractions ? plus(whole, {units: BigInt(fraction), scale: fraction.length}) : whole;
+      });
     }
+    case 'at':
+      return applied('text', [asText(termOf(args[0]))], atZone(text));
     default:
       return known(OPERATIONS.get(op))(...args.map(termOf));
   }

@@ -8,7 +8,8 @@ import {tokensOf, unknownFormula} from './tokens.js';
  * @typedef {object} Node
  * @property {string} op an operator, a function's name followed by (), or one of number, text, null, true, false, path and case
  * @property {Node[]} args
- * @property {string} [text] of a literal, or the field of `extract`
+ * @property {string} [text] of a literal, the field of `extract`, or the zone of `at`
+ * @property {boolean} [fractions] whether `extract` keeps those of a second
  * @property {string[]} [path]
  */
 
@@ -20,8 +21,8 @@ const node = (op, ...args) => ({op, args});
 /** @type {(negated: unknown, test: Node) => Node} */
 const negatedIf = (negated, test) => (negated ? node('not', test) : test);
 
-/** @type {(formula: string) => Node} */
-export function parse(formula) {
+/** @type {(formula: string, reading: number) => Node} */
+export function parse(formula, reading) {
   const tokens = tokensOf(formula);
   let at = 0;
 
@@ -54,7 +55,7 @@ export function parse(formula) {
       return left;
     };
 
-  const joined = leftToRight(leftToRight(leftToRight(signed, '*', '/', '%'), '+', '-'), '||');
+  const joined = leftToRight(leftToRight(leftToRight(zoned, '*', '/', '%'), '+', '-'), '||');
   const expression = leftToRight(leftToRight(negation, 'and'), 'or');
 
   /** @returns {Node} */
@@ -113,6 +114,16 @@ export function parse(formula) {
     return items;
   }
 
+  function zoned() {
+    let time = signed();
+    while (take('at')) {
+      expect('time');
+      expect('zone');
+      time = {...node('at', time), text: next('text').text};
+    }
+    return time;
+  }
+
   /** @returns {Node} */
   function signed() {
     const sign = take('-', '+');
@@ -164,7 +175,7 @@ export function parse(formula) {
     expect('from');
     const date = expression();
     expect(')');
-    return {...node('extract()', date), text: field};
+    return {...node('extract()', date), text: field, fractions: field === 'second' || (field === 'epoch' && reading >= 3)};
   }
 
   /** @param {string} first */

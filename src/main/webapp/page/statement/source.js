@@ -28,8 +28,8 @@ const tokensOf = pointer =>
 /** @type {(definition: Signed, reading: number) => (payload: string | Uint8Array) => Source} */
 export function sourceOf({computed = {}, filter = 'true'}, reading) {
   const numbers = reading >= 3 ? canonicalNumeral : undefined;
-  const formulas = new Map(Object.entries(computed).map(([name, text]) => [name, valueFormula(text, numbers)]));
-  const condition = filterFormula(filter);
+  const formulas = new Map(Object.entries(computed).map(([name, text]) => [name, valueFormula(text, reading, numbers)]));
+  const condition = filterFormula(filter, reading);
   requireNoCycle(formulas);
   return payload => {
     /** @type {unknown} */

@@ -139,7 +139,7 @@ public class ViewQuery {
    * Only the entries whose texts have all these words, and those of any earlier call. Case and
    * accents are ignored.
    *
-   * @param words may include {@code "a phrase"} and {@code prefix*}
+   * @param words may include {@code "a phrase"}, {@code prefix*} and {@code -excluded}
    */
   public ViewQuery containing(String words) {
     if (Objects.requireNonNull(words, "words").isBlank()) {
@@ -174,8 +174,8 @@ public class ViewQuery {
   }
 
   /**
-   * Totals come in this order, over all windows and groups, with absent values last. Entries stay
-   * newest first.
+   * Totals come in this order, over all windows and groups, with absent values last. For entries,
+   * use {@link #entriesSortedBy}.
    *
    * @param names of values, of what the totals are by, or {@code "start"}. A minus sign in front,
    *     as in {@code "-revenue"}, puts the largest first
@@ -280,6 +280,17 @@ public class ViewQuery {
   /** The entries that the view counts, newest first. An identity occurs once. */
   public Stream<ViewEntry> entries() {
     return entries(selection.addTo(path + "/entries"));
+  }
+
+  /**
+   * The same entries in the order of a value, with absent values last and equal ones newest first.
+   *
+   * @param value the name of a sum, minimum, maximum or average. A minus sign in front puts the
+   *     largest first
+   */
+  public Stream<ViewEntry> entriesSortedBy(String value) {
+    Arguments.name("sort", value.replaceFirst("^-", ""));
+    return entries(Nodes.withParameter(selection.addTo(path + "/entries"), "sort", value));
   }
 
   Stream<ViewEntry> entries(String query) {

@@ -1,4 +1,4 @@
-/** What the address says about one view. Apart from `view`, `show`, `range`, `chart`, `period` and `number`, it has the API's parameters. */
+/** What the address says about one view. Apart from `view`, `show`, `range`, `chart`, `order` (the `sort` of entries), `period` and `number`, it has the API's parameters. */
 
 import {path} from '../../client.js';
 import {numericValues} from './figures.js';
@@ -101,6 +101,9 @@ export function parametersOf(query) {
   const parameters = selectionOf(query).filter(([name]) => section !== 'rejected' || name === 'stream');
   if (section === 'totals') {
     parameters.push(['window', windowOf(query) === ALL_TIME ? '' : windowOf(query)], ['by', listOf(query, 'by').join(',')], ['sort', listOf(query, 'sort').join(',')]);
+  }
+  if (section === 'entries') {
+    parameters.push(['sort', query.get('order') ?? '']);
   }
   return parameters.filter(([, value]) => value);
 }

@@ -9,13 +9,13 @@ import {capitalised} from '../../text.js';
 import {badge, panel} from '../../ui.js';
 import {csvTools} from './csv.js';
 import {figure, headOf} from './figures.js';
-import {sectionOf} from './query.js';
+import {changed, sectionOf} from './query.js';
 import {Results} from './results.js';
 import {compared, readable, timed} from './times.js';
 
 /** @import {Entry, Row} from '../../entry.js' */
 /** @import {OnErased} from '../../erase.js' */
-/** @import {Column} from '../../table.js' */
+/** @import {Column, Order} from '../../table.js' */
 /** @import {Tone} from '../../ui.js' */
 /** @import {Context, Section} from './detail.js' */
 /** @import {Definition, Measure} from './draft.js' */
@@ -49,16 +49,17 @@ const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];
 /**
  * What a definition reads from an entry.
  * @param {Definition} definition
+ * @param {(value?: string) => Order} [orderBy] without a value, it gives the order by time
  * @returns {Column<ViewRow>[]}
  */
-export function readingColumns({fields = {}, values = {}}) {
+export function readingColumns({fields = {}, values = {}}, orderBy) {
   /** @type {(part: 'fields' | 'values', name: string) => Column<ViewRow>} */
   const column = (part, name) => [name, row => abbreviated(textOf(row[part]?.[name]))];
   /** @type {(name: string, how: Measure) => Column<ViewRow>} */
-  const amount = (name, how) => [headOf(name, how), row => row.values?.[name] && figure(textOf(row.values[name]), how), 'number'];
+  const amount = (name, how) => [headOf(name, how), row => row.values?.[name] && figure(textOf(row.values[name]), how), 'number', orderBy?.(name)];
   const measures = Object.entries(values ?? {}).filter(([, how]) => !how.count);
   return [
-    ['Event time', ({eventTime}) => eventTime && el('time', {datetime: eventTime, title: eventTime}, readable(eventTime))],
+    ['Event time', ({eventTime}) => eventTime && el('time', {datetime: eventTime, title: eventTime}, readable(eventTime)), undefined, orderBy?.()],
     ['Key', row => abbreviated(row.viewKey)],
     ...Object.keys(fields ?? {}).map(name => column('fields', name)),
     ...measures.map(([name, how]) => ((how.unique ?? how.latest) === undefined ? amount(name, how) : column('values', name))),
@@ -69,13 +70,21 @@ export function readingColumns({fields = {}, values = {}}) {
 const textOf = texts => [texts ?? []].flat().join(', ');
 
 /** @type {(context: Context) => Section} */
-export function rows({tab, asked: query, definition, isReady, draw}) {
+export function rows({tab, query: address, asked: query, ask, definition, isReady, draw}) {
   /** @type {Results<Entry & Reading>} */
   const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
   const isSearch = sectionOf(query) === 'entries';
+  const order = query.get('order') || undefined;
   /** @type {Column<ViewRow>[]} */
-  const usual = isSearch ? [...readingColumns(definition), COLUMNS.stream, UNDATED] : REJECTED;
+  const usual = isSearch ? [...readingColumns(definition, orderBy), COLUMNS.stream, UNDATED] : REJECTED;
   const open = new Set();
+
+  /** @type {(value?: string) => Order} */
+  function orderBy(value) {
+    const largest = value && `-${value}`;
+    const direction = order === largest ? 'descending' : order === value ? 'ascending' : undefined;
+    return {direction, sort: () => ask(changed(address, {order: order === largest ? value : largest}))};
+  }
 
   /** @param {ViewRow} row */
   function toggle(row) {
@@ -84,7 +93,7 @@ export function rows({tab, asked: query, definition, isReady, draw}) {
     }
     // New entries would push it out of sight.
     const newest = results.items[0].eventTime;
-    results.until = isSearch && newest && open.size > 0 ? (results.until ?? endAfter(newest, query.get('to'), definition)) : undefined;
+    results.until = isSearch && !order && newest && open.size > 0 ? (results.until ?? endAfter(newest, query.get('to'), definition)) : undefined;
     draw();
   }
 
@@ -108,7 +117,8 @@ export function rows({tab, asked: query, definition, isReady, draw}) {
     const corrected = found.some(row => row.correction) ? [CORRECTED] : [];
     const columns = [usual[0], ...corrected, ...usual.slice(1, -1), ...site, ...usual.slice(-1)];
     const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
-    const description = isSearch ? `Newest first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
+    const first = order?.replace(/^-?/, sign => (sign ? 'Largest ' : 'Smallest ')) ?? 'Newest';
+    const description = isSearch ? `${first} first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
     const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns});
     const entries = panel(
       {title, description, tools: [results.mark(), csvTools(tab, query, isReady())]},

@@ -292,4 +292,10 @@ class ViewQueriesTest extends ViewFixture {
     cluster.next(TOTALS, page("a", ALL), page("", ALL));
     parley("totals usage").expect(6, "replaced");
   }
+
+  @Test
+  void aServersRefusalOfALongUrlIsExplained() {
+    cluster.next(ENTRIES, json(400, ""));
+    parley("search usage --sort -net --filter", "я".repeat(3400)).expect(2, "32 KiB");
+  }
 }

@@ -130,6 +130,12 @@ final class DefinitionParser {
   }
 
   private static int rules(@Nullable Object value, ViewDefinition view, int otherwise) {
+    if (view.formulas().needCanonicalRules()) {
+      if (value != null && !value.equals("3")) {
+        throw wrong("rules", value, "3 for at time zone and extract(second from …)");
+      }
+      return ViewDefinition.CANONICAL_RULES;
+    }
     int least =
         view.usesLaterMembers() ? ViewDefinition.LENIENT_RULES : ViewDefinition.STRICT_RULES;
     if (value == null) {

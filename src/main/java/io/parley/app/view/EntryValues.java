@@ -70,6 +70,11 @@ final class EntryValues implements Scope {
     return payload.numerals().of(plain);
   }
 
+  @Override
+  public boolean useFractionsOfSeconds() {
+    return payload.numerals().useCanonicalRules();
+  }
+
   /** The first name without a value in the formula that a path leads to; null if there is none. */
   @Nullable Pointer lacking(Pointer path) {
     if (path.root() != Pointer.PAYLOAD) {

@@ -7,6 +7,7 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.json.DefinitionJson;
 import io.parley.json.Pointer;
 import io.parley.text.internal.Spelling;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -90,7 +91,7 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
   }
 
   /** The computed values that some paths read, directly or not. */
-  private BitSet needs(List<Pointer> paths) {
+  BitSet needs(List<Pointer> paths) {
     BitSet found = new BitSet();
     for (Deque<Pointer> open = new ArrayDeque<>(paths); !open.isEmpty(); ) {
       int root = open.remove().root();
@@ -129,13 +130,26 @@ public record Formulas(List<Computed> computed, @Nullable Formula filter) {
     return computed.isEmpty() && filter == null;
   }
 
-  /** The names in each formula, by the formula's place in the definition. */
-  Map<String, List<Pointer>> paths() {
-    Map<String, List<Pointer>> paths = new LinkedHashMap<>();
-    computed.forEach(one -> paths.put("computed." + one.name(), one.formula().paths()));
+  /** Each formula by its place in the definition. */
+  Map<String, Formula> byPlace() {
+    Map<String, Formula> all = new LinkedHashMap<>();
+    computed.forEach(one -> all.put("computed." + one.name(), one.formula()));
     if (filter != null) {
-      paths.put("filter", filter.paths());
+      all.put("filter", filter);
     }
-    return paths;
+    return all;
+  }
+
+  public List<ZoneId> zones() {
+    return byPlace().values().stream()
+        .flatMap(one -> one.traits().zones().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Whether releases without the {@link ViewDefinition#CANONICAL_RULES} cannot parse them. */
+  public boolean needCanonicalRules() {
+    return !zones().isEmpty()
+        || byPlace().values().stream().anyMatch(one -> one.traits().extracts("second"));
   }
 }

@@ -11,6 +11,7 @@ import io.parley.replica.internal.Definition;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +62,8 @@ public record ViewDefinition(
   public static final int LENIENT_SINCE = 17;
 
   /**
-   * As the {@link #LENIENT_RULES}, but equal numbers are equal texts; see {@link
-   * io.parley.json.Numeral}.
+   * As the {@link #LENIENT_RULES}, but formulas know time zones and fractions of seconds, and equal
+   * numbers are equal texts; see {@link io.parley.json.Numeral}.
    */
   public static final int CANONICAL_RULES = 3;
 
@@ -92,6 +93,14 @@ public record ViewDefinition(
 
   public ZoneId zone() {
     return calendar.zone();
+  }
+
+  /** Its own zone, and then those in the formulas of all its versions. */
+  public List<ZoneId> zones() {
+    List<ZoneId> all = new ArrayList<>(List.of(zone()));
+    earlier.forEach(one -> all.addAll(one.definition().formulas.zones()));
+    all.addAll(formulas.zones());
+    return all.stream().distinct().toList();
   }
 
   /** Whether it has a member that the first release with views does not know. */
@@ -321,7 +330,8 @@ public record ViewDefinition(
 
   /** All that it reads, by the place in the definition. */
   Map<String, List<Pointer>> paths() {
-    Map<String, List<Pointer>> paths = new LinkedHashMap<>(formulas.paths());
+    Map<String, List<Pointer>> paths = new LinkedHashMap<>();
+    formulas.byPlace().forEach((place, formula) -> paths.put(place, formula.paths()));
     paths.put("where", where.stream().map(Condition::path).toList());
     paths.put("time", Stream.ofNullable(time).toList());
     paths.put("key", Stream.ofNullable(key).toList());

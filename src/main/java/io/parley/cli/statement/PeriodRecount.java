@@ -19,6 +19,7 @@ import io.parley.cli.support.Workspace;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.tlog.VerificationException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -179,6 +180,9 @@ final class PeriodRecount {
       findings.note(
           "its bounds differ from this machine's rules for the zone %s, so times without an offset may read differently"
               .formatted(statement.heading().definition().zone()));
+    }
+    for (ZoneId zone : statement.heading().definition().formulas().zones()) {
+      findings.note("its formulas were computed with this machine's rules for the zone " + zone);
     }
     if (recount.billsReusedId()) {
       findings.note(

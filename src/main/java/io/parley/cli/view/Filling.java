@@ -82,7 +82,11 @@ final class Filling {
             "the view %s has read %s of %s"
                 .formatted(
                     status.text("name"),
-                    ViewTables.percent(status),
+                    ViewTables.percent(
+                        status,
+                        status.text("state").equals("ready") && status.has("rebuilding")
+                            ? "rebuilding"
+                            : "progress"),
                     status.has("rebuilding") ? "its changed periods" : "the log"));
   }
 }

@@ -1,8 +1,11 @@
 package io.parley.cli.view;
 
 import io.parley.cli.remote.Fields;
+import io.parley.cli.support.DashedValue;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Prints the entries of a view. */
 @Command(
@@ -12,6 +15,14 @@ import picocli.CommandLine.Mixin;
       "The table shortens payloads. With --json, it prints one whole entry on each line.%n"
     })
 public final class SearchCommand extends QueryCommand {
+  @Option(
+      names = "--sort",
+      paramLabel = "VALUE",
+      parameterConsumer = DashedValue.class,
+      description =
+          "Sort by a value. A minus sign puts the largest first, as in --sort -amount -n 10.")
+  @Nullable String sort;
+
   @Mixin SelectionOptions selection = new SelectionOptions();
 
   public SearchCommand() {
@@ -20,6 +31,7 @@ public final class SearchCommand extends QueryCommand {
 
   @Override
   void addTo(Query query) {
+    query.add("sort", sort);
     selection.addTo(query);
   }
 

@@ -54,7 +54,8 @@ final class SelectionOptions {
       names = {"-q", "--text"},
       paramLabel = "WORDS",
       parameterConsumer = DashedValue.class,
-      description = "Only entries whose texts have all these words, \"phrases\" and prefixes*.")
+      description =
+          "Only entries whose texts have all these words, \"phrases\" and prefixes*, and no -word.")
   @Nullable String text;
 
   /** An age counts from now, so all pages must use the result of one call. */

@@ -72,7 +72,7 @@ final class ViewTables {
     return percent(view, "progress");
   }
 
-  private static String percent(Fields view, String share) {
+  static String percent(Fields view, String share) {
     return (view.has(share)
             ? view.json().get(share).getAsBigDecimal().movePointRight(2).intValue()
             : 0)

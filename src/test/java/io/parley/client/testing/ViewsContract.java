@@ -275,6 +275,9 @@ public interface ViewsContract extends ClientContract {
     ViewTotal least = view.sortedBy("revenue").limit(1).totals("item").findFirst().orElseThrow();
     assertEquals(2, least.entries().count());
     assertEquals(3, view.limit(3).entries().count());
+    assertEquals(
+        view.filter("revenue = 80").entries().map(ViewEntry::values).toList(),
+        view.limit(1).entriesSortedBy("-revenue").map(ViewEntry::values).toList());
 
     assertEquals(List.of("15.00", "24.00", "80.00", "-5.00"), revenues(view.totals(MINUTES)));
     assertEquals(

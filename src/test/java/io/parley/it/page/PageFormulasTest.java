@@ -43,6 +43,7 @@ class PageFormulasTest {
       const [definitions, payloads, name] = arguments;
       const spelled = value => {
         if (Array.isArray(value)) return `[${value.map(spelled).join(', ')}]`;
+        if (value?.canonical) return value.text;
         if (value instanceof Map) return 'object';
         if (value === '' || value === 'NULL') return 'null';
         const bare = value === null || typeof value === 'boolean' || /^-?\\d+(\\.\\d+)?$/.test(value);
@@ -51,7 +52,7 @@ class PageFormulasTest {
       return Promise.all([import('/page/statement/source.js'), import('/page/proof.js')])
         .then(([{sourceOf}, {Unsupported}]) => definitions.map(definition => payloads.map(payload => {
           try {
-            return spelled(sourceOf(JSON.parse(definition), 2)(payload).at(name));
+            return spelled(sourceOf(JSON.parse(definition), JSON.parse(definition).rules)(payload).at(name));
           } catch (failure) {
             if (/(Type|Range|Reference)Error/.test(failure.cause ?? failure)) throw failure.cause ?? failure;
             return failure instanceof Unsupported ? 'refused' : 'error';
@@ -183,7 +184,7 @@ class PageFormulasTest {
             .filter(text -> UTF_8.newEncoder().canEncode(text))
             .map(text -> Json.createObjectBuilder().add("s", text).build().toString())
             .toList();
-    FormulaCase both = new FormulaCase("lower(s) || upper(s)", Map.of(), payloads);
+    FormulaCase both = new FormulaCase("lower(s) || upper(s)", Map.of(), payloads, 2);
     assertIterableEquals(both.atTheServer(), (List<?>) inThePage(List.of(both)).get(0));
   }
 

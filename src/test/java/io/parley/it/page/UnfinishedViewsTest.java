@@ -67,6 +67,22 @@ class UnfinishedViewsTest {
     page.see(".toasts", "no file was saved");
   }
 
+  @Test
+  void aHeaderSortsEntriesAndARefusedUrlIsExplained() {
+    state("'ready'");
+    respond(
+        "entries",
+        "{'items':[{'origin':'n1~1','sequence':0,'stream':'usage','mediaType':'text/plain','text':'a','eventTime':'2027-01-05T10:00:00Z','values':{'net':'60'}}]}");
+    logIn("?view=usage&show=entries&filter=" + "%D1%8F".repeat(3400));
+    page.press("thead", "net");
+    page.see("Largest net first");
+    String sorted =
+        node.requests.stream().filter(one -> one.contains("sort=-net")).findAny().orElseThrow();
+    node.replyOnce(sorted.replace("sort=-net", "sort=net"), 414, "Too long");
+    page.press("thead", "net");
+    page.see("32 KiB");
+  }
+
   private void logIn(String query) {
     page.browser().get("http://127.0.0.1:" + node.port() + "/index.html#views" + query);
     page.fill(".login", "Password", "any token");
@@ -78,7 +94,7 @@ class UnfinishedViewsTest {
         "usage",
         """
         {'name':'usage','defined':'2027-01-01T00:00:00Z','progress':0.42,'state':%s,
-         'definition':{'streams':['usage'],'zone':'UTC','values':{'count':{'count':true}}},
+         'definition':{'streams':['usage'],'zone':'UTC','values':{'count':{'count':true},'net':{'sum':'/n'}}},
          'entries':0,'duplicates':0,'conflicts':0,'rejected':0}
         """
             .formatted(state));

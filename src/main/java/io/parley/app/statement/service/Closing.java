@@ -80,7 +80,9 @@ final class Closing implements Unbilled.Observer {
         order.period(),
         number,
         rules,
-        Math.min(reading, definition.rules()));
+        definition.formulas().needCanonicalRules()
+            ? definition.rules()
+            : Math.min(reading, definition.rules()));
   }
 
   /**

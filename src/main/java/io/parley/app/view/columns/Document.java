@@ -70,7 +70,7 @@ public final class Document {
   /**
    * Keeps the words of a row's texts.
    *
-   * @param joined as {@link io.parley.app.view.words.Words#joined} gives them
+   * @param joined as {@link io.parley.app.view.words.Analysis#joined} gives them
    * @param searchable whether a search finds the row
    */
   public void words(String joined, boolean searchable) {

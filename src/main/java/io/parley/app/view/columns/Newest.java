@@ -1,10 +1,13 @@
 package io.parley.app.view.columns;
 
+import io.parley.app.view.query.EntryOrder;
+import io.parley.app.view.query.EntryOrder.Place;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.Match;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Position;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,10 +15,16 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.apache.lucene.index.BinaryDocValues;
+import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.NumericDocValues;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the first rows in the order of their {@link Position}s. For one search. */
+/**
+ * Finds the first rows in an {@link EntryOrder}, and holds no more than those. An order by value
+ * reads that column of all selected rows, while the newest are found without reading older times.
+ * For one search.
+ */
 public final class Newest {
   /** A segment is read backwards in parts of this size, because its later rows tend to be newer. */
   private static final int STRIDE = 16_384;
@@ -26,33 +35,44 @@ public final class Newest {
    * @param match a row for which its filter fails is found too
    * @param counted whether only counted rows are wanted
    * @param from the least time
+   * @param to exclusive
    */
-  public record Query(Match match, boolean counted, Predicate<String> streams, long from) {}
+  public record Query(
+      Match match,
+      boolean counted,
+      Predicate<String> streams,
+      long from,
+      long to,
+      EntryOrder order) {}
 
-  private record Hit(Key position, long time, long timestamp, Segment segment, int doc) {}
+  private record Hit(Place place, long time, long timestamp, Segment segment, int doc) {}
 
   private final Query query;
-  private final Key start;
+  private final EntryOrder order;
+  private final @Nullable Place start;
   private final long startTime;
   private final long startTimestamp;
   private final int max;
   private final TimeRange range;
 
   /** The last one is at its head. */
-  private final PriorityQueue<Hit> hits =
-      new PriorityQueue<>(Comparator.comparing(Hit::position).reversed());
+  private final PriorityQueue<Hit> hits;
 
-  private Newest(Query query, Key start, int max) {
+  private Newest(Query query, @Nullable Place start, int max) {
     this.query = query;
     this.start = start;
-    this.startTime = Position.time(start);
-    this.startTimestamp = Position.timestamp(start);
+    this.order = query.order();
+    this.hits = new PriorityQueue<>((one, other) -> order.compare(other.place(), one.place()));
+    Key newest =
+        start == null || order.isByValue() ? Position.before(query.to()) : start.position();
+    this.startTime = Position.time(newest);
+    this.startTimestamp = Position.timestamp(newest);
     this.max = max;
-    this.range = new TimeRange(query.from(), Math.min(startTime, Long.MAX_VALUE - 1) + 1);
+    this.range = new TimeRange(query.from(), Math.min(startTime, query.to() - 1) + 1);
   }
 
-  /** The contents of at most {@code max} rows from a position on, in order. */
-  public static List<byte[]> find(Snapshot snapshot, Query query, Key start, int max)
+  /** The contents of at most {@code max} rows from a place on, or from the first, in order. */
+  public static List<byte[]> find(Snapshot snapshot, Query query, @Nullable Place start, int max)
       throws IOException {
     return new Newest(query, start, max).find(snapshot);
   }
@@ -78,7 +98,7 @@ public final class Newest {
         scan(segment, test, Math.max(0, end - STRIDE), end);
       }
     }
-    Map<Key, byte[]> found = new TreeMap<>();
+    Map<Place, byte[]> found = new TreeMap<>(order::compare);
     for (Segment segment : segments) {
       List<Hit> its =
           hits.stream()
@@ -87,7 +107,7 @@ public final class Newest {
               .toList();
       List<byte[]> contents = segment.contents(its.stream().mapToInt(Hit::doc));
       for (int i = 0; i < its.size(); i++) {
-        found.put(its.get(i).position(), contents.get(i));
+        found.put(its.get(i).place(), contents.get(i));
       }
     }
     return List.copyOf(found.values());
@@ -100,6 +120,10 @@ public final class Newest {
     }
     NumericDocValues kinds = segment.numbers(Columns.KIND);
     NumericDocValues timestamps = segment.numbers(Columns.TIMESTAMP);
+    int value = Math.max(0, order.value());
+    NumericDocValues codes =
+        order.isByValue() ? segment.numbers(Columns.VALUES.get(value)) : DocValues.emptyNumeric();
+    BinaryDocValues large = DocValues.getBinary(segment.reader, Columns.LARGE_VALUES.get(value));
     var origins = new Dictionary<>(segment.sorted(Columns.ORIGIN), Columns::copy);
     var allowed =
         new Dictionary<>(
@@ -111,36 +135,44 @@ public final class Newest {
         end,
         range,
         (doc, time) -> {
+          BigDecimal number =
+              codes.advanceExact(doc) ? Columns.number(codes.longValue(), large, doc) : null;
           // A trace has no timestamp.
           if (timestamps.advanceExact(doc)
-              && mayBeWanted(time, timestamps.longValue())
+              && mayBeWanted(number, time, timestamps.longValue())
               && kinds.advanceExact(doc)
               && (!query.counted() || kinds.longValue() == Kind.COUNTED.code)
               && allowed.get(allowed.ordinal(doc))
               && (filter == null || filter.test(doc) != FilterScan.Outcome.SKIPPED)) {
             long timestamp = timestamps.longValue();
             Key position = Position.of(time, timestamp, origins.get(origins.ordinal(doc)));
-            offer(new Hit(position, time, timestamp, segment, doc));
+            offer(new Hit(new Place(number, position), time, timestamp, segment, doc));
           }
         });
   }
 
-  private boolean mayBeWanted(long time, long timestamp) {
-    if (time == startTime && timestamp > startTimestamp) {
+  private boolean mayBeWanted(@Nullable BigDecimal number, long time, long timestamp) {
+    if ((time == startTime && timestamp > startTimestamp)
+        || (start != null && order.compareNumbers(number, start.number()) < 0)) {
       return false;
     }
-    return hits.size() < max
-        || time > hits.element().time()
-        || timestamp >= hits.element().timestamp();
+    if (hits.size() < max) {
+      return true;
+    }
+    Hit last = hits.element();
+    int rank = order.compareNumbers(number, last.place().number());
+    return rank == 0
+        ? time > last.time() || (time == last.time() && timestamp >= last.timestamp())
+        : rank < 0;
   }
 
   private void offer(Hit hit) {
-    if (hit.position().compareTo(start) >= 0) {
+    if (start == null || order.compare(hit.place(), start) >= 0) {
       hits.add(hit);
       if (hits.size() > max) {
         hits.remove();
       }
-      if (hits.size() == max) {
+      if (hits.size() == max && !order.isByValue()) {
         range.from = hits.element().time();
       }
     }

@@ -26,8 +26,6 @@ import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.ConjunctionUtils;
 import org.apache.lucene.search.DocIdSetIterator;
-import org.apache.lucene.search.Scorer;
-import org.apache.lucene.search.Weight;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.DocIdSetBuilder;
@@ -48,7 +46,7 @@ final class Segment {
   final Budget budget;
   private final @Nullable Bits live;
   private @Nullable TimeBlocks times;
-  private final Map<Words, Weight> searches = new HashMap<>();
+  private final Map<Words, WordIndex.Search> searches = new HashMap<>();
 
   Segment(LeafReader reader, Budget budget) {
     this.reader = reader;
@@ -110,18 +108,18 @@ final class Segment {
     if (docs == null || words == null) {
       return docs;
     }
-    Weight search = searches.get(words);
+    WordIndex.Search search = searches.get(words);
     if (search == null) {
       search = WordIndex.search(reader, words);
       searches.put(words, search);
     }
-    Scorer found = search.scorer(reader.getContext());
+    DocIdSetIterator found = search.run();
     if (found == null) {
       return null;
     }
     return match.terms().isEmpty() && match.choices().isEmpty()
-        ? found.iterator()
-        : ConjunctionUtils.intersectIterators(List.of(docs, found.iterator()));
+        ? found
+        : ConjunctionUtils.intersectIterators(List.of(docs, found));
   }
 
   private @Nullable DocIdSetIterator matchingAny(List<Key> terms) throws IOException {

@@ -69,6 +69,12 @@ public final class Snapshot {
     return found;
   }
 
+  /** Whether any document has words, even a deleted one. */
+  public boolean hasWords() {
+    return segments.stream()
+        .anyMatch(one -> one.reader.getFieldInfos().fieldInfo(Columns.WORDS) != null);
+  }
+
   /** The stored words of the row with this name; null if it has none. */
   @Nullable String words(Key name) throws IOException {
     for (Segment segment : segments) {

@@ -158,7 +158,8 @@ final class Arithmetic {
           for (Object element :
               value instanceof List<?> items ? items : Collections.singletonList(value)) {
             Scope members = name -> reader.withNulls(reader.in(element, name.tokens()));
-            if (!reader.isAbsent(element) && number.in(members) instanceof BigDecimal one) {
+            if (!reader.isAbsent(element)
+                && number.in(scope.within(members)) instanceof BigDecimal one) {
               sum = sum == null ? one : sum.add(one);
             }
           }

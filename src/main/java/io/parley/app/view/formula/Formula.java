@@ -16,8 +16,10 @@ public final class Formula {
 
   private final String text;
   private final Node root;
+  private final Traits traits;
 
-  private Formula(String text, Node root) {
+  private Formula(String text, Node root, Traits traits) {
+    this.traits = traits;
     this.text = text;
     this.root = root;
   }
@@ -45,7 +47,8 @@ public final class Formula {
       if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
         throw new InvalidInputException(field + ": got a lone surrogate, want well-formed text");
       }
-      return new Formula(text, result.apply(Parser.parse(text, names)));
+      Traits traits = new Traits();
+      return new Formula(text, result.apply(Parser.parse(text, names, traits)), traits);
     } catch (FormulaException e) {
       throw new InvalidInputException(
           "%s: at position %s: %s"
@@ -72,6 +75,10 @@ public final class Formula {
     return text;
   }
 
+  public Traits traits() {
+    return traits;
+  }
+
   /** The names that it reads, each once. */
   public List<Pointer> paths() {
     return root.paths();
@@ -92,7 +99,7 @@ public final class Formula {
 
   /** The parts of a condition that must all hold. Each has the text of the whole. */
   public List<Formula> conjuncts() {
-    return Logic.conjuncts(root).stream().map(node -> new Formula(text, node)).toList();
+    return Logic.conjuncts(root).stream().map(node -> new Formula(text, node, traits)).toList();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.parley.app.view.payload.Decimals;
 import io.parley.crdt.InvalidInputException;
 import io.parley.json.Pointer;
 import io.parley.json.UnreadableException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,15 +46,18 @@ final class Parser {
   private int next;
   private int nodes;
   private int depth;
+  private int sums;
+  private final Traits traits;
 
-  private Parser(String text, Names names) {
+  private Parser(String text, Names names, Traits traits) {
+    this.traits = traits;
     this.text = text;
     this.tokens = Lexer.tokens(text);
     this.names = names;
   }
 
-  static Node parse(String text, Names names) {
-    Parser parser = new Parser(text, names);
+  static Node parse(String text, Names names, Traits traits) {
+    Parser parser = new Parser(text, names, traits);
     Node node = parser.or();
     if (parser.peek().kind() != Kind.END) {
       throw parser.unexpected("an operator or the end");
@@ -87,7 +91,7 @@ final class Parser {
       boolean negated = take("not");
       if (take("distinct")) {
         expect("from");
-        node = Comparison.isDistinct(node, comparison());
+        node = Comparison.isDistinct(node, traits.equated(node, comparison()));
       } else {
         expect("null");
         node = Comparison.isNull(node);
@@ -100,11 +104,13 @@ final class Parser {
   private Node comparison() {
     Node node = predicate();
     if (takeOperator("<>") || takeOperator("!=")) {
-      return Logic.not(Comparison.of("=", node, predicate()));
+      return Logic.not(Comparison.of("=", node, traits.compared(node, predicate())));
     }
     for (String operator : List.of("=", "<", "<=", ">", ">=")) {
       if (takeOperator(operator)) {
-        return Comparison.of(operator, node, predicate());
+        Node other = traits.compared(node, predicate());
+        return Comparison.of(
+            operator, node, operator.equals("=") ? traits.equated(node, other) : other);
       }
     }
     return node;
@@ -119,7 +125,10 @@ final class Parser {
       expect("and");
       node = Comparison.between(operand, low, concatenation());
     } else if (takeOperator("in")) {
-      node = Comparison.in(operand, arguments());
+      List<Node> items = arguments();
+      items.forEach(
+          item -> traits.compared(operand, negated ? item : traits.equated(operand, item)));
+      node = Comparison.in(operand, items);
     } else if (takeOperator("like")) {
       node = Like.of(operand, concatenation(), false);
     } else if (takeOperator("ilike")) {
@@ -154,13 +163,36 @@ final class Parser {
   }
 
   private Node product() {
-    Node node = signed();
+    Node node = zoned();
     for (Token token = peek();
         takeOperator("*") || takeOperator("/") || takeOperator("%");
         token = peek()) {
-      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, signed());
+      int sumsBefore = sums;
+      Node other = zoned();
+      if (token.is("/")) {
+        traits.divisors.addAll(other.paths());
+        traits.dividesBySum |= sums > sumsBefore;
+      }
+      node = Arithmetic.binary(token.text().charAt(0), token.at(), node, other);
     }
     return node;
+  }
+
+  private Node zoned() {
+    Node node = signed();
+    while (isAtTimeZone() && takeOperator("at")) {
+      expect("time");
+      expect("zone");
+      ZoneId zone = Extract.zone(tokens.get(next++));
+      traits.zones.add(zone);
+      node = Extract.atZone(node, zone);
+    }
+    return node;
+  }
+
+  /** These words are no keywords, because signed formulas have them as names. */
+  private boolean isAtTimeZone() {
+    return peek().is("at") && tokens.get(next + 1).is("time");
   }
 
   private Node signed() {
@@ -216,7 +248,8 @@ final class Parser {
     List<Node> results = new ArrayList<>();
     expect("when");
     do {
-      conditions.add(or());
+      conditions.add(
+          subject == null ? or() : traits.compared(subject, traits.equated(subject, or())));
       expect("then");
       results.add(or());
     } while (take("when"));
@@ -242,10 +275,12 @@ final class Parser {
     }
     next++;
     expect("from");
+    traits.extracted.add(Lexer.lowerAscii(part.text()));
     return Extract.of(part, or());
   }
 
   private Node arraySum(int at) {
+    sums++;
     Node array = or();
     if (!take(",")) {
       return Arithmetic.sum(
@@ -291,7 +326,7 @@ final class Parser {
       }
     }
     String written = text.substring(first.at(), tokens.get(next - 1).end());
-    if (isName(peek())) {
+    if (isName(peek()) && !isAtTimeZone()) {
       throw unexpected("an operator. A name with a space needs double quotes");
     }
     try {

@@ -14,4 +14,26 @@ public interface Scope {
   default Object number(String plain) {
     return plain;
   }
+
+  /**
+   * Whether a time keeps its fraction of a second. It is asked only where that changes a result.
+   */
+  default boolean useFractionsOfSeconds() {
+    return true;
+  }
+
+  /** Has other names, and reads times by this scope's rules. */
+  default Scope within(Scope names) {
+    return new Scope() {
+      @Override
+      public @Nullable Object get(Pointer name) throws UnreadableException {
+        return names.get(name);
+      }
+
+      @Override
+      public boolean useFractionsOfSeconds() {
+        return Scope.this.useFractionsOfSeconds();
+      }
+    };
+  }
 }

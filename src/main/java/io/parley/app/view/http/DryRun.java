@@ -4,6 +4,7 @@ import io.parley.api.http.Paging;
 import io.parley.api.http.TextBody;
 import io.parley.api.text.Json;
 import io.parley.app.view.EntryReader;
+import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Texts;
 import io.parley.app.view.Trial;
@@ -58,6 +59,7 @@ public final class DryRun {
       warnings.add(
           "rules: this view keeps rules 1, which read no JSON in texts, no * and no NULL. Add \"rules\":2 to change that");
     }
+    warnings.addAll(FormulaWarnings.of(view));
     return Paging.bytes(
         sample.subList(0, Math.min(max, sample.size())),
         entry -> item(view, reader, entry),

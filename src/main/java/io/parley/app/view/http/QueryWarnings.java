@@ -1,5 +1,6 @@
 package io.parley.app.view.http;
 
+import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.formula.Formula;
@@ -7,6 +8,7 @@ import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,17 @@ final class QueryWarnings {
           .flatMap(key -> view.key() == null ? pattern("key", key) : hint(view, "key", key))
           .ifPresent(warnings::add);
     }
+    Words words = selection.words();
+    if (words != null && words.hasNegativeNumber() && words.phrases().size() > 1) {
+      warnings.add(
+          "q: a minus sign before a digit excludes nothing. To exclude a number, write -\"404\"");
+    }
+    if (words != null
+        && page.items().isEmpty()
+        && words.phrases().stream().anyMatch(Words.Phrase::excluded)) {
+      warnings.add(
+          "q: a minus sign excludes its word. To search for that word, write it as in \"-rf\"");
+    }
     Filter filter = selection.filter();
     if (filter != null) {
       if (page.items().isEmpty()
@@ -39,9 +52,19 @@ final class QueryWarnings {
         warnings.add(
             "filter: nothing was found. In a pattern of like, % stands for any text, and * only for itself");
       }
-      if (filter.formula().text().matches("(?is).*(=|<>)\\s*+null\\b.*")) {
-        warnings.add("filter: a comparison with null is never true. Write is null, or is not null");
-      }
+      // The strict rules keep blank texts, and so does an entry's own key.
+      boolean lenient =
+          Versions.byRange(view).values().stream()
+              .allMatch(one -> one.rules() != ViewDefinition.STRICT_RULES);
+      filter
+          .formula()
+          .traits()
+          .neverTrue(
+              name ->
+                  lenient
+                      && (name.root() < Filter.KEY
+                          || (name.root() == Filter.KEY && view.key() != null)))
+          .forEach(text -> warnings.add("filter: " + text));
       for (int index : filter.fields()) {
         if (rows.hasShortened(selection, index)) {
           warnings.add(

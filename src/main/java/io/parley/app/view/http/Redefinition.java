@@ -8,6 +8,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
+import io.parley.json.DefinitionJson;
 import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Write;
 import java.util.List;
@@ -66,6 +67,13 @@ final class Redefinition {
       return ViewDefinition.parse(json, ViewDefinition.CANONICAL_RULES);
     }
     ViewDefinition next = ViewDefinition.parse(json, before.rules());
+    if (next.rules() > before.rules()
+        && next.formulas().needCanonicalRules()
+        && DefinitionJson.parse(json).get("rules") == null) {
+      throw RequestException.invalid(
+          "rules: this view has rules %s, which know no time zones or seconds in formulas. Add \"rules\":3, under which a key such as 42.0 becomes 42"
+              .formatted(before.rules()));
+    }
     if (!before.hasMeaningOf(next)) {
       // A definition for all periods must fit the statements, whose rules may be earlier ones.
       int rules = (from == null ? billed.orElse(before) : before).rules();

@@ -13,6 +13,7 @@ import io.parley.app.view.index.Counts;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.query.EntryOrder;
 import io.parley.app.view.query.QueryParser;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
@@ -126,6 +127,7 @@ public final class ViewQuery {
   /** As {@link #readTotals}. The result also reads the entries. */
   Supplier<byte[]> readEntries() {
     Selection selection = searchSelection();
+    EntryOrder order = entryOrder();
     int limit = Paging.limit(parameter("limit"));
     List<String> warnings = new ArrayList<>(VersionWarnings.of(definition(), selection));
     lagWarning().forEach(warnings::add);
@@ -133,7 +135,7 @@ public final class ViewQuery {
         read(
             selection,
             reader -> {
-              ResultPage<ViewRow> page = reader.search(selection, parameter("after"), limit);
+              ResultPage<ViewRow> page = reader.search(selection, order, parameter("after"), limit);
               warnings.addAll(QueryWarnings.of(definition(), selection, reader, page));
               return page;
             });
@@ -253,7 +255,12 @@ public final class ViewQuery {
 
   View.Result<ResultPage<ViewRow>> search(@Nullable String after, int limit) {
     Selection selection = searchSelection();
-    return read(selection, reader -> reader.search(selection, after, limit));
+    EntryOrder order = entryOrder();
+    return read(selection, reader -> reader.search(selection, order, after, limit));
+  }
+
+  private EntryOrder entryOrder() {
+    return new QueryParser(definition(), parameters).entryOrder();
   }
 
   private Selection searchSelection() {
@@ -285,7 +292,8 @@ public final class ViewQuery {
     long left = EventLog.PAGE_BYTES;
     for (ViewRow row : rows.items()) {
       if (left <= 0) {
-        return new ResultPage<>(found, ViewReader.after(found.get(found.size() - 1).row()));
+        return new ResultPage<>(
+            found, ViewReader.after(entryOrder(), found.get(found.size() - 1).row()));
       }
       Entry entry = entries.of(row).orElse(null);
       if (entry != null) {

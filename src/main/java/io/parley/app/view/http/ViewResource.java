@@ -160,6 +160,7 @@ public class ViewResource {
         "filter",
         "q",
         "order",
+        "sort",
         "limit",
         "after",
         "partial",

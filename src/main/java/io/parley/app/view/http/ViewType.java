@@ -8,6 +8,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.app.view.FormulaWarnings;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewRights;
 import io.parley.app.view.index.Counts;
@@ -32,6 +33,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -364,12 +366,12 @@ public final class ViewType implements DefinitionType {
       if (view.isServed()) {
         json.add("rules", view.definition().rules());
         addEarlier(json);
-        json.addAll(
-            ViewJson.warnings(
-                DroppedVersions.of(views, view.name()).stream()
-                    .filter(one -> one.time() == stored().time())
-                    .flatMap(one -> one.warning(view.definition()).stream())
-                    .toList()));
+        List<String> warnings = new ArrayList<>(FormulaWarnings.of(view.definition()));
+        DroppedVersions.of(views, view.name()).stream()
+            .filter(one -> one.time() == stored().time())
+            .flatMap(one -> one.warning(view.definition()).stream())
+            .forEach(warnings::add);
+        json.addAll(ViewJson.warnings(warnings));
       }
       String problem = status.problem();
       return problem == null

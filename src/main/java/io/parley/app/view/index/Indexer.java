@@ -7,6 +7,7 @@ import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.trace.TraceReplica;
 import io.parley.app.view.trace.Traces;
+import io.parley.app.view.words.Analysis;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Deduplicator;
@@ -14,7 +15,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
-import java.time.Instant;
+import java.time.ZoneId;
 import java.time.zone.ZoneRules;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +107,8 @@ public final class Indexer {
 
   private boolean doubtful;
   private boolean outdated;
-  private @Nullable ZoneRules rules;
+  private final List<ZoneId> zones;
+  private List<ZoneRules> rules = List.of();
   private int rulesHash;
 
   /**
@@ -116,6 +118,7 @@ public final class Indexer {
     this.name = name;
     this.defined = defined;
     this.view = view;
+    this.zones = view.zones();
     this.filter = view.filter();
 
     this.source = source;
@@ -247,15 +250,11 @@ public final class Indexer {
     }
   }
 
-  /** The rules' own hash code is the same for all zones without daylight saving time. */
   private int zoneRules() {
-    ZoneRules now = view.zone().getRules();
+    List<ZoneRules> now = zones.stream().map(ZoneId::getRules).toList();
     if (!now.equals(rules)) {
       rules = now;
-      rulesHash =
-          List.of(now.getOffset(Instant.EPOCH), now.getTransitions(), now.getTransitionRules())
-              .toString()
-              .hashCode();
+      rulesHash = Recipe.hashOf(zones);
     }
     return rulesHash;
   }
@@ -270,7 +269,13 @@ public final class Indexer {
   }
 
   private @Nullable Build load(Build.Basis basis, Erasures erasures, boolean fresh) {
-    Recipe recipe = new Recipe(Keys.FORMAT, view.stored(), defined, basis.zoneRules());
+    Recipe recipe =
+        new Recipe(
+            Keys.FORMAT,
+            view.stored(),
+            defined,
+            basis.zoneRules(),
+            view.isSearchable() ? Analysis.VERSION : 0);
     long rewrites = source.rewrites().getAsLong();
     Build inherited = inherit(basis);
     ReplicaState logs = source.state().get();

@@ -5,10 +5,10 @@ import io.parley.app.view.columns.Snapshot;
 import io.parley.app.view.columns.ViewIndex;
 import io.parley.app.view.index.RemovalSet.Erasures;
 import io.parley.app.view.index.RemovalSet.Expiries;
+import io.parley.app.view.query.EntryOrder;
 import io.parley.app.view.query.Match;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
-import io.parley.app.view.rows.Position;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
@@ -143,8 +143,13 @@ final class PendingRemovals {
     } else {
       var query =
           new Newest.Query(
-              Match.of(List.of(Keys.keyed(erasure.target()))), false, any -> true, Long.MIN_VALUE);
-      Key start = erasing == null ? Position.before(Long.MAX_VALUE) : erasing;
+              Match.of(List.of(Keys.keyed(erasure.target()))),
+              false,
+              any -> true,
+              Long.MIN_VALUE,
+              Long.MAX_VALUE,
+              EntryOrder.NEWEST);
+      var start = erasing == null ? null : new EntryOrder.Place(null, erasing);
       rows = Documents.rows(Newest.find(snapshot, query, start, max));
       erasing = rows.size() < max ? null : rows.get(max - 1).position().next();
     }

@@ -5,11 +5,11 @@ import io.parley.app.view.Fates;
 import io.parley.app.view.Period;
 import io.parley.app.view.columns.Newest;
 import io.parley.app.view.columns.Snapshot;
+import io.parley.app.view.query.EntryOrder;
 import io.parley.app.view.query.Match;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
-import io.parley.app.view.rows.Position;
 import io.parley.app.view.trace.Traces;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -298,16 +298,18 @@ public final class PeriodRows {
   }
 
   private void newest(Period period, List<Key> terms, Consumer<List<ViewRow>> action) {
-    var query = new Newest.Query(Match.of(terms), false, any -> true, period.start());
+    var query =
+        new Newest.Query(
+            Match.of(terms), false, any -> true, period.start(), period.end(), EntryOrder.NEWEST);
     read(
         snapshot -> {
-          for (Key at = Position.before(period.end()); ; ) {
+          for (EntryOrder.Place at = null; ; ) {
             List<ViewRow> chunk = build.rows(Newest.find(snapshot, query, at, CHUNK));
             action.accept(chunk);
             if (chunk.size() < CHUNK) {
               return;
             }
-            at = chunk.get(CHUNK - 1).position().next();
+            at = new EntryOrder.Place(null, chunk.get(CHUNK - 1).position().next());
           }
         });
   }

@@ -2,6 +2,10 @@ package io.parley.app.view.index;
 
 import io.parley.app.view.rows.Bytes;
 import io.parley.app.view.rows.Key;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What a build makes its rows with. Each commit names it, so that another definition or release can
@@ -9,33 +13,57 @@ import io.parley.app.view.rows.Key;
  *
  * @param format see {@link Keys#FORMAT}
  * @param defined the time of the definition
- * @param zoneRules a hash of those of the view's zone
+ * @param zoneRules the {@link #hashOf} the view's zones
+ * @param analysis its {@link io.parley.app.view.words.Analysis#VERSION}; 0 in 1.0.0, and for a view
+ *     without texts
  */
-record Recipe(int format, String definition, long defined, int zoneRules) {
+record Recipe(int format, String definition, long defined, int zoneRules, int analysis) {
   private static final int FORMAT_OF_1_0 = 9;
 
   /** See {@link Indexer.Source#rewrites} and {@link RemovalSet.Erasures#narrowed}. */
   Key fingerprint(long rewrites, long narrowed) {
+    Bytes.Writer out =
+        new Bytes.Writer()
+            .natural(format)
+            .text(definition)
+            .fixed(defined)
+            .fixed(zoneRules)
+            .natural(rewrites)
+            .fixed(narrowed);
+    return (analysis == 0 ? out : out.natural(analysis)).toHash(Keys.LONG_HASH);
+  }
+
+  /** The rules' own hash code is the same for all zones without daylight saving time. */
+  static int hashOf(List<ZoneId> zones) {
+    return zones.stream()
+        .map(ZoneId::getRules)
+        .map(
+            one ->
+                List.of(
+                        one.getOffset(Instant.EPOCH),
+                        one.getTransitions(),
+                        one.getTransitionRules())
+                    .toString())
+        .collect(Collectors.joining())
+        .hashCode();
+  }
+
+  /** A commit of 1.0.0 names no recipe, and is only usable if its fingerprint confirms this one. */
+  Recipe assumed() {
+    return new Recipe(FORMAT_OF_1_0, definition, defined, zoneRules, 0);
+  }
+
+  Bytes.Writer write() {
     return new Bytes.Writer()
         .natural(format)
         .text(definition)
         .fixed(defined)
         .fixed(zoneRules)
-        .natural(rewrites)
-        .fixed(narrowed)
-        .toHash(Keys.LONG_HASH);
-  }
-
-  /** A commit of 1.0.0 names no recipe, and is only usable if its fingerprint confirms this one. */
-  Recipe assumed() {
-    return new Recipe(FORMAT_OF_1_0, definition, defined, zoneRules);
-  }
-
-  Bytes.Writer write() {
-    return new Bytes.Writer().natural(format).text(definition).fixed(defined).fixed(zoneRules);
+        .natural(analysis);
   }
 
   static Recipe read(Bytes.Reader in) {
-    return new Recipe(in.count(), in.name(), in.fixed(), (int) in.fixed());
+    return new Recipe(
+        in.count(), in.name(), in.fixed(), (int) in.fixed(), in.hasMore() ? in.count() : 0);
   }
 }

@@ -9,6 +9,7 @@ import io.parley.app.view.Reading;
 import io.parley.app.view.RejectedNames;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.columns.Snapshot;
 import io.parley.app.view.rows.Bytes;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
@@ -40,13 +41,15 @@ import java.util.stream.Stream;
  * and a further change makes it begin again.
  *
  * <p>Meanwhile the changed periods mix two definitions, so only queries for earlier times are
- * answered. After an upgrade, the old rows answer all queries. In both cases closings, retention,
- * thresholds and sinks wait, because what they do cannot be taken back.
+ * answered. After an upgrade, the old rows answer all queries, but no search by words that were
+ * split in another way. In both cases closings, retention, thresholds and sinks wait, because what
+ * they do cannot be taken back.
  *
  * <p>A row that a final statement has read cannot get another time or verdict in place, because
  * that statement's rulings would have to be undone. The view is then built from nothing.
  *
- * <p>For the writing thread, except for {@link #allows} and {@link #progress}.
+ * <p>For the writing thread, except for {@link #allows}, {@link #hasOldWords} and {@link
+ * #progress}.
  */
 final class Rereading {
   /** Each step writes a segment, and a query may wait for it. */
@@ -66,6 +69,7 @@ final class Rereading {
   private volatile long usable = Long.MAX_VALUE;
 
   private boolean readsSkipped;
+  private volatile boolean oldWords;
 
   /** Whether rows must be compared with the statements again. */
   private boolean verdictsAtRisk;
@@ -91,7 +95,15 @@ final class Rereading {
       // Whoever deletes a view and defines it again expects a new index.
       return false;
     }
-    if (before.format() != after.format() || before.zoneRules() != after.zoneRules()) {
+    boolean otherWords =
+        before.analysis() != after.analysis() && build.index.read(Snapshot::hasWords);
+    oldWords |= otherWords;
+    // A new definition may only have added a zone.
+    boolean otherRules =
+        before.zoneRules() != after.zoneRules()
+            && before.zoneRules()
+                != Recipe.hashOf(ViewDefinition.parse(before.definition()).zones());
+    if (before.format() != after.format() || otherRules || otherWords) {
       begin(new DefinitionChange(Long.MIN_VALUE, Reach.LOG), EventTime.MAX);
     }
     return true;
@@ -135,9 +147,14 @@ final class Rereading {
       if (verdictsAtRisk) {
         build.state = build.state.comparedUpTo(build.state.compared().minimum(start));
       }
+      oldWords = false;
       from = Long.MAX_VALUE;
       usable = Long.MAX_VALUE;
     }
+  }
+
+  boolean hasOldWords() {
+    return oldWords;
   }
 
   boolean isDone() {
@@ -303,7 +320,8 @@ final class Rereading {
             .natural(verdictsAtRisk ? 1 : 0)
             .vector(start)
             .vector(position)
-            .vector(end);
+            .vector(end)
+            .natural(oldWords ? 1 : 0);
   }
 
   void restore(Bytes.Reader in) {
@@ -315,6 +333,7 @@ final class Rereading {
       start = in.vector();
       position = in.vector();
       end = in.vector();
+      oldWords = in.hasMore() && in.count() == 1;
     }
   }
 }

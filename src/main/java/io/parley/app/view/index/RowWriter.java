@@ -7,7 +7,7 @@ import io.parley.app.view.index.Copies.Copy;
 import io.parley.app.view.index.ViewRow.Status;
 import io.parley.app.view.rows.Key;
 import io.parley.app.view.rows.Part;
-import io.parley.app.view.words.Words;
+import io.parley.app.view.words.Analysis;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import java.util.ArrayList;
@@ -336,7 +336,7 @@ final class RowWriter {
           : null;
     }
     List<String> texts = copy.row.reading().texts();
-    return texts.isEmpty() ? null : Words.joined(texts);
+    return texts.isEmpty() ? null : Analysis.joined(texts);
   }
 
   private void count(Map<Part, Counts> counts, ViewRow row, int change) {

@@ -6,26 +6,31 @@ import io.parley.app.view.query.Selection;
  * The unfinished work of a view for which a reader need not wait.
  *
  * @param until the rows from this time on may still wait for a {@link Rereading}
+ * @param needsWords whether it must wait for all rows while the view {@link ViewReader#hasOldWords}
  */
-public record Tolerance(Backlog backlog, long until) {
+public record Tolerance(Backlog backlog, long until, boolean needsWords) {
   /** It is later than any event, and so also refuses the rows of an earlier release. */
   static final long ALL_ROWS = Long.MAX_VALUE;
 
-  public static final Tolerance NONE = new Tolerance(Backlog.NONE, ALL_ROWS);
-  public static final Tolerance EXPIRED = new Tolerance(Backlog.EXPIRED, ALL_ROWS);
+  public static final Tolerance NONE = new Tolerance(Backlog.NONE, ALL_ROWS, false);
+  public static final Tolerance EXPIRED = new Tolerance(Backlog.EXPIRED, ALL_ROWS, false);
 
   /** For totals and searches. */
   public static Tolerance of(Selection selection) {
-    return new Tolerance(Backlog.MASKED, selection.to());
+    return new Tolerance(Backlog.MASKED, selection.to(), selection.words() != null);
   }
 
   /** For any other query that needs no row from this time on. */
   public static Tolerance before(long time) {
-    return new Tolerance(Backlog.EXPIRED, time);
+    return new Tolerance(Backlog.EXPIRED, time, false);
   }
 
   /** The same for a reader that also needs the rows before this time. */
   public Tolerance needing(long time) {
-    return new Tolerance(backlog, Math.max(until, time));
+    return new Tolerance(backlog, Math.max(until, time), needsWords);
+  }
+
+  public Tolerance needingAllRows() {
+    return new Tolerance(backlog, ALL_ROWS, false);
   }
 }

@@ -7,17 +7,16 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.columns.Newest;
 import io.parley.app.view.columns.ViewIndex;
+import io.parley.app.view.query.EntryOrder;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.Label;
 import io.parley.app.view.query.Match;
-import io.parley.app.view.query.PageToken;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.rows.Key;
-import io.parley.app.view.rows.Position;
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -93,6 +92,11 @@ public final class ViewReader {
     return build.rereading.allows(time);
   }
 
+  /** Whether some rows have the words of an earlier release, so that a search may miss them. */
+  public boolean hasOldWords() {
+    return build.rereading.hasOldWords();
+  }
+
   /** In the query's order. */
   public ResultPage<Total> totals(TotalsQuery query, @Nullable String after, int limit) {
     return totals(query, ClosedPeriods.NONE, after, limit);
@@ -109,7 +113,17 @@ public final class ViewReader {
 
   /** The counted entries, newest first by their own times. */
   public ResultPage<ViewRow> search(Selection selection, @Nullable String after, int limit) {
-    return page(selection, match(selection), true, row -> counts(selection, row), after, limit);
+    return search(selection, EntryOrder.NEWEST, after, limit);
+  }
+
+  public ResultPage<ViewRow> search(
+      Selection selection, EntryOrder order, @Nullable String after, int limit) {
+    return page(
+        selection,
+        query(selection, match(selection), true, order),
+        row -> counts(selection, row),
+        after,
+        limit);
   }
 
   /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
@@ -292,8 +306,14 @@ public final class ViewReader {
   }
 
   /** The token that continues a search after this row. */
-  public static String after(ViewRow row) {
-    return PageToken.of(row.position().next().bytes());
+  public static String after(EntryOrder order, ViewRow row) {
+    return order.after(row.reading().values(), row.position());
+  }
+
+  private static Newest.Query query(
+      Selection selection, Match match, boolean counted, EntryOrder order) {
+    return new Newest.Query(
+        match, counted, selection.streams(), selection.from(), selection.to(), order);
   }
 
   private ResultPage<ViewRow> page(
@@ -303,31 +323,42 @@ public final class ViewReader {
       Predicate<ViewRow> wanted,
       @Nullable String after,
       int limit) {
-    Key from = Position.before(selection.to());
-    Key resumed = after == null ? from : new Key(PageToken.bytesOf(after));
-    var query = new Newest.Query(match, counted, selection.streams(), selection.from());
+    return page(
+        selection, query(selection, match, counted, EntryOrder.NEWEST), wanted, after, limit);
+  }
+
+  private ResultPage<ViewRow> page(
+      Selection selection,
+      Newest.Query query,
+      Predicate<ViewRow> wanted,
+      @Nullable String after,
+      int limit) {
+    EntryOrder order = query.order();
+    EntryOrder.Place resumed = after == null ? null : order.placeOf(after);
     return index.read(
         snapshot -> {
           List<ViewRow> found = new ArrayList<>();
-          Key at = resumed.compareTo(from) > 0 ? resumed : from;
+          EntryOrder.Place at = resumed;
           int chunk = Math.min(limit + 1, MAX_CHUNK);
           for (long examined = 0; ; chunk = Math.min(4 * chunk, MAX_CHUNK)) {
             List<ViewRow> rows = build.rows(Newest.find(snapshot, query, at, chunk));
             for (ViewRow row : rows) {
-              if (isIn(selection.slice(), row) && !isErased(row) && wanted.test(row)) {
+              boolean visible = isIn(selection.slice(), row) && !isErased(row);
+              if (visible && wanted.test(row)) {
                 if (found.size() == limit) {
-                  return new ResultPage<>(found, after(found.get(limit - 1)));
+                  return new ResultPage<>(found, after(order, found.get(limit - 1)));
                 }
                 found.add(row);
               }
-              if (++examined > MAX_EXAMINED) {
-                return new ResultPage<>(found, after(row));
+              // A token shows the value of its row.
+              if (++examined > MAX_EXAMINED && (visible || !order.isByValue())) {
+                return new ResultPage<>(found, after(order, row));
               }
             }
             if (rows.size() < chunk) {
               return new ResultPage<>(found, null);
             }
-            at = rows.get(chunk - 1).position().next();
+            at = order.placeOf(after(order, rows.get(chunk - 1)));
           }
         });
   }

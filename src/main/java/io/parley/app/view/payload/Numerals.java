@@ -33,7 +33,13 @@ public final class Numerals {
         && !(number.endsWith("0") && (number.contains(".") || number.equals("-0")));
   }
 
-  /** Whether one was read as a text, so that earlier rules might give another result. */
+  /** Whether the canonical rules apply. Call it where they change a result. */
+  public boolean useCanonicalRules() {
+    used |= canonical;
+    return canonical;
+  }
+
+  /** Whether earlier rules might give another result. */
   public boolean wereUsed() {
     return used;
   }

@@ -90,6 +90,28 @@ public final class QueryParser {
         slice);
   }
 
+  /** Reads the {@code sort} of a search. */
+  public EntryOrder entryOrder() {
+    String text = single("sort");
+    if (text == null) {
+      return EntryOrder.NEWEST;
+    }
+    String name = text.strip().replaceFirst("^[+-]", "");
+    List<String> known =
+        view.values().stream().filter(one -> one.kind().readsNumbers()).map(Measure::name).toList();
+    if (!known.contains(name)) {
+      throw wrong(
+          "sort",
+          text,
+          "one of the values with a number in each entry, "
+              + known
+              + ", with - in front for descending");
+    }
+    return new EntryOrder(
+        view.values().stream().map(Measure::name).toList().indexOf(name),
+        text.strip().startsWith("-"));
+  }
+
   private @Nullable Words words() {
     String text = single("q");
     if (text != null && !view.isSearchable()) {

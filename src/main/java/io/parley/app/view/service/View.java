@@ -132,6 +132,9 @@ public final class View {
                   ? indexer.reader(target, accepted.until())
                   : indexer.reader(VersionVector.EMPTY, Long.MIN_VALUE))
               .orElseThrow(this::behind);
+      if (complete && accepted.needsWords() && reader.hasOldWords()) {
+        return read(partial, accepted.needingAllRows(), query);
+      }
       try {
         T value = query.apply(reader);
         if (reader.isCurrent()) {

@@ -7,6 +7,7 @@ import io.parley.app.view.EntryReader;
 import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
+import io.parley.json.Numeral;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
@@ -27,9 +28,11 @@ import org.jspecify.annotations.Nullable;
  * A formula with the payloads to try it on. Results are spelled as in {@code view/formulas.txt}.
  *
  * @param others further computed values, which the formula may name
+ * @param rules those of its view
  */
 @NullMarked
-public record FormulaCase(String formula, Map<String, String> others, List<String> payloads) {
+public record FormulaCase(
+    String formula, Map<String, String> others, List<String> payloads, int rules) {
   /** The name of the computed value that has the formula. */
   public static final String NAME = "it";
 
@@ -49,17 +52,20 @@ public record FormulaCase(String formula, Map<String, String> others, List<Strin
     List<Listed> all = new ArrayList<>();
     Map<String, String> others = new HashMap<>();
     String payload = "";
+    int rules = ViewDefinition.LENIENT_RULES;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       if (line.startsWith("given ")) {
         payload = line.substring("given ".length());
         others.clear();
+      } else if (line.startsWith("rules ")) {
+        rules = Integer.parseInt(line.substring("rules ".length()));
       } else if (line.startsWith("let ")) {
         String[] parts = line.substring("let ".length()).split(" = ", 2);
         others.put(parts[0], parts[1]);
       } else if (!line.isEmpty() && !line.startsWith("#")) {
         String[] parts = line.split(" => ", 2);
-        FormulaCase given = new FormulaCase(parts[0], Map.copyOf(others), List.of(payload));
+        FormulaCase given = new FormulaCase(parts[0], Map.copyOf(others), List.of(payload), rules);
         all.add(new Listed(i + 1, given, parts[1]));
       }
     }
@@ -70,6 +76,7 @@ public record FormulaCase(String formula, Map<String, String> others, List<Strin
   public String definition() {
     return Json.createObjectBuilder()
         .add("streams", "s")
+        .add("rules", rules)
         .add("computed", Json.createObjectBuilder(others).add(NAME, formula))
         .build()
         .toString();
@@ -94,7 +101,7 @@ public record FormulaCase(String formula, Map<String, String> others, List<Strin
     }
     return payloads.stream()
         .map(payload -> reader.preview(entry(payload, 0)).get(NAME))
-        .map(result -> result.error() == null ? spelled(result.value()) : ERROR)
+        .map(result -> result.error() == null ? spelled(Numeral.asWritten(result.value())) : ERROR)
         .toList();
   }
 

@@ -24,6 +24,8 @@ public record RandomTrial(List<RandomFormulas.Pair> formulas, List<String> paylo
   }
 
   public FormulaCase caseOf(RandomFormulas.Pair pair) {
-    return new FormulaCase(pair.formula(), RandomFormulas.COMPUTED, payloads);
+    // Only the canonical rules have time zones and fractions of seconds.
+    int rules = pair.formula().matches("(?is).*(epoch|second|zone).*") ? 3 : 2;
+    return new FormulaCase(pair.formula(), RandomFormulas.COMPUTED, payloads, rules);
   }
 }

@@ -423,4 +423,72 @@ class ViewRoutesTest {
     query().totals();
     assertEquals(0, apps.components().unread(writes.state().version()));
   }
+
+  @Test
+  void entriesAreSortedByAValueAcrossPagesWithinTheCallersRights() throws IOException {
+    commit(
+        definitions()
+            .put("usage", bytes(DEFINITION.replace("'/tokens'", "'/tokens','optional':true"))));
+    for (String one : List.of("a9", "bnull", "c10.0", "d-1", "e1e30", "f10", "gnull")) {
+      call("usage.a", one.substring(0, 1), "'tokens':" + one.substring(1));
+    }
+    call("usage.b", "x", "'tokens':50");
+    rights = EntryFilter.ALL.inStreams(List.of(new StreamPattern("usage.a")));
+    assertEquals(List.of("e", "f"), column(query("sort=-tokens", "limit=2").entries(), "viewKey"));
+    assertEquals(
+        List.of("d", "a", "f", "c", "e", "g", "b"),
+        csv(ViewCsv::entries, "sort=tokens", "limit=1")
+            .lines()
+            .skip(1)
+            .map(line -> line.split(";", -1)[1])
+            .toList());
+    String next = parse(query("sort=tokens", "limit=1").entries()).getString("next");
+    assertProblem(400, "after", () -> query("sort=-tokens", "after=" + next).entries());
+    assertProblem(400, "[tokens]", () -> query("sort=calls").entries());
+  }
+
+  private static byte[] summing(String formula, String more) {
+    return bytes(
+        "{'streams':'s','computed':{'vat':'1.19','x':'%s'},'values':{'x':{'sum':'x'}}%s}"
+            .formatted(formula.replace("'", "\\u0027"), more));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "round(sum(Tip)/sum(Amount),4) # --derive",
+        "round(Tip / nullif(Amount, 0), 4) # added up row by row",
+        "case when coupon = '' then 10 else 8 end # can never be true",
+        "case trim(coupon) when 'NULL' then 1 end # coupon is null",
+        "case when coalesce(coupon, '') = '' then round(Amount / vat) end #"
+      })
+  void aDefinitionAndItsDryRunWarnOfAMisleadingFormula(String formula, String warning) {
+    byte[] json = summing(formula, "");
+    commit(definitions().put("b", json));
+    byte[] dryRun =
+        DryRun.of(
+            new ViewType(views, statements, rights), "b", json, null, (filter, max) -> List.of());
+    for (byte[] response : List.of(dryRun, Json.bytes(definitions().one("b")))) {
+      String said = String.valueOf(parse(response).get("warnings"));
+      assertTrue(warning == null ? !said.contains("computed.x") : said.contains(warning), said);
+    }
+  }
+
+  @Test
+  void aQueryWarnsOfAnEmptyTextAndANegativeNumber() {
+    commit(definitions().put("usage", bytes("{'streams':'s','fields':{'f':'/f'},'text':'/f'}")));
+    String said = new String(query("filter=f in ('', 'a')", "q=login -404").totals(), UTF_8);
+    assertTrue(said.contains("f is null") && said.contains("excludes nothing"), said);
+  }
+
+  @Test
+  void anEarlierViewGetsTimeZonesOnlyByNamingTheirRules() {
+    commit(definitions().put("b", summing("1", ",'rules':2")));
+    String hour = "extract(hour from t at time zone 'Asia/Tokyo')";
+    assertProblem(400, "Add \"rules\":3", () -> definitions().put("b", summing(hour, "")));
+    assertProblem(400, "want 3", () -> definitions().put("b", summing(hour, ",'rules':2")));
+    commit(definitions().put("b", summing(hour, ",'rules':3")));
+    assertEquals(18, views.get("b").definition().protocol());
+  }
 }

@@ -2,6 +2,7 @@ package io.parley.app.view.index;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.view.EventTime;
@@ -94,7 +95,17 @@ class RereadingTest {
     log.indexer.flush();
     log.change(price(2, CALLS), "2027-02");
     // The index claims that a release with other rules for the zone has made these rows.
-    Recipe old = new Recipe(Keys.FORMAT, log.indexer.definition().stored(), 0, 7);
+    Recipe old = new Recipe(Keys.FORMAT, log.indexer.definition().stored(), 0, 7, 0);
+    restartFrom(old);
+    assertEquals("4500 4500", months(log.readBefore(EventTime.MAX), ""));
+    log.change(price(3, CALLS), "2027-03");
+    assertEquals("4500 4500", months(log.readBefore(EventTime.MAX), ""));
+    assertEquals(0, log.entriesRead);
+    assertTrue(log.indexer.reader(VersionVector.EMPTY).isEmpty());
+    assertEquals("4500 9000", months(finish(), ""));
+  }
+
+  private void restartFrom(Recipe old) throws IOException {
     try (SegmentIndex index = new Segments(log.pages).open("view.v", config -> {})) {
       Map<String, String> data = new HashMap<>(index.committed());
       data.put("recipe", Base64.getEncoder().encodeToString(old.write().toBytes()));
@@ -102,11 +113,30 @@ class RereadingTest {
       index.commit(data);
     }
     log.restart();
-    assertEquals("4500 4500", months(log.readBefore(EventTime.MAX), ""));
-    log.change(price(3, CALLS), "2027-03");
-    assertEquals("4500 4500", months(log.readBefore(EventTime.MAX), ""));
+  }
+
+  @Test
+  void oldWordsAreReadAgainAcrossARestartWhileTotalsGoOn() throws IOException {
+    log.change(price(1, "'text':'/kind'"), "2027-02");
+    Recipe now = finish().build.recipe;
+    log.indexer.flush();
+    restartFrom(new Recipe(now.format(), now.definition(), 0, now.zoneRules(), 0));
+    assertEquals("4500 5000", months(log.readBefore(EventTime.MAX), ""));
+    log.indexer.step(log.indexer.cursor());
+    log.indexer.flush();
+    log.restart();
+    assertTrue(log.readBefore(EventTime.MAX).hasOldWords());
+    assertFalse(finish().hasOldWords());
+    assertEquals("500", months(finish(), "&q=sms"));
+  }
+
+  @Test
+  void aLaterPeriodsTextsAndZoneReadNothingAgain() {
+    int before = finish().build.recipe.zoneRules();
+    log.change(
+        price(1, "'text':'/kind','filter':'t at time zone \\u0027Asia/Tokyo\\u0027 > t'"),
+        "2027-03");
+    assertNotEquals(before, finish().build.recipe.zoneRules());
     assertEquals(0, log.entriesRead);
-    assertTrue(log.indexer.reader(VersionVector.EMPTY).isEmpty());
-    assertEquals("4500 9000", months(finish(), ""));
   }
 }

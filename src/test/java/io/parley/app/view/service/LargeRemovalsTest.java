@@ -44,7 +44,7 @@ class LargeRemovalsTest {
   private <T> T read(Function<ViewReader, T> query) {
     return node.views
         .get("v")
-        .read(false, new Tolerance(Backlog.MASKED, Long.MAX_VALUE), query)
+        .read(false, new Tolerance(Backlog.MASKED, Long.MAX_VALUE, false), query)
         .value();
   }
 

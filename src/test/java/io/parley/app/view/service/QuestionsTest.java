@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.view.index.Observations;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
@@ -171,12 +172,50 @@ class QuestionsTest {
     assertEquals(List.of("b"), found("q=東京"));
     assertEquals(List.of("c"), found("q=needle"));
     assertEquals(List.of("b"), found("q=cafe&filter=item > 'a'"));
-    for (String wrong : List.of("\"open", "*fe", "a.b*", "!?", "x".repeat(128))) {
+    for (String wrong : List.of("\"open", "*fe", "a*.b", "!?", "x".repeat(128))) {
       assertTrue(
           assertThrows(InvalidInputException.class, () -> found("q=" + wrong))
               .getMessage()
               .startsWith("q: "));
     }
+  }
+
+  @Test
+  void wordsAreFoldedAndFoundWithinLongerNames() {
+    add(
+        "{'item':'a','note':'Łódź Hauptstraße Acme™ エラー404 データベース ann.lee@example.com /var/app.log user_id Οδός Ёлка -5 1,250 ภาษาไทย ＡＢＣ'}");
+    add("{'item':'b','note':'" + "x".repeat(255) + "lodz'}");
+    for (String word :
+        "lodz HAUPTSTRASSE acme 404 エラー ベース lee example.com app id ΟΔΟΣ елка -5 250 ไทย abc"
+            .split(" ", -1)) {
+      assertEquals(List.of("a"), found("q=" + word), word);
+    }
+  }
+
+  @Test
+  void aPhraseMayEndInAPrefixAndAMinusSignExcludes() {
+    add("{'item':'a','note':'login failed INV-20999'}");
+    add(
+        "{'item':'b','note':['login INV-19',"
+            + IntStream.range(20_000, 20_999).boxed().toList()
+            + "]}");
+    add("{'item':'c'}");
+    assertEquals(List.of("a"), found("q=INV-20*"));
+    assertEquals(List.of("b", "c"), found("q=-INV-20*"));
+    assertEquals(List.of("b"), found("q=login -failed&key=ann"));
+    assertEquals(List.of("b"), found("q=inv-1* -\"login failed\""));
+    assertEquals(List.of("a"), found("q=login-failed --failed \"-failed\""));
+  }
+
+  @Test
+  void aStatementNeedsTheCanonicalRulesOnceAFractionOfASecondCounts() {
+    node.define(
+        "t",
+        "{'streams':'s.*','rules':3,'computed':{'e':'extract(epoch from t)'},'values':{'e':{'sum':'e'}}}");
+    add("{'t':'2027-01-05 10:00:00.000'}");
+    assertFalse(node.views.get("t").read(false, Observations::needCanonicalRules).value());
+    add("{'t':'2027-01-05 10:00:00.5'}");
+    assertTrue(node.views.get("t").read(false, Observations::needCanonicalRules).value());
   }
 
   @Test

@@ -3,10 +3,13 @@ package io.parley.app.view.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.app.statement.http.StatementQuery;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.view.http.ViewQuery;
+import io.parley.app.view.index.Tolerance;
+import io.parley.app.view.index.ViewReader;
 import io.parley.archive.store.FolderStore;
 import io.parley.it.support.JsonText;
 import io.parley.it.upgrade.Recording;
@@ -50,6 +53,10 @@ class ReleasedViewsTest {
       JpaStore store = database.store();
       ViewNode node = ViewNode.on(store, new FolderStore(saved.archive()), "n1", network);
       Statements statements = node.apps.statements();
+      if (recording.responses().containsKey("/views/bill/entries?q=tee")) {
+        assertTrue(readsOldWords(node, "key=any"), "totals do not wait");
+        assertFalse(readsOldWords(node, "q=tee"), "a search waits");
+      }
       assertEquals(List.of(), differences(recording, node, statements), "as stored");
 
       for (View view : node.views.all()) {
@@ -60,6 +67,11 @@ class ReleasedViewsTest {
       List<String> rebuilt = differences(recording, node, statements);
       assertEquals(List.of(), rebuilt, "built again");
     }
+  }
+
+  private static boolean readsOldWords(ViewNode node, String query) {
+    Tolerance accepted = Tolerance.of(node.parser("bill", query).selection(EntryFilter.ALL));
+    return node.views.get("bill").read(false, accepted, ViewReader::hasOldWords).value();
   }
 
   private static List<String> differences(

@@ -1,0 +1,66 @@
+package io.parley.app.view;
+
+import io.parley.app.view.formula.Traits;
+import io.parley.json.Pointer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the formulas of a definition that are valid, but may not do what was meant. */
+public final class FormulaWarnings {
+  private static final String OVER_TOTALS =
+      " row by row. For a ratio of totals, define a sum for each side, and use a formula over totals: parley totals VIEW --derive 'rate=round(tips / amount, 4)'";
+
+  private FormulaWarnings() {}
+
+  /** Each warning begins with its place in the definition. */
+  public static List<String> of(ViewDefinition view) {
+    List<String> warnings = new ArrayList<>();
+    Formulas formulas = view.formulas();
+    formulas
+        .byPlace()
+        .forEach(
+            (place, formula) -> {
+              formula
+                  .traits()
+                  .neverTrue(name -> true)
+                  .forEach(text -> warnings.add(place + ": " + text));
+              if (formula.traits().extracts("epoch")
+                  && view.rules() < ViewDefinition.CANONICAL_RULES) {
+                warnings.add(
+                    place
+                        + ": under this view's rules, epoch drops fractions of a second. Add \"rules\":3 to keep them");
+              }
+            });
+    BitSet summed =
+        formulas.needs(
+            view.values().stream()
+                .filter(value -> value.kind() == Measure.Kind.SUM)
+                .flatMap(value -> Stream.ofNullable(value.path()))
+                .toList());
+    for (int i = 0; i < formulas.computed().size(); i++) {
+      Formulas.Computed one = formulas.computed().get(i);
+      Traits traits = one.formula().traits();
+      if (summed.get(i) && readsPayload(formulas, traits.divisors())) {
+        warnings.add(
+            "computed." + one.name() + ": this ratio is computed and added up" + OVER_TOTALS);
+      } else if (traits.dividesBySum()) {
+        warnings.add(
+            "computed."
+                + one.name()
+                + ": sum reads only one entry, so this ratio is computed"
+                + OVER_TOTALS);
+      }
+    }
+    return warnings;
+  }
+
+  private static boolean readsPayload(Formulas formulas, List<Pointer> paths) {
+    Stream<Pointer> indirect =
+        formulas.needs(paths).stream()
+            .boxed()
+            .flatMap(index -> formulas.computed().get(index).formula().paths().stream());
+    return Stream.concat(paths.stream(), indirect).anyMatch(path -> path.root() == Pointer.PAYLOAD);
+  }
+}
