@@ -71,7 +71,14 @@ class ReleasedViewsTest {
 
   private static boolean readsOldWords(ViewNode node, String query) {
     Tolerance accepted = Tolerance.of(node.parser("bill", query).selection(EntryFilter.ALL));
-    return node.views.get("bill").read(false, accepted, ViewReader::hasOldWords).value();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return node.views.get("bill").read(false, accepted, ViewReader::hasOldWords).value();
+      } catch (ViewBehindException e) {
+        // A read works on the view for only a few seconds.
+        assertTrue(attempt < 20, e::getMessage);
+      }
+    }
   }
 
   private static List<String> differences(
