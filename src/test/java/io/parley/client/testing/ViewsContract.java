@@ -283,6 +283,9 @@ public interface ViewsContract extends ClientContract {
             .orElseThrow();
     assertEquals("34.00", large.values().get("rest"));
     assertEquals(1, large.entries().count());
+    assertEquals(
+        view.filter("revenue = 80").entries().map(ViewEntry::values).toList(),
+        view.limit(1).entriesSortedBy("-revenue").map(ViewEntry::values).toList());
 
     assertEquals(List.of("15.00", "24.00", "80.00", "-5.00"), revenues(view.totals(MINUTES)));
     assertEquals(

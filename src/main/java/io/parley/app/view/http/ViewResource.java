@@ -161,6 +161,7 @@ public class ViewResource {
         "filter",
         "q",
         "order",
+        "sort",
         "limit",
         "after",
         "partial",
