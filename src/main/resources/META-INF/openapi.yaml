@@ -6644,6 +6644,7 @@ paths:
       - $ref: '#/components/parameters/period'
       - $ref: '#/components/parameters/statementNumber'
       - {name: key, in: query, required: true, schema: {type: string}}
+      - {name: totalsOnly, in: query, description: 'Gives a totals file, and excludes `entries`. A link that does not show everything always gets one', schema: {type: boolean}}
       - {name: entries, in: query, description: Adds the receipts of the key's entries that still exist. The response is then compressed if Accept-Encoding allows gzip, schema: {type: boolean}}
       - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
       - {name: wait, in: query, description: The timeout; more than 25 s counts as 25 s, schema: {type: string, default: PT5S}}
@@ -6653,7 +6654,7 @@ paths:
         '200':
           description: The file, as an attachment
           content:
-            application/json: {schema: {$ref: '#/components/schemas/StatementFile'}}
+            application/json: {schema: {oneOf: [{$ref: '#/components/schemas/StatementFile'}, {$ref: '#/components/schemas/TotalsFile'}]}}
           headers:
             Content-Disposition: {description: Names the file, schema: {type: string}}
             Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
@@ -8278,7 +8279,15 @@ components:
         views: {type: array, minItems: 1, items: {type: string}}
         keys: {type: array, minItems: 1, items: {type: string}, description: The customers' keys in those views}
         sites: {type: array, minItems: 1, items: {type: string}, description: 'With `keys`, an entry must match both'}
+        shows: {$ref: '#/components/schemas/Disclosure'}
+        sellerName: {type: string, description: 'Your name on the link''s page, in place of `parley.issuer-name`'}
+        customerName: {type: string, description: The customer's name on the link's page. No node stores it}
         expiresIn: {type: string, example: 1h, description: 'By default 90d for an API token and 1h for a link, and at most 3650d and 90d'}
+    Disclosure:
+      type: string
+      description: What a link shows, by default `everything`. With `fields`, entries have an empty payload and no identity, `q` gives 403, and a statement's file is a totals file. With `totals`, entries and filters by a value give 403 too
+      enum: [totals, fields, everything]
+
     IssuedToken:
       type: object
       required: [id, token, expires]
@@ -8593,10 +8602,12 @@ components:
                 views: {type: array, items: {type: string}}
                 keys: {type: array, items: {type: string}}
                 sites: {type: array, items: {type: string}}
+                shows: {$ref: '#/components/schemas/Disclosure'}
+                customerName: {type: string}
                 expires: {type: string, format: date-time}
         issuer:
           type: string
-          description: The setting `parley.issuer-name`, if it is set
+          description: The link's `sellerName`, or else the setting `parley.issuer-name` if it is set
         playground:
           type: array
           description: All nodes of a cluster for learning, else none
@@ -10543,6 +10554,22 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/StatementItem'}}
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
+    TotalsFile:
+      type: object
+      description: A statement file without the view's definition. The opening's receipt has no body
+      required: [format, view, period, number, status, key, entries, values, receipts]
+      properties:
+        format: {type: string, enum: [parley-statement-totals@v1]}
+        view: {type: string}
+        period: {type: string}
+        number: {type: integer}
+        status: {type: string, enum: [final, provisional]}
+        key: {type: string}
+        entries: {type: integer, format: int64}
+        credited: {type: integer, format: int64}
+        values: {$ref: '#/components/schemas/StatementValues'}
+        receipts: {type: object, additionalProperties: {type: string}, description: '`opening`, `line` and, if the statement is final, `seal`'}
+
     StatementFile:
       type: object
       description: The members before `receipts` are a readable copy of what the opening and the line say. Each receipt is a C2SP tlog-proof with its body

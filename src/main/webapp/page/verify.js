@@ -79,7 +79,7 @@ async function check(receipt, shown, node) {
       own && !warning ? 'good' : 'warning',
       warning ? 'Partly verified' : own ? 'Verified with your trusted keys' : `Verified only with keys from ${node}`,
       warning ?? `This ${entry.payload ? 'entry, with its payload,' : 'entry’s header'} is in the signed log.`,
-      !own && `This is weaker than using keys that you trust: ${node} supplied both the receipt and the keys, so it could have forged both.`,
+      !own && `This is weaker than using keys that you trust: ${node} supplied both the receipt and the keys. To confirm the keys, get them from the nodes’ operators, and save them under Trusted keys.`,
     ),
     section('Entry', entryFacts(entry)),
     section(

@@ -1,43 +1,109 @@
-/** The dialog in which staff create a link to the customer's page. */
+/** The dialog in which staff create a customer link, beside a preview of its page. */
 
-import {send} from '../client.js';
+import {get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {time} from '../text.js';
-import {button, copyTools, field, hint, notice, select, toolbar} from '../ui.js';
+import {button, copyTools, empty, field, hint, input, notice, select, toolbar} from '../ui.js';
+import {messageOf} from '../view.js';
 
 /** @import {View} from '../view.js' */
+/** @typedef {{views: string[], keys?: string[], sites?: string[], shows: string, sellerName?: string, customerName?: string}} LinkRequest */
 
 const TITLE = 'Create link';
 const LIFETIMES = Object.entries({'1h': '1 hour', '1d': '1 day', '7d': '7 days', '30d': '30 days'});
+const KINDS = Object.entries({totals: 'Totals only', fields: 'Totals, and entries with the view’s fields', everything: 'Everything, with payloads and formulas'});
+const EVERYTHING = 'This link shows every column of its entries. Its signed files hold the view’s formulas, with any prices of other customers.';
+const PREVIEW_LIFETIME = '10m';
+
+/** The browser remembers the seller's name. A customer's name would be out of an erasure's reach there. */
+const SELLER = 'parley.sellerName';
+
+/** @type {(view: string, form: FormData) => LinkRequest | undefined} undefined without a key or a site */
+function requestOf(view, form) {
+  // Keys are not trimmed, because they may begin or end with a space.
+  const lists = ['keys', 'sites'].map(name => [name, String(form.get(name)).split(/\r?\n/).filter(line => line.trim())]).filter(([, list]) => list.length > 0);
+  const texts = ['shows', 'sellerName', 'customerName'].map(name => [name, String(form.get(name)).trim()]).filter(([, text]) => text);
+  return lists.length > 0 ? {views: [view], ...Object.fromEntries([...lists, ...texts])} : undefined;
+}
+
+/**
+ * A new customer may get a link before the first entry, so an unknown key is no error.
+ * @param {LinkRequest} request
+ */
+async function warningsOf({views: [view], keys = [], sites = [], shows}) {
+  const texts = shows === 'everything' ? [EVERYTHING] : [];
+  try {
+    for (const [name, value] of [...keys.map(key => ['key', key]), ...sites.map(site => ['site', site])]) {
+      const {items} = await get(`${path('views', view, 'totals')}?${new URLSearchParams({partial: 'true', [name]: value})}`);
+      if (items.length === 0) {
+        texts.push(`No entry with the ${name} “${value}” was found in this view. Check its spelling.`);
+      }
+    }
+  } catch (failure) {
+    texts.push(`Could not look for the link’s entries: ${messageOf(failure)}`);
+  }
+  return texts.map(text => notice('warning', text));
+}
+
+/**
+ * The real page, opened by a short-lived link of its own. The link's URL may be one that only customers reach.
+ * @param {LinkRequest} request
+ */
+async function previewOf(request) {
+  try {
+    const [{token}, warnings] = await Promise.all([send('POST', 'tokens', {...request, expiresIn: PREVIEW_LIFETIME}), warningsOf(request)]);
+    return [...warnings, el('iframe', {title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}`, import.meta.url).href})];
+  } catch (failure) {
+    return [notice('bad', messageOf(failure))];
+  }
+}
 
 /** @type {(tab: View, view: string, query: URLSearchParams) => HTMLElement} the query's key and site fill the form */
-export function createLinkButton(tab, view, query) {
+export const createLinkButton = (tab, view, query) => button(TITLE, () => openDialog(tab, view, query));
+
+/** @type {(tab: View, view: string, query: URLSearchParams) => void} */
+function openDialog(tab, view, query) {
   /** @type {(name: string, text: string | null) => HTMLElement} */
-  const lines = (name, text) => el('textarea', {name, rows: 2, autocapitalize: 'off', spellcheck: 'false'}, text);
+  const lines = (name, text) => el('textarea', {name, rows: 2, autocapitalize: 'off', autocomplete: 'off', spellcheck: 'false'}, text);
+  const preview = el('div', {class: 'link-preview', 'aria-live': 'polite'});
+  let previews = 0;
+
+  async function showPreview() {
+    const turn = ++previews;
+    const request = requestOf(view, new FormData(preview.closest('form') ?? undefined));
+    const content = request ? await previewOf(request) : [empty('Preview', 'The customer’s page appears here once you have entered a key or a site.')];
+    if (turn === previews) {
+      preview.replaceChildren(...content);
+    }
+  }
 
   /** @param {FormData} form */
   async function create(form) {
-    // Keys are not trimmed, because they may begin or end with a space.
-    const lists = ['keys', 'sites'].map(name => [name, String(form.get(name)).split(/\r?\n/).filter(line => line.trim())]).filter(([, list]) => list.length > 0);
-    if (lists.length === 0) {
+    const request = requestOf(view, form);
+    if (!request) {
       throw new Error('Enter a key or a site.');
     }
-    showLink(tab, await send('POST', 'tokens', {views: [view], ...Object.fromEntries(lists), expiresIn: form.get('expiresIn')}));
+    localStorage.setItem(SELLER, request.sellerName ?? '');
+    showLink(tab, await send('POST', 'tokens', {...request, expiresIn: form.get('expiresIn')}), await warningsOf(request));
   }
 
-  return button(TITLE, () => {
-    const content = [
-      hint(`A link shows a customer or a shop’s manager their own totals, entries and statements in ${view}, without a login.`),
-      field('Keys', lines('keys', query.get('key')), 'For a customer. One per line.'),
-      field('Sites', lines('sites', query.get('site')), 'For a shop’s manager. With keys, it shows only their entries at these sites.'),
-      field('Valid for', select(LIFETIMES, '1d', {name: 'expiresIn'}), 'It ends earlier if your own access does, such as a token or a single sign-on that is not allowed lasting links.'),
-    ];
-    tab.dialog({title: TITLE, verb: 'Create', content}, create);
-  });
+  const choices = el(
+    'div',
+    {class: 'stack', onchange: showPreview},
+    field('Keys', lines('keys', query.get('key')), 'For a customer. One per line.'),
+    field('Sites', lines('sites', query.get('site')), 'For a shop’s manager. With keys, it shows only their entries at these sites.'),
+    field('Shows', select(KINDS, 'totals', {name: 'shows'}), 'Every link shows all values of the view, and splits them by its fields.'),
+    field('Your name', input('sellerName', {required: false, value: localStorage.getItem(SELLER) ?? ''})),
+    field('Customer’s name', input('customerName', {required: false})),
+    field('Valid for', select(LIFETIMES, '1d', {name: 'expiresIn'}), 'It ends earlier if your own access does, such as a token or a single sign-on that is not allowed lasting links.'),
+  );
+  const about = hint(`A link shows a customer or a shop’s manager their own figures in ${view}, without a login.`);
+  tab.dialog({title: TITLE, verb: 'Create', content: [about, el('div', {class: 'new-link'}, choices, preview)]}, create);
+  showPreview();
 }
 
-/** @type {(tab: View, link: {id: string, url: string, expires: string}) => void} */
-function showLink(tab, {id, url, expires}) {
+/** @type {(tab: View, link: {id: string, url: string, expires: string}, warnings: HTMLElement[]) => void} */
+function showLink(tab, {id, url, expires}, warnings) {
   const shown = el('code', {class: 'vkey', 'data-key': '/link'}, url);
   const dialog = tab.modal(
     'New link',
@@ -46,9 +112,10 @@ function showLink(tab, {id, url, expires}) {
       {class: 'form site'},
       el('h2', {}, 'New link'),
       notice('warning', `Anyone who has this link can open it until ${time(expires)}. Copy it now, because it is not shown again.`),
+      warnings,
       shown,
       el('p', {class: 'hint'}, 'To revoke it, you need its ID: ', el('code', {class: 'vkey'}, id)),
-      toolbar(el('a', {href: url, target: '_blank', class: 'apart'}, 'Preview'), copyTools('Copy link', shown), button('Done', () => dialog.close())),
+      toolbar(el('a', {href: url, target: '_blank', class: 'apart'}, 'Open'), copyTools('Copy link', shown), button('Done', () => dialog.close())),
     ),
   );
 }

@@ -10,7 +10,7 @@ import {COMPARISONS} from '../views/views/formulas.js';
 import {changed} from '../views/views/query.js';
 import {addDays} from '../views/views/times.js';
 import {Listing} from './listing.js';
-import {dimensionsOf, labelOf, moment, periodTitle} from './names.js';
+import {dimensionsOf, labelOf, moment, periodTitle, showsPayloads} from './names.js';
 
 /** @import {Entry} from '../entry.js' */
 /** @import {Column} from '../table.js' */
@@ -97,7 +97,7 @@ export function entries({tab, definition, scope, period, selection, draw}) {
   }
 
   function render() {
-    const rows = table(found.items, {label: 'Entries found', key: idOf, stacked: true, details: {open, toggle, content}, columns: columns()});
+    const rows = table(found.items, {label: 'Entries found', key: idOf, stacked: true, details: showsPayloads(scope) ? {open, toggle, content} : undefined, columns: columns()});
     return panel(
       {title: 'Entries', description: `${periodTitle(period, definition)}, newest first`, tools: button('CSV', tab.action(() => downloadCsv(found.query)), {'aria-label': 'Entries as CSV'})},
       searchForm(),

@@ -42,7 +42,14 @@ export const periodTitle = ({start, end}, definition) =>
 const listed = (names, plural) => (names.length > MAX_NAMES ? `${names.length} ${plural}` : names.join(', '));
 
 /** @param {Scope} scope */
-export const holderOf = ({keys, sites}) => [listed(keys, 'accounts'), listed(sites, 'sites')].filter(Boolean).join(' at ');
+export function holderOf({keys, sites, customerName}) {
+  const accounts = [listed(keys, 'accounts'), listed(sites, 'sites')].filter(Boolean).join(' at ');
+  // A statement is signed for its key, so a name does not replace that.
+  return customerName && customerName !== accounts ? `${customerName} (${accounts})` : accounts;
+}
+
+/** @param {Scope} scope a node of release 1.0.0 does not say what a link shows */
+export const showsPayloads = ({shows = 'everything'}) => shows === 'everything';
 
 /**
  * What can differ between the entries that are shown.

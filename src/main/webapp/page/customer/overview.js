@@ -27,7 +27,8 @@ export function overview(portal) {
   /** @type {(start: string, end: string) => Period} */
   const periodOf = (start, end) => ({name: windowName(length, start), start, end});
   const present = periodOf(...(boundsOf(length === 'day' ? 'today' : `this-${length}`, definition) ?? ['', '']));
-  const wanted = address().get('period') || present.name;
+  let wanted = address().get('period') || present.name;
+  let isChosen = Boolean(address().get('period'));
   const key = scope.keys.find(one => one === address().get('key'));
   const site = scope.sites.find(one => one === address().get('site'));
   const chosen = {...scope, keys: key ? [key] : scope.keys, sites: site ? [site] : scope.sites};
@@ -35,14 +36,14 @@ export function overview(portal) {
 
   /** @type {Period[] | undefined} those with entries, the latest first */
   let periods;
-  let parts = wanted === present.name ? partsOf(present) : undefined;
+  let parts = isChosen && wanted === present.name ? partsOf(present) : undefined;
   const issued = definition.period ? statements(portal, draw) : undefined;
   const calendar = new Part(tab, loadPeriods, draw);
 
   /** @param {Period} period */
   function partsOf(period) {
     const shown = {...portal, scope: chosen, period, isPresent: period.name === present.name, selection: changed(everything, {from: period.start, to: period.end}), draw};
-    return {summary: summary(shown), breakdown: breakdown(shown), entries: entries(shown)};
+    return {summary: summary(shown), breakdown: breakdown(shown), entries: scope.shows === 'totals' ? undefined : entries(shown)};
   }
 
   async function loadPeriods() {
@@ -50,7 +51,14 @@ export function overview(portal) {
     const values = Object.entries(definition.values ?? {}).find(([, how]) => how.unique === undefined)?.[0];
     const {page, remarks} = await readSoFar(totalsAddress(everything, {window: length, sort: '-start', values, limit: String(MAX_PERIODS)}), true, tab.signal);
     periods = page.items.map((/** @type {Period} */ {start, end}) => periodOf(start, end));
-    const period = periods?.find(one => one.name === wanted);
+    if (!isChosen) {
+      // An entry with a mistyped year must not take the page into the future.
+      const {name} = periods?.find(one => one.name <= present.name) ?? periods?.at(-1) ?? present;
+      parts = name === wanted ? parts : undefined;
+      wanted = name;
+      isChosen = !remarks.isEarly;
+    }
+    const period = [present, ...(periods ?? [])].find(one => one.name === wanted);
     parts ??= period && partsOf(period);
     return remarks.isEarly;
   }
@@ -82,11 +90,11 @@ export function overview(portal) {
     const details = parts?.summary.hasEntries() ? parts : undefined;
     tab.show(
       heading(labelOf(view), `For ${holderOf(chosen)}`, tools()),
-      calendar.problem('Earlier periods'),
+      calendar.problem(parts ? 'Earlier periods' : 'Your figures'),
       parts?.summary.render(nothing) ?? (periods ? nothing() : loading()),
       details?.breakdown.render(),
       issued?.render(),
-      details?.entries.render(),
+      details?.entries?.render(),
     );
     parts?.summary.drawn();
   }

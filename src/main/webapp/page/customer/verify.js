@@ -11,6 +11,7 @@ import {trustButton, trusted} from '../trust.js';
 import {button, checkbox, hint, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 import {readFile, saveFile} from '../views/views/requests.js';
+import {showsPayloads} from './names.js';
 
 /** @import {Statement} from '../views/views/marks.js' */
 /** @import {Portal} from './main.js' */
@@ -38,10 +39,11 @@ function savedKeys() {
 }
 
 /** @type {(portal: Portal, statement: Statement, line: ShownLine, name: string) => void} */
-export function verify({tab, view, issuer = 'the issuer'}, statement, line, name) {
+export function verify({tab, view, scope, issuer = 'the issuer'}, statement, line, name) {
   const {key, entries} = line;
   const result = el('div', {class: 'stack'});
-  const chosen = {withEntries: entries <= MANY_ENTRIES, requireSites: false};
+  const hasEntries = showsPayloads(scope);
+  const chosen = {withEntries: hasEntries && entries <= MANY_ENTRIES, requireSites: false};
   let ending = new AbortController();
   /** @type {{content: Blob, withEntries: boolean} | undefined} */
   let file;
@@ -52,7 +54,7 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
   async function fetched(signal, progress) {
     const {withEntries} = chosen;
     if (file?.withEntries !== withEntries) {
-      file = {withEntries, content: await readFile(statement, key, withEntries, progress, signal)};
+      file = {withEntries, content: await readFile(statement, key, withEntries ? 'entries' : undefined, progress, signal)};
     }
     return file.content;
   }
@@ -107,7 +109,7 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     'div',
     {class: 'stack'},
     hint(`Confirm the public keys with their owners, and save them under Trusted keys. This page also comes from ${issuer}, so an auditor should download both files, and check them with the command “parley verify”.`),
-    option('Require a site’s signature for every entry', 'requireSites'),
+    hasEntries && option('Require a site’s signature for every entry', 'requireSites'),
     toolbar(
       trustButton(tab, run),
       button('Download keys', tab.action(async () => save(await issuersKeys(), `${view}.policy`))),
@@ -120,8 +122,8 @@ export function verify({tab, view, issuer = 'the issuer'}, statement, line, name
     el(
       'div',
       {class: 'form receipt'},
-      el('div', {}, el('h2', {tabindex: -1, autofocus: true}, title), hint('Your browser checks the digital signatures of this statement and its entries, and adds the entries up again.')),
-      entries > MANY_ENTRIES && option('Check every entry too, which is a large download', 'withEntries'),
+      el('div', {}, el('h2', {tabindex: -1, autofocus: true}, title), hint(`Your browser checks the digital signatures of this statement${hasEntries ? ' and its entries, and adds the entries up again' : ''}.`)),
+      hasEntries && entries > MANY_ENTRIES && option('Check every entry too, which is a large download', 'withEntries'),
       result,
       el('details', {}, el('summary', {}, 'Check it independently'), independently),
       toolbar(button('Close', () => dialog.close(), {class: 'primary'})),

@@ -20,7 +20,7 @@ import {parseEventTime} from './time.js';
 /** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
 /** @typedef {{view: string, period: string, number: number, start: string, end: string, reading?: number, definition: Signed & {'rules of a later release'?: unknown}}} Opening */
 /** @typedef {{stream: string, site?: string, entries: number, values: Record<string, string | null>}} Group */
-/** @typedef {Pick<Group, 'entries' | 'values'> & {key: string | null, detail: string, groups: Group[], credited?: number, credits?: Group[]}} Line */
+/** @typedef {Pick<Group, 'entries' | 'values'> & Pick<Opening, 'view' | 'period' | 'number'> & {key: string | null, detail: string, groups: Group[], credited?: number, credits?: Group[]}} Line */
 /** @typedef {(done: number, all: number) => Promise<void>} Progress is awaited after each entry, and may fail to end the check */
 
 /**
@@ -32,12 +32,14 @@ import {parseEventTime} from './time.js';
  * @property {string[]} uncheckedUnique names of values
  */
 
-/** @typedef {{opening: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, signers: SignerCounts[], recount?: Recount}} Checked `proved` is the line's receipt, and `signers` has an item for each of the file's lists */
+/** @typedef {{opening?: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, signers: SignerCounts[], recount?: Recount}} Checked a totals file has no `opening`, `proved` is the line's receipt, and `signers` has an item for each of the file's lists */
 
 const FORMAT = 'parley-statement@v1';
+const TOTALS_FORMAT = 'parley-statement-totals@v1';
 const TITLE = ['view', 'period', 'number'];
 const LISTS = ['entryReceipts', 'creditReceipts'];
-const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', RULES, 'credited', 'values', 'receipts', ...LISTS];
+const TOTALS_MEMBERS = ['format', ...TITLE, 'status', 'key', 'entries', 'credited', 'values', 'receipts'];
+const MEMBERS = [...TOTALS_MEMBERS, 'start', 'end', RULES, ...LISTS];
 
 /** The rules that a definition may name. Under all of them, an id that is reused for another event counts again. */
 const LATER_RULES = [2, 3, 4];
@@ -48,14 +50,15 @@ const READINGS = [2, 3];
 /** @type {(text: string, policy: Policy, progress: Progress) => Promise<Checked>} */
 export async function checkStatement(text, policy, progress) {
   const file = objectOf('file', parseJson('file', text));
-  if (file.get('format') !== FORMAT) {
+  const totalsOnly = file.get('format') === TOTALS_FORMAT;
+  if (!totalsOnly && file.get('format') !== FORMAT) {
     throw new Mismatch('format', shown(file.get('format')), FORMAT);
   }
-  requireOnly('file', file, MEMBERS);
+  requireOnly('file', file, totalsOnly ? TOTALS_MEMBERS : MEMBERS);
   const receipts = objectOf('receipts', file.get('receipts'));
   requireOnly('receipts', receipts, ['opening', 'line', 'seal']);
 
-  const opening = await recordOf('opening', receipts, policy);
+  const opening = await (totalsOnly ? bareOpening(receipts, policy) : recordOf('opening', receipts, policy));
   const line = await recordOf('line', receipts, policy, opening);
   const final = receipts.has('seal');
   if (final) {
@@ -69,19 +72,36 @@ export async function checkStatement(text, policy, progress) {
   const {entries, credited = 0} = payloadOf(line);
   const signers = [new SignerCounts(policy, entries, ['entry', 'entries']), new SignerCounts(policy, credited, ['credit', 'credits'])];
   /** @type {Checked} */
-  const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp, signers};
-  const {definition, reading = READINGS[0]} = checked.opening;
-  const {[RULES]: rules = 1} = definition;
-  if (![1, ...LATER_RULES].some(known => known === rules) || !READINGS.includes(reading)) {
-    throw new Unsupported('The statement follows the rules of a later release than this page.');
-  }
-  if (credited < 0 || (credited > 0 && checked.opening.number === 1)) {
+  const checked = {line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp, signers};
+  if (credited < 0 || (credited > 0 && checked.line.number === 1)) {
     throw new Error('The line credits entries that no earlier statement can have billed.');
   }
   if (!(entries >= 0 && entries + credited > 0)) {
     throw new Error('The signed line has no entries.');
   }
-  return LISTS.some(list => file.has(list)) ? {...checked, recount: await recount(file, checked, policy, progress)} : checked;
+  if (totalsOnly) {
+    return checked;
+  }
+  const whole = {...checked, opening: /** @type {Opening} */ (payloadOf(opening))};
+  const {definition, reading = READINGS[0]} = whole.opening;
+  const {[RULES]: rules = 1} = definition;
+  if (![1, ...LATER_RULES].some(known => known === rules) || !READINGS.includes(reading)) {
+    throw new Unsupported('The statement follows the rules of a later release than this page.');
+  }
+  return LISTS.some(list => file.has(list)) ? {...whole, recount: await recount(file, whole, policy, progress)} : whole;
+}
+
+/**
+ * A totals file has only the opening's header, so the signed line gives the title.
+ * @type {(receipts: Map<string, unknown>, verifier: Verifier) => Promise<SignedRecord>}
+ */
+async function bareOpening(receipts, verifier) {
+  const line = await recordOf('line', receipts, verifier);
+  return within('receipts.opening', async () => {
+    const proved = await provedBy(receipts.get('opening'), verifier);
+    requireSame('stream', proved.entry.stream, line.entry.stream);
+    return {...proved, json: new Map(TITLE.map(name => [name, line.json.get(name)]))};
+  });
 }
 
 /** @param {Proved} proved */
@@ -107,11 +127,16 @@ function requireOnly(what, object, names) {
 const within = (what, task) => task().catch(failure => Promise.reject(failure instanceof Unsupported ? failure : new Error(`${what}: ${failure.message}`)));
 
 /** @type {(receipt: unknown, verifier: Verifier) => Promise<Proved>} */
-async function withBody(receipt, verifier) {
+async function provedBy(receipt, verifier) {
   if (typeof receipt !== 'string') {
     throw new Error(`got ${shown(receipt)}, want the text of a receipt`);
   }
-  const proved = await verifyReceipt(receipt, verifier);
+  return verifyReceipt(receipt, verifier);
+}
+
+/** @type {(receipt: unknown, verifier: Verifier) => Promise<Proved>} */
+async function withBody(receipt, verifier) {
+  const proved = await provedBy(receipt, verifier);
   if (!proved.entry.payload) {
     throw new Error('got a receipt without a body, want one with it');
   }
@@ -173,7 +198,7 @@ function receiptsOf(file, list, most) {
   return receipts;
 }
 
-/** @type {(file: Map<string, unknown>, checked: Checked, policy: Policy, progress: Progress) => Promise<Recount>} */
+/** @type {(file: Map<string, unknown>, checked: Checked & {opening: Opening}, policy: Policy, progress: Progress) => Promise<Recount>} */
 async function recount(file, {opening, line, signers}, policy, progress) {
   const counts = [line.entries, line.credited ?? 0];
   const lists = LISTS.map((list, side) => receiptsOf(file, list, counts[side]));

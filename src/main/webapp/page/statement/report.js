@@ -44,27 +44,27 @@ function statementReport(checked, withSites, trusted) {
     gaps.push('Some entries name a site whose key is not in the policy.');
   }
   const phrases = signers.flatMap(counts => [...counts.signed(), ...counts.unsigned()]);
-  const title = gaps.length > 0 ? 'Partly verified' : trusted ? 'Verified with your trusted keys' : 'Verified only with the issuer’s keys';
+  const title = gaps.length > 0 ? 'Partly verified' : trusted ? 'Verified with your trusted keys' : 'Verified with the issuer’s keys';
   return [
     verdict(
-      trusted && final && gaps.length === 0 ? 'good' : 'warning',
+      final && gaps.length === 0 ? 'good' : 'warning',
       final ? title : `${title}, but provisional`,
-      'The nodes signed this line.',
+      'These totals were signed for this account and period, and have not changed since.',
       text,
       ...gaps,
       !final && 'The file has no seal, so another statement may still supersede this one.',
-      !trusted && 'The issuer supplied both the file and the keys, so it could have forged both. Confirm the keys with their owners, and keep them.',
-      'This does not prove that no entry was left out. Only recomputing the whole statement does.',
+      'Whether every entry was included is a separate check, which an auditor can make by recomputing the statement.',
+      !trusted && 'This check relies on the public keys that came with this page. To confirm them, get a copy from their owners in another way, such as with your contract, and save it under “Check it independently”.',
     ),
-    (withSites || lacksKeys) && section('Sites', el('ul', {}, phrases.map(phrase => el('li', {}, phrase)))),
+    opening && (withSites || lacksKeys) && section('Sites', el('ul', {}, phrases.map(phrase => el('li', {}, phrase)))),
     section(
       'Statement',
       facts({
-        View: opening.view,
-        Period: opening.period,
-        Number: opening.number > 1 ? `${opening.number}, a supplement` : opening.number,
-        From: opening.start,
-        Until: opening.end,
+        View: line.view,
+        Period: line.period,
+        Number: line.number > 1 ? `${line.number}, a supplement` : line.number,
+        From: opening?.start,
+        Until: opening?.end,
         Status: final ? 'Final' : 'Provisional',
         Key: line.key ?? 'None',
         Entries: `${number(line.entries)}${line.credited ? ' billed' : ''}`,
@@ -73,7 +73,7 @@ function statementReport(checked, withSites, trusted) {
         Opened: opened,
       }),
     ),
-    section('Values', facts(Object.fromEntries(Object.keys(line.values).map(name => [name, valueText(line, name, opening.definition.values?.[name])])))),
+    section('Values', facts(Object.fromEntries(Object.keys(line.values).map(name => [name, valueText(line, name, opening?.definition.values?.[name])])))),
     signatures(proved),
   ];
 }
@@ -97,7 +97,10 @@ function figure(signed, {unit, decimals} = {}) {
 }
 
 /** @type {(checked: Checked) => {text?: string, gaps: string[]}} what is known of the entries, and what is not */
-function recountText({line, recount}) {
+function recountText({opening, line, recount}) {
+  if (!opening) {
+    return {text: 'The file proves the signed totals alone. It holds no entries, formulas or units, so the totals were not added up again.', gaps: []};
+  }
   if (!recount) {
     return {text: 'The file has no entries, so the totals were not added up again.', gaps: []};
   }

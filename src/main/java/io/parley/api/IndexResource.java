@@ -45,7 +45,10 @@ public class IndexResource {
     open.forEach(path -> paths.add(path, uri.getBaseUri().resolve(path).toString()));
     JsonArrayBuilder playground = Json.array();
     settings.get().get(AccessSettings.PLAYGROUND).forEach(playground::add);
-    String issuer = settings.get().get(AccessSettings.ISSUER_NAME);
+    String issuer =
+        scope == null || scope.display().sellerName().isEmpty()
+            ? settings.get().get(AccessSettings.ISSUER_NAME)
+            : scope.display().sellerName();
     return Responses.json(
         Json.object()
             .add("name", "Parley")
@@ -64,6 +67,7 @@ public class IndexResource {
 
   /** It takes the place of the issuer's rights, whose streams may name other customers. */
   private static JsonObjectBuilder field(Scope scope) {
+    String name = scope.display().customerName();
     return Json.object()
         .add(
             "scope",
@@ -71,6 +75,8 @@ public class IndexResource {
                 .add("views", Json.strings(scope.views()))
                 .add("keys", Json.strings(scope.keys()))
                 .add("sites", Json.strings(scope.sites()))
+                .add("shows", scope.display().shows().label())
+                .addAll(name.isEmpty() ? Json.object() : Json.object().add("customerName", name))
                 .add("expires", scope.expires().toString()));
   }
 }

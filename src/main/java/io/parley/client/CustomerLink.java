@@ -15,14 +15,15 @@ public final class CustomerLink {
   }
 
   static CompletableFuture<CustomerLink> issue(
-      Nodes nodes, String view, String list, String item, Duration lifetime) {
+      Nodes nodes, String view, String list, String item, Duration lifetime, LinkOptions options) {
     String body =
-        "{\"views\":[%s],\"%s\":[%s],\"expiresIn\":\"%s\"}"
+        "{\"views\":[%s],\"%s\":[%s],\"expiresIn\":\"%s\"%s}"
             .formatted(
                 Json.quoted(view),
                 list,
                 Json.quoted(item),
-                Objects.requireNonNull(lifetime, "lifetime"));
+                Objects.requireNonNull(lifetime, "lifetime"),
+                options.json());
     return RepeatableCall.issueLink(nodes, MemberCalls.request("POST", "tokens", body))
         .thenApply(CustomerLink::new);
   }

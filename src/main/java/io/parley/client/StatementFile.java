@@ -20,21 +20,23 @@ public final class StatementFile {
   private final Nodes nodes;
   private final String path;
   private final Runnable precondition;
-  private final boolean entries;
+
+  /** The parameter that chooses the content, or empty. */
+  private final String content;
 
   /** Empty for the node's default. */
   private final String witnesses;
 
   StatementFile(Nodes nodes, String path, Runnable precondition) {
-    this(nodes, path, precondition, false, "");
+    this(nodes, path, precondition, "", "");
   }
 
   private StatementFile(
-      Nodes nodes, String path, Runnable precondition, boolean entries, String witnesses) {
+      Nodes nodes, String path, Runnable precondition, String content, String witnesses) {
     this.nodes = nodes;
     this.path = path;
     this.precondition = precondition;
-    this.entries = entries;
+    this.content = content;
     this.witnesses = witnesses;
   }
 
@@ -43,12 +45,20 @@ public final class StatementFile {
    * them up again.
    */
   public StatementFile withEntries() {
-    return new StatementFile(nodes, path, precondition, true, witnesses);
+    return new StatementFile(nodes, path, precondition, "&entries=true", witnesses);
+  }
+
+  /**
+   * Leaves out the entries and the view's definition with its formulas, so the file proves the
+   * signed totals alone. Nodes and verifiers of release 1.0.0 refuse it.
+   */
+  public StatementFile totalsOnly() {
+    return new StatementFile(nodes, path, precondition, "&totalsOnly=true", witnesses);
   }
 
   /** As {@link Receipts#withWitnesses}. */
   public StatementFile withWitnesses(int count) {
-    return new StatementFile(nodes, path, precondition, entries, Arguments.witnesses(count));
+    return new StatementFile(nodes, path, precondition, content, Arguments.witnesses(count));
   }
 
   /**
@@ -80,7 +90,6 @@ public final class StatementFile {
   public void writeTo(OutputStream out) throws IOException {
     Objects.requireNonNull(out, "out");
     precondition.run();
-    String query = entries ? path + "&entries=true" : path;
-    Download.copy(nodes, Nodes.withParameter(query, "witnesses", witnesses), out);
+    Download.copy(nodes, Nodes.withParameter(path + content, "witnesses", witnesses), out);
   }
 }

@@ -205,7 +205,7 @@ public final class View extends ViewQuery {
 
   /**
    * Issues a link to one customer's totals, entries and statements in this view. It is not stored,
-   * so an application can issue one for each visit.
+   * so an application can issue one for each visit. It shows {@link LinkOptions#everything}.
    *
    * @param lifetime from a second to 90 days
    * @throws RefusedException if the caller can read no such view
@@ -216,7 +216,19 @@ public final class View extends ViewQuery {
 
   /** As {@link #linkForKey}, without waiting. */
   public CompletableFuture<CustomerLink> linkForKeyAsync(String key, Duration lifetime) {
-    return CustomerLink.issue(nodes, name, "keys", Objects.requireNonNull(key, "key"), lifetime);
+    return linkForKeyAsync(key, lifetime, LinkOptions.everything());
+  }
+
+  /** As {@link #linkForKey(String, Duration)}, with a choice of what the link shows. */
+  public CustomerLink linkForKey(String key, Duration lifetime, LinkOptions options) {
+    return Outcome.of(linkForKeyAsync(key, lifetime, options));
+  }
+
+  /** As {@link #linkForKey(String, Duration, LinkOptions)}, without waiting. */
+  public CompletableFuture<CustomerLink> linkForKeyAsync(
+      String key, Duration lifetime, LinkOptions options) {
+    return CustomerLink.issue(
+        nodes, name, "keys", Objects.requireNonNull(key, "key"), lifetime, options);
   }
 
   /** As {@link #linkForKey}, for the entries that one site has sent. */
@@ -226,7 +238,19 @@ public final class View extends ViewQuery {
 
   /** As {@link #linkForSite}, without waiting. */
   public CompletableFuture<CustomerLink> linkForSiteAsync(String site, Duration lifetime) {
-    return CustomerLink.issue(nodes, name, "sites", Arguments.name("site", site), lifetime);
+    return linkForSiteAsync(site, lifetime, LinkOptions.everything());
+  }
+
+  /** As {@link #linkForSite(String, Duration)}, with a choice of what the link shows. */
+  public CustomerLink linkForSite(String site, Duration lifetime, LinkOptions options) {
+    return Outcome.of(linkForSiteAsync(site, lifetime, options));
+  }
+
+  /** As {@link #linkForSite(String, Duration, LinkOptions)}, without waiting. */
+  public CompletableFuture<CustomerLink> linkForSiteAsync(
+      String site, Duration lifetime, LinkOptions options) {
+    return CustomerLink.issue(
+        nodes, name, "sites", Arguments.name("site", site), lifetime, options);
   }
 
   /**

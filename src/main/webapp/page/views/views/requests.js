@@ -6,6 +6,7 @@ import {count, number as grouped} from '../../text.js';
 
 /** @import {Statement} from './marks.js' */
 /** @import {Omissions} from './account.js' */
+/** @typedef {'entries' | 'totalsOnly' | undefined} FileContent by default, a file has the totals and the definition */
 /** @typedef {Omissions & {isEarly: boolean, isExpired: boolean, warnings?: string[]}} Remarks what a response says about its results */
 
 const PROGRESS_MILLIS = 1000;
@@ -31,14 +32,14 @@ export const isBehind = failure => failure instanceof Refusal && failure.problem
 
 /**
  * The verifiable file of one key.
- * @type {(statement: Statement, key: string, entries: boolean, progress: (text: string) => unknown, signal?: AbortSignal) => Promise<Blob>}
+ * @type {(statement: Statement, key: string, content: FileContent, progress: (text: string) => unknown, signal?: AbortSignal) => Promise<Blob>}
  */
-export async function readFile({view, period, number}, key, entries, progress, signal) {
-  const parameters = new URLSearchParams({key, ...(entries && {entries: 'true'})});
+export async function readFile({view, period, number}, key, content, progress, signal) {
+  const parameters = new URLSearchParams({key, ...(content && {[content]: 'true'})});
   const response = await call('GET', `${path('views', view, 'periods', period, 'statements', number, 'receipt')}?${parameters}`, {signal, timeout: DOWNLOAD_TIMEOUT});
   // The status is sent before the entries, and a proxy may hide a later failure.
   const file = await new Response(response.body?.pipeThrough(counting(progress)), {headers: response.headers}).blob().catch(() => undefined);
-  if (!file || !(entries ? /\]\s*\}\s*$/ : /\}\s*\}\s*$/).test(await file.slice(-32).text())) {
+  if (!file || !(content === 'entries' ? /\]\s*\}\s*$/ : /\}\s*\}\s*$/).test(await file.slice(-32).text())) {
     throw new Error('The download broke off, so no file was saved. Try again.');
   }
   return file;

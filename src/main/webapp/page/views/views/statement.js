@@ -13,6 +13,7 @@ import {addressOf, listOf, parametersOf, routeOf} from './query.js';
 import {readAllLines, readFile, saveFile} from './requests.js';
 import {readable, wallTime} from './times.js';
 
+/** @import {FileContent} from './requests.js' */
 /** @import {View} from '../../view.js' */
 /** @import {Definition} from './draft.js' */
 /** @import {Line} from './lines.js' */
@@ -121,7 +122,12 @@ export function statementPage(tab, query) {
     const running = [title, ...marks.map(mark => mark.label)].join(' · ');
     rows.querySelector('thead')?.prepend(el('tr', {class: 'print-only'}, el('td', {colspan: columns.length}, running)));
 
-    const files = key && items.length > 0 && [fileButton('Download file', statement, key, false), fileButton('Download file with entries', statement, key, true), fileButton('Download it as .gz', statement, key, true, true)];
+    const files = key && items.length > 0 && [
+      fileButton('Download signed totals', statement, key, 'totalsOnly'),
+      fileButton('Download file', statement, key),
+      fileButton('Download file with entries', statement, key, 'entries'),
+      fileButton('Download it as .gz', statement, key, 'entries', true),
+    ];
     const none = key ? empty('No line for this key', 'The statement has no entry with this key, or its line was erased.') : empty('No lines');
     return panel(
       {title: 'Lines', tools: el('div', {class: 'toolbar screen-only'}, files, csvTools(tab, query, true))},
@@ -130,11 +136,11 @@ export function statementPage(tab, query) {
     );
   }
 
-  /** @type {(label: string, statement: Statement, key: string, entries: boolean, compressed?: boolean) => HTMLElement} */
-  function fileButton(label, statement, key, entries, compressed = false) {
+  /** @type {(label: string, statement: Statement, key: string, content?: FileContent, compressed?: boolean) => HTMLElement} */
+  function fileButton(label, statement, key, content, compressed = false) {
     const progress = (/** @type {string} */ text) => tab.toast('good', `Downloading… ${text}`);
-    const download = async () => saveFile(statement, await readFile(statement, key, entries, progress), compressed);
-    return keyed(label, button(label, tab.action(download), {title: 'With receipts, which its receiver can verify'}));
+    const download = async () => saveFile(statement, await readFile(statement, key, content, progress), compressed);
+    return keyed(label, button(label, tab.action(download), {title: `Its receiver can verify it, and ${content === 'totalsOnly' ? 'sees no' : 'sees the view’s'} formulas`}));
   }
 
   showInstead(empty('Loading…'));

@@ -1,5 +1,6 @@
 package io.parley.cli;
 
+import com.google.gson.JsonObject;
 import io.parley.app.statement.service.SampleCredit;
 import io.parley.replica.Entry;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,11 +29,15 @@ public final class CreditFiles {
     Entry right = node.correct(node.wrong, "19.00");
     node.close();
     addReplacement(right);
+    JsonObject earlier = totals();
 
     node.correct(node.wrong, null);
     node.close();
     String onlyCredits = "-19.00 (nothing billed, 19.00 credited)";
     add(file(List.of(), List.of(right)), true, onlyCredits, onlyCredits);
+    if (dated) {
+      addTotals(earlier.getAsJsonObject("receipts"));
+    }
 
     Entry again = node.correct(node.wrong, "19.00");
     Entry other = node.correct(node.kept, "19.00");
@@ -57,6 +63,39 @@ public final class CreditFiles {
     add(file(List.of(), List.of(again, again)), false, "is in the file twice", "the same entry");
     add(file(List.of(), List.of(again, right)), false, "counts the same event", "the same event");
     add(file(List.of(), List.of(other, cancelled)), false, "is a void", "got a void");
+  }
+
+  private JsonObject totals() throws IOException {
+    return new SampleStatements(folder, node.log(), json -> json).totals();
+  }
+
+  /** Takes the receipts of another statement. */
+  private void addTotals(JsonObject foreign) throws IOException {
+    JsonObject file = totals();
+    String text = file.toString();
+    add(saved(text), true, "x = -19.00", "signed totals alone");
+    add(saved(text.replace("-19.00", "-1.00")), false, "values.x: the file", "for values.x");
+    add(
+        saved(text.replace(SampleCredit.PERIOD, "1999-01")),
+        false,
+        "period: the file",
+        "for period");
+    add(
+        saved(text.replace("\"status", "\"end\":\"\",\"status")),
+        false,
+        "member \"end\"",
+        "member “end”");
+    Function<String, String> swapped =
+        part ->
+            text.replace(
+                file.getAsJsonObject("receipts").get(part).toString(),
+                foreign.get(part).toString());
+    add(saved(swapped.apply("seal")), false, "receipts.seal: got", "receipts.seal: statement");
+    add(saved(swapped.apply("opening")), false, "receipts.line: got", "receipts.line: statement");
+  }
+
+  private Path saved(String text) throws IOException {
+    return Files.writeString(Files.createTempFile(folder, "", ".json"), text);
   }
 
   private void addReplacement(Entry right) throws IOException {

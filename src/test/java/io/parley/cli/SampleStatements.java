@@ -133,6 +133,16 @@ public final class SampleStatements {
     return Files.writeString(file, json.toString());
   }
 
+  /** The totals file of {@code acme} in the last statement. */
+  public JsonObject totals() {
+    JsonObject file = file("acme");
+    file.addProperty("format", "parley-statement-totals@v1");
+    List.of("start", "end", Heading.RULES).forEach(file::remove);
+    file.getAsJsonObject("receipts")
+        .addProperty("opening", receipt(openings.get(openings.size() - 1), false));
+    return file;
+  }
+
   private JsonArray receipts(List<Entry> included) {
     JsonArray all = new JsonArray();
     included.stream().map(this::receipt).forEach(all::add);
@@ -264,10 +274,14 @@ public final class SampleStatements {
   }
 
   String receipt(Entry entry) {
+    return receipt(entry, true);
+  }
+
+  private String receipt(Entry entry, boolean withBody) {
     return Receipt.of(
             entry.canonical(),
-            entry.salt(),
-            entry.payload(),
+            withBody ? entry.salt() : null,
+            withBody ? entry.payload() : null,
             MerkleTree.inclusionProof(entry.sequence(), leaves()),
             log.head(true))
         .toString();

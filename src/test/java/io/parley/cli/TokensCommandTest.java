@@ -19,12 +19,16 @@ class TokensCommandTest extends ScriptedFixture {
   @Test
   void onlyTheSecretGoesToStandardOutput() {
     cluster.next("/tokens", recorded(json(201, ISSUED)), recorded(json(201, ISSUED)));
+    cluster.next("/views/a/totals", json(200, "{'items':[{}]}"));
+    cluster.next("/views/b/totals", json(400, "{'detail':'unreadable'}"));
     Run created = parley("tokens create gateway --role writer --append-streams usage.*");
     assertEquals("parley_a.b\n", created.expect(0, "Issued t1", "2027-01-01T00:00:00Z").out());
     assertEquals(List.of("usage.*"), lastBody().object("rights").texts("appendStreams"));
     assertEquals(
         "https://a/#token=parley_a.b\n",
-        parley("tokens link --view a,b --key acme,inc --expires-in 7d").expect(0).out());
+        parley("tokens link --view a,b --key acme,inc --expires-in 7d")
+            .expect(0, "shows whole payloads", "could not look")
+            .out());
     assertEquals(fields("{'views':['a','b'],'keys':['acme,inc'],'expiresIn':'7d'}"), lastBody());
   }
 
@@ -60,6 +64,21 @@ class TokensCommandTest extends ScriptedFixture {
     assertEquals(List.of("DELETE /tokens/t1"), requests);
     cluster.next("/tokens", json(200, "{'revoked':2}"));
     parley("tokens revoke-all sso:ann").expect(0, "sso:ann (2 in the list)");
+  }
+
+  @Test
+  void aNarrowLinkHasNamesAndWarnsOfAnUnknownKey() {
+    cluster.next("/tokens", recorded(json(201, ISSUED)));
+    cluster.next("/views/a/totals", json(200, "{'items':[{}]}"), json(200, "{'items':[]}"));
+    Run run =
+        parley(
+            "tokens link --view a --key acme --key acne --shows totals --seller-name N --customer-name A");
+    run.expect(0, "no entry with the key \"acne\"");
+    assertFalse(run.err().contains("acme") || run.err().contains("payloads"), run.err());
+    assertEquals(
+        fields(
+            "{'views':['a'],'keys':['acme','acne'],'expiresIn':'1h','shows':'totals','sellerName':'N','customerName':'A'}"),
+        lastBody());
   }
 
   @Test

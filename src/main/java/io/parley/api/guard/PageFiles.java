@@ -19,17 +19,21 @@ final class PageFiles {
 
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none';"
-          + " form-action 'none'; frame-ancestors %s; connect-src 'self'";
+          + " frame-src 'self'; form-action 'none'; frame-ancestors %s; connect-src 'self'";
 
   private PageFiles() {}
 
   /**
    * The content security policy: the page runs only its own scripts, and calls only this server and
-   * the given ones. Only the customer's page can be framed, because it changes nothing.
+   * the given ones. Only the customer's page can be framed, because it changes nothing. The staff's
+   * page frames it as a preview.
    */
   static String policy(HttpServletRequest request, List<String> others, List<String> embedders) {
-    boolean mayBeFramed = !embedders.isEmpty() && RequestChecks.path(request).equals(CUSTOMER);
-    String policy = POLICY.formatted(mayBeFramed ? String.join(" ", embedders) : "'none'");
+    String ancestors =
+        RequestChecks.path(request).equals(CUSTOMER)
+            ? ("'self' " + String.join(" ", embedders)).strip()
+            : "'none'";
+    String policy = POLICY.formatted(ancestors);
     return others.isEmpty() ? policy : policy + " " + String.join(" ", others);
   }
 

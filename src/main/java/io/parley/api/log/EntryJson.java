@@ -79,7 +79,9 @@ public final class EntryJson {
         .add("void", body.replacement() == null);
   }
 
-  static JsonObjectBuilder withoutPayload(Entry entry, boolean conflict, JsonObjectBuilder json) {
+  /** Adds the members that precede the payload to {@code json}. */
+  public static JsonObjectBuilder withoutPayload(
+      Entry entry, boolean conflict, JsonObjectBuilder json) {
     json.add("origin", entry.origin().toString())
         .add("sequence", entry.sequence())
         .add("timestamp", Times.rfc3339(entry.timestamp()))

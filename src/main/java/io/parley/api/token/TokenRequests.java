@@ -1,7 +1,9 @@
 package io.parley.api.token;
 
 import io.parley.access.Caller;
+import io.parley.access.Disclosure;
 import io.parley.access.Role;
+import io.parley.access.Scope;
 import io.parley.api.admin.RightsJson;
 import io.parley.api.admin.UserResource;
 import io.parley.api.http.JsonFields;
@@ -13,6 +15,7 @@ import io.parley.node.token.Claims;
 import io.parley.node.token.Issued;
 import io.parley.node.token.TokenId;
 import io.parley.node.token.Tokens;
+import io.parley.replica.EntryAttributes;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URI;
@@ -26,7 +29,8 @@ import java.util.stream.Stream;
 /** One caller's requests about tokens, on a server or in the in-memory cluster. */
 public final class TokenRequests {
   private static final String EXPIRES_IN = "expiresIn";
-  private static final List<String> OF_LINK = List.of("views", "keys", "sites");
+  private static final List<String> OF_LINK =
+      List.of("views", "keys", "sites", "shows", "sellerName", "customerName");
   private static final List<String> OF_API_TOKEN = List.of("name", "roles", "rights");
 
   /** The fields of a request for a token. */
@@ -77,8 +81,27 @@ public final class TokenRequests {
             views,
             texts(fields, "keys"),
             texts(fields, "sites"),
+            new Scope.Display(
+                shows(fields), name(fields, "sellerName"), name(fields, "customerName")),
             lifetime.orElse(Duration.ofHours(1)));
     return json(link).add("url", application + "page/customer.html#token=" + link.token()).build();
+  }
+
+  private static Disclosure shows(JsonFields fields) {
+    if (!fields.has("shows")) {
+      return Disclosure.EVERYTHING;
+    }
+    String want = "totals, fields or everything";
+    return fields
+        .text("shows", want)
+        .flatMap(Disclosure::of)
+        .orElseThrow(() -> RequestException.invalid("shows: want " + want));
+  }
+
+  private static String name(JsonFields fields, String field) {
+    Optional<String> name = fields.text(field, "a name").map(String::strip);
+    name.ifPresent(text -> EntryAttributes.check(field, text));
+    return name.orElse("");
   }
 
   /** An empty list or null must not pass for an omitted one, which would open more. */

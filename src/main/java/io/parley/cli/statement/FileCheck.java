@@ -3,6 +3,7 @@ package io.parley.cli.statement;
 import static io.parley.cli.statement.StatementFile.require;
 
 import io.parley.app.statement.Heading;
+import io.parley.app.statement.Records;
 import io.parley.app.view.Measure;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
@@ -64,6 +65,9 @@ public final class FileCheck {
       throws IOException {
     FileCheck check = new FileCheck(policy, proofs);
     StatementFile file = StatementFile.read(in, check::entriesAfter);
+    if (file.hasTotalsOnly()) {
+      return check.result(path, file, check.verifyTotals(file));
+    }
     SignedLine line = check.signed(file);
     compare(file, line);
     if (check.skippedEntries) {
@@ -78,16 +82,37 @@ public final class FileCheck {
       }
     }
     check.describe(file, line);
-    return new Result(
-        path,
-        line.heading().toString(),
-        "id %s, opened %s".formatted(line.id(), opened(line)),
-        file.isSealed(),
-        check.report);
+    return check.result(path, file, line.totals());
   }
 
-  private static String opened(SignedLine line) {
-    return MICROS.format(Instant.EPOCH.plus(line.opened(), ChronoUnit.MICROS));
+  private Result result(Path path, StatementFile file, SignedTotals totals) {
+    return new Result(
+        path,
+        totals.title(),
+        "id %s, opened %s".formatted(totals.id(), opened(totals)),
+        file.isSealed(),
+        report);
+  }
+
+  private SignedTotals verifyTotals(StatementFile file) {
+    SignedTotals totals = SignedTotals.verify(file.receipts, receipts);
+    SignedTotals.TITLE.forEach(
+        name -> compare(name, file.members.get(name), "line", totals.line().get(name)));
+    compareLine(file, totals.line());
+    require(
+        !proofs.areRequired(), "a site's signature is required, but a totals file has no entries");
+    describeStatus(file, totals);
+    describeCounts(totals);
+    JsonObject values = totals.line().getJsonObject("values");
+    values.keySet().forEach(name -> add("value", name + " = " + values.getString(name, "none")));
+    describeSignatures(totals);
+    report.add(
+        "This proves the signed totals alone. The file has no entries, formulas or units, so the totals were not added up again.");
+    return totals;
+  }
+
+  private static String opened(SignedTotals totals) {
+    return MICROS.format(Instant.EPOCH.plus(totals.opening().timestamp(), ChronoUnit.MICROS));
   }
 
   private BiConsumer<Side, String> entriesAfter(StatementFile file) {
@@ -116,7 +141,10 @@ public final class FileCheck {
       JsonValue rules = signed.opening().getJsonObject("definition").get(Heading.RULES);
       compare(Heading.RULES, file.members.get(Heading.RULES), "opening", rules);
     }
-    JsonObject line = signed.line().json(signed.heading().definition()).build();
+    compareLine(file, signed.line().json(signed.heading().definition()).build());
+  }
+
+  private static void compareLine(StatementFile file, JsonObject line) {
     for (String name : List.of("key", "entries", "credited")) {
       compare(name, file.members.get(name), "line", line.get(name));
     }
@@ -159,18 +187,10 @@ public final class FileCheck {
         entries == null
             ? "no: the file has no entries, so the totals were not added up again"
             : entries.finish();
-    report.add(
-        "proved: the line of key %s in %s".formatted(Values.quoted(line.line().key()), heading));
-    add(
-        "status",
-        status(file) + (file.isSealed() ? "" : ": another statement may still supersede it"));
+    describeStatus(file, line.totals());
     add("from", line.opening().getString("start"));
     add("until", line.opening().getString("end"));
-    long credited = line.line().credited();
-    add("entries", Units.number(line.line().entries()) + (credited == 0 ? "" : " billed"));
-    if (credited > 0) {
-      add("credited", Units.entries(credited) + " that earlier statements have billed");
-    }
+    describeCounts(line.totals());
     for (int i = 0; i < heading.definition().values().size(); i++) {
       add("value", value(line, i));
     }
@@ -178,9 +198,31 @@ public final class FileCheck {
     EntryCheck checked = entries == null ? new EntryCheck(line, receipts, proofs) : entries;
     checked.signers().forEach(phrase -> add("sites", phrase));
     add("definition", heading.definition().json().toString());
-    add("id", line.id());
-    add("opened", opened(line));
-    Policy.Verified head = line.proof().signed();
+    describeSignatures(line.totals());
+    report.add("This does not prove that no entry was left out; parley recompute checks that.");
+  }
+
+  private void describeStatus(StatementFile file, SignedTotals totals) {
+    report.add(
+        "proved: the line of key %s in %s"
+            .formatted(Values.quoted(Records.text(totals.line(), "key")), totals.title()));
+    add(
+        "status",
+        status(file) + (file.isSealed() ? "" : ": another statement may still supersede it"));
+  }
+
+  private void describeCounts(SignedTotals totals) {
+    long credited = totals.number("credited");
+    add("entries", Units.number(totals.number("entries")) + (credited == 0 ? "" : " billed"));
+    if (credited > 0) {
+      add("credited", Units.entries(credited) + " that earlier statements have billed");
+    }
+  }
+
+  private void describeSignatures(SignedTotals totals) {
+    add("id", totals.id());
+    add("opened", opened(totals));
+    Policy.Verified head = totals.proof().signed();
     add("signed by", head.key().toString());
     add(
         "witnesses",
@@ -189,7 +231,6 @@ public final class FileCheck {
             : head.witnesses().stream()
                 .map(Policy.Witnessed::name)
                 .collect(Collectors.joining(", ")));
-    report.add("This does not prove that no entry was left out; parley recompute checks that.");
   }
 
   private static String value(SignedLine line, int index) {

@@ -11,12 +11,13 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies many receipts, and each of their signed heads once. For one thread. */
 final class Receipts {
   private static final int MAX_HEADS = 10_000;
 
-  /** An entry with its body, and the head that proves it. */
+  /** An entry, and the head that proves it. */
   record Proved(Entry entry, Policy.Verified signed) {}
 
   private final Policy policy;
@@ -28,6 +29,10 @@ final class Receipts {
 
   /** A failure names the receipt as {@code member}. */
   Proved verify(String member, String text) {
+    return verify(member, text, true);
+  }
+
+  Proved verify(String member, String text, boolean needsBody) {
     try {
       Receipt receipt = Receipt.parse(text);
       if (heads.size() == MAX_HEADS) {
@@ -36,7 +41,7 @@ final class Receipts {
       ProvedEntry proved =
           receipt.verifyUnder(heads.computeIfAbsent(receipt.note(), policy::verify));
       byte[] payload = proved.payload();
-      if (payload == null) {
+      if (payload == null && needsBody) {
         throw new VerificationException("the receipt has no body");
       }
       return new Proved(entry(receipt, payload), proved.signed());
@@ -46,12 +51,14 @@ final class Receipts {
   }
 
   /** A view needs the identity and the attributes as they are stored, which only this line has. */
-  private static Entry entry(Receipt receipt, byte[] payload) {
+  private static Entry entry(Receipt receipt, byte @Nullable [] payload) {
     String line = receipt.toString().split("\n", 3)[1];
     ByteBuffer extra =
         ByteBuffer.wrap(Base64.getDecoder().decode(line.substring("extra ".length())));
     Entry header = Entry.decode(next(extra));
-    return new Entry(header.stamp(), header.header(), new EntryBody(next(extra), payload));
+    return payload == null
+        ? header
+        : new Entry(header.stamp(), header.header(), new EntryBody(next(extra), payload));
   }
 
   private static byte[] next(ByteBuffer extra) {

@@ -44,12 +44,19 @@ public final class StatementFile {
           Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
   private static final String FORMAT = "parley-statement@v1";
+  private static final String TOTALS_FORMAT = "parley-statement-totals@v1";
   private static final String CREDITED = "credited";
   private static final List<String> SCALARS =
       List.of("format", "view", "period", "number", "start", "end", "status", "key", "entries");
+
+  /** The members that only the opening's body can prove, which a totals file lacks. */
+  private static final List<String> NEED_OPENING =
+      List.of("start", "end", Heading.RULES, "entryReceipts", "creditReceipts");
+
   private static final int HEAD_BYTES = 1 << 16;
   private static final Pattern BEGINNING =
-      Pattern.compile("(?s)\\s*\\{.*\"(parley-statement@|receipts\"|(entry|credit)Receipts\")");
+      Pattern.compile(
+          "(?s)\\s*\\{.*\"(parley-statement(-totals)?@|receipts\"|(entry|credit)Receipts\")");
 
   final Map<String, JsonValue> members = new LinkedHashMap<>();
   final Map<String, JsonValue> values = new LinkedHashMap<>();
@@ -101,7 +108,14 @@ public final class StatementFile {
       if (parser.hasNext()) {
         throw new IOException("got more text after the statement, want one statement");
       }
+      List<String> excluded = file.hasTotalsOnly() ? NEED_OPENING : List.of();
+      excluded.forEach(
+          name ->
+              require(
+                  !file.seen.contains(name),
+                  "a totals file cannot prove its member \"" + name + "\""));
       Stream.concat(SCALARS.stream(), Stream.of("values", "receipts"))
+          .filter(name -> !excluded.contains(name))
           .forEach(name -> require(file.seen.contains(name), name + " is missing"));
       return file;
     } catch (CharacterCodingException | JsonException | NoSuchElementException e) {
@@ -151,6 +165,7 @@ public final class StatementFile {
         JsonValue value = scalar(name);
         members.put(name, value);
         if (name.equals("format")
+            && !hasTotalsOnly()
             && !(value instanceof JsonString text && text.getString().equals(FORMAT))) {
           throw new IllegalArgumentException("format: got %s, want %s".formatted(value, FORMAT));
         }
@@ -217,6 +232,11 @@ public final class StatementFile {
   /** How many entries it says that the key has. */
   public long entries() {
     return members.get("entries") instanceof JsonNumber count ? count.longValue() : 0;
+  }
+
+  boolean hasTotalsOnly() {
+    return members.get("format") instanceof JsonString text
+        && text.getString().equals(TOTALS_FORMAT);
   }
 
   public boolean isSealed() {

@@ -8,7 +8,9 @@ import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,6 +98,25 @@ public final class TokensCommand extends TokenList {
         description = "Its lifetime, up to 90d (default: 1h).")
     String expiresIn = "1h";
 
+    @Option(
+        names = "--shows",
+        paramLabel = "KIND",
+        description =
+            "totals; fields, which adds the entries with the view's fields and values; or everything, which adds payloads and formulas (default: everything).")
+    @Nullable String shows;
+
+    @Option(
+        names = "--seller-name",
+        paramLabel = "NAME",
+        description = "Your name on its page (default: the setting parley.issuer-name).")
+    @Nullable String sellerName;
+
+    @Option(
+        names = "--customer-name",
+        paramLabel = "NAME",
+        description = "The customer's name on its page. No node stores it.")
+    @Nullable String customerName;
+
     @Override
     protected Exit run() {
       if (keys.isEmpty() && sites.isEmpty()) {
@@ -105,7 +126,41 @@ public final class TokensCommand extends TokenList {
       Stream.of("keys", "sites")
           .filter(list -> body.texts(list).isEmpty())
           .forEach(body.json()::remove);
-      return issue(() -> api().change("POST", "/tokens", body), "url");
+      Optional.ofNullable(shows).ifPresent(kind -> body.json().addProperty("shows", kind));
+      Optional.ofNullable(sellerName)
+          .ifPresent(name -> body.json().addProperty("sellerName", name));
+      Optional.ofNullable(customerName)
+          .ifPresent(name -> body.json().addProperty("customerName", name));
+      Exit exit = issue(() -> api().change("POST", "/tokens", body), "url");
+      if (shows == null) {
+        terminal()
+            .error(
+                "note: the link shows whole payloads and the view's formulas; --shows fields hides them");
+      }
+      try {
+        for (String view : views) {
+          keys.forEach(key -> warnIfUnknown(view, "key", key));
+          sites.forEach(site -> warnIfUnknown(view, "site", site));
+        }
+      } catch (CommandException e) {
+        // The link is issued, so the command has succeeded.
+        terminal()
+            .error("warning: could not look for the link's entries: " + CommandException.reason(e));
+      }
+      return exit;
+    }
+
+    /** A new customer may get a link before the first entry, so this is no error. */
+    private void warnIfUnknown(String view, String parameter, String value) {
+      String path =
+          "/views/%s/totals?partial=true&%s=%s"
+              .formatted(Api.encode(view), parameter, Api.encode(value));
+      if (api().get(path).objects("items").isEmpty()) {
+        terminal()
+            .error(
+                "warning: found no entry with the %s \"%s\" in view %s; check its spelling"
+                    .formatted(parameter, value, view));
+      }
     }
   }
 

@@ -93,6 +93,11 @@ public final class StatementCommand extends OnePeriod {
   boolean entries;
 
   @Option(
+      names = "--totals-only",
+      description = "Leave the view's definition, with its formulas and prices, out of that file.")
+  boolean totalsOnly;
+
+  @Option(
       names = "--witnesses",
       paramLabel = "N",
       description = "Fail unless this many witnesses have cosigned that file's receipts.")
@@ -129,6 +134,9 @@ public final class StatementCommand extends OnePeriod {
     refuse(
         receipt == null && (entries || witnesses != null),
         "--entries and --witnesses need --receipt");
+    refuse(
+        totalsOnly && (receipt == null || entries),
+        "--totals-only needs --receipt, and takes no --entries");
     refuse(receipt != null && key == null, "--receipt needs --key");
     refuse(
         receipt != null && (csv || unbilled || !by.isEmpty() || site != null),
@@ -315,6 +323,7 @@ public final class StatementCommand extends OnePeriod {
     Fields statement = selectOne(get(periodPath()));
     Query query = query();
     query.add("entries", entries ? "true" : null);
+    query.add("totalsOnly", totalsOnly ? "true" : null);
     query.add("witnesses", Objects.toString(witnesses, null));
     StatementFile saved = fetch(pathOf(statement) + "/receipt?" + query, file);
     print(

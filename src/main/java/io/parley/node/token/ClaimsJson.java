@@ -2,6 +2,7 @@ package io.parley.node.token;
 
 import static io.parley.json.JsonLibrary.PROVIDER;
 
+import io.parley.access.Disclosure;
 import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.Scope;
@@ -59,6 +60,11 @@ final class ClaimsJson {
       add(json, "views", scope.views());
       add(json, "keys", scope.keys());
       add(json, "sites", scope.sites());
+      // Release 1.0.0 refuses a link with any of these, so it never shows more than was chosen.
+      Scope.Display display = scope.display();
+      add(json, "shows", display.shows() == Disclosure.EVERYTHING ? "" : display.shows().label());
+      add(json, "sellerName", display.sellerName());
+      add(json, "customerName", display.customerName());
     }
     return json.build();
   }
@@ -119,9 +125,20 @@ final class ClaimsJson {
         RightsFormat.parse(json.getString("rights", null)),
         id.kind() == TokenId.Kind.LINK
             ? new Scope(
-                texts(json, "views"), texts(json, "keys"), texts(json, "sites"), id.expires())
+                texts(json, "views"),
+                texts(json, "keys"),
+                texts(json, "sites"),
+                id.expires(),
+                display(json))
             : null,
         binding);
+  }
+
+  private static Scope.Display display(JsonObject json) {
+    return new Scope.Display(
+        Disclosure.of(json.getString("shows", Disclosure.EVERYTHING.label())).orElseThrow(),
+        json.getString("sellerName", ""),
+        json.getString("customerName", ""));
   }
 
   private static Claims.Step step(JsonArray json) {

@@ -83,7 +83,12 @@ final class Issuer {
   }
 
   Issued link(
-      Caller caller, List<String> views, List<String> keys, List<String> sites, Duration lifetime) {
+      Caller caller,
+      List<String> views,
+      List<String> keys,
+      List<String> sites,
+      Scope.Display display,
+      Duration lifetime) {
     Parent parent = parent(caller, Kind.LINK);
     Rights rights = new Rights(caller.rights().readStreams(), List.of(), List.of(), List.of());
     requireWithin(caller, READER, rights);
@@ -99,7 +104,7 @@ final class Issuer {
       parent = Parent.of(linksRecord(caller, parent, rights));
     }
     List<Claims.Step> chain = chain(Kind.LINK, caller.name(), parent, lifetime);
-    Scope scope = new Scope(views, keys, sites, chain.get(0).id().expires());
+    Scope scope = new Scope(views, keys, sites, chain.get(0).id().expires(), display);
     return SignedToken.sign(
         new Claims(chain, "", "", parent.owner(), READER, rights, scope, binding(parent, false)),
         parts.keys());

@@ -97,8 +97,14 @@ public final class Tokens {
 
   /** Issues a link. The keys or the sites may be empty, as in a {@link Scope}. */
   public Issued link(
-      Caller caller, List<String> views, List<String> keys, List<String> sites, Duration lifetime) {
-    return counted(Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, lifetime)));
+      Caller caller,
+      List<String> views,
+      List<String> keys,
+      List<String> sites,
+      Scope.Display display,
+      Duration lifetime) {
+    return counted(
+        Kind.LINK, runs.cover(issuer.link(caller, views, keys, sites, display, lifetime)));
   }
 
   /** Issues a token for a user whom an identity provider has authenticated. It is not stored. */

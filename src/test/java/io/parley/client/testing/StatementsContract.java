@@ -178,6 +178,9 @@ public interface StatementsContract extends ClientContract {
     statement.file("bob").writeTo(bytes);
     assertEquals("bob", parse(bytes.toString(UTF_8)).getString("key"));
     assertFalse(parse(bytes.toString(UTF_8)).containsKey("entryReceipts"));
+
+    statement.file("bob").totalsOnly().withWitnesses(1).save(path);
+    assertEquals("parley-statement-totals@v1", parse(Files.readString(path)).getString("format"));
   }
 
   @Test

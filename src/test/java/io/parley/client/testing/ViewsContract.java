@@ -19,6 +19,7 @@ import io.parley.client.Codec;
 import io.parley.client.CustomerLink;
 import io.parley.client.Erasure;
 import io.parley.client.EventLog;
+import io.parley.client.LinkOptions;
 import io.parley.client.OutgoingEvent;
 import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
@@ -28,12 +29,14 @@ import io.parley.client.ViewQuery;
 import io.parley.client.ViewStatus;
 import io.parley.client.ViewTotal;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +112,14 @@ public interface ViewsContract extends ClientContract {
     assertFalse(link.toString().contains(link.token()));
     assertTrue(view.linkForSite("york", Duration.ofDays(30)).expires().isAfter(link.expires()));
     refused("invalid-request", () -> view.linkForKey("", hour));
+    LinkOptions named = LinkOptions.fields().withSellerName("N").withCustomerName("\"A\"");
+    String claims = view.linkForKey("acme", hour, named).token().replaceAll("^parley_|\\..*", "");
+    assertTrue(
+        new String(Base64.getUrlDecoder().decode(claims), StandardCharsets.UTF_8)
+            .contains("\"shows\":\"fields\",\"sellerName\":\"N\""));
+    refused(
+        "invalid-request",
+        () -> view.linkForSite("york", hour, LinkOptions.totals().withCustomerName("")));
     client("n2").revokeToken(link.id());
     refused("invalid-request", () -> client("n2").revokeToken(link.id() + "0"));
   }

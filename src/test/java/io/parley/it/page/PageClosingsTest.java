@@ -60,7 +60,7 @@ class PageClosingsTest {
       for (CreditFiles.Case one : new CreditFiles(folder, dated).cases) {
         dialog.check(
             one.file(),
-            one.holds() ? "The nodes signed this line" : "Verification failed",
+            one.holds() ? "These totals were signed" : "Verification failed",
             one.page());
       }
     }

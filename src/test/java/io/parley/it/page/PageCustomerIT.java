@@ -72,10 +72,10 @@ class PageCustomerIT extends ApiTest {
     sellInTwoShopsAndClose();
 
     page.browser().get(link("'keys':['acme']").getString("url"));
-    page.see("No entries yet");
+    page.see(FIGURES, "1,207.51 EUR");
     page.seeMatch(STATEMENT, "January 2020.*Final\\s+1,207.51\\s.*");
     page.press(STATEMENT, "Verify");
-    page.see(".receipt", "Verified only with the issuer’s keys");
+    page.see(".receipt", "Verified with the issuer’s keys");
 
     String policy = api.get(view + "/policy").is(200).text();
     page.click(".receipt summary");
@@ -89,6 +89,16 @@ class PageCustomerIT extends ApiTest {
 
     trust(policy.replace(berlin, "\0").replace(paris, berlin).replace("\0", paris));
     page.see(".receipt", "Verification failed");
+
+    trust("");
+    page.browser()
+        .get(link("'keys':['acme'],'shows':'fields','customerName':'Acme Ltd'").getString("url"));
+    page.see("For Acme Ltd");
+    page.seeMatch(ENTRIES, ".*Grinder.*1,200.00.*");
+    page.press(STATEMENT, "Verify");
+    page.seeMatch(
+        ".receipt",
+        ".*Verified with the issuer’s keys.*signed totals alone.*To confirm them.*1207.505.*");
   }
 
   @Test
@@ -158,7 +168,13 @@ class PageCustomerIT extends ApiTest {
     page.press("Create link");
     page.press("dialog", "Create");
     page.see("dialog", "Enter a key or a site.");
-    page.find("[name=keys]").sendKeys("acme\nbolt\n");
+    page.find("[name=sellerName]").sendKeys("Northwind");
+    page.find("[name=customerName]").sendKeys("Acme Ltd");
+    page.find("[name=keys]").sendKeys("acme\nbolt\nacne\n\t");
+    page.see(".link-preview", "No entry with the key “acne”");
+    page.browser().switchTo().frame(page.find("iframe"));
+    page.seeMatch("body", "(?!.*Entries)Northwind.*For Acme Ltd.*January 2020.*107.00 EUR.*");
+    page.browser().switchTo().defaultContent();
     page.press("dialog", "Create");
     String url = page.text(keyed("/link"));
     String id = page.text("dialog .hint code");

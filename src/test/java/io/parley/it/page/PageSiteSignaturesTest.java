@@ -41,7 +41,7 @@ class PageSiteSignaturesTest {
       VerifyFileDialog dialog = new VerifyFileDialog(page);
       dialog.open(node, policy);
       assertAll(cases.stream().map(one -> () -> judge(one)));
-      expect(honest, report(honest, policy, true, false), "Verified only with the issuer’s keys");
+      expect(honest, report(honest, policy, true, false), "Verified with the issuer’s keys");
       expect(
           honest, report(honest, SampleLog.POLICY, false, true), VERIFIED, "no key of site berlin");
       expect(honest, report(honest, SampleLog.POLICY, true, true), FAILED);

@@ -166,7 +166,7 @@ class StatementPageTest {
 
     respond("receipt", "{\n  'entries': 2,\n  'entryReceipts': [\n    'c2sp'\n  ]\n}");
     String read =
-        "const seen = []; return import('/page/views/views/requests.js').then(m => m.readFile({}, 'k', true, text => seen.push(text))).then(() => seen)";
+        "const seen = []; return import('/page/views/views/requests.js').then(m => m.readFile({}, 'k', 'entries', text => seen.push(text))).then(() => seen)";
     assertEquals(List.of("1 of 2 entries"), page.browser().executeScript(read));
     page.press("Download it as .gz");
     page.see(".toasts", ".statement.json.gz");

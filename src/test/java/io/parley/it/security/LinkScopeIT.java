@@ -2,6 +2,7 @@ package io.parley.it.security;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,11 +33,16 @@ import org.yaml.snakeyaml.Yaml;
 
 /**
  * Calls every route of {@code openapi.yaml} with a customer's link, and looks for another customer.
+ * With a narrow link, it also looks for payloads and formulas.
  */
 @Tag(Tier.DEFAULT)
 class LinkScopeIT extends ApiTest {
   private static final String OTHER = "zebracorp";
   private static final String OTHERS_AMOUNT = "73519.0461";
+
+  /** It is in the customer's own payloads, ids and reasons, and in each version of the formulas. */
+  private static final String PRIVATE = "sellersfee";
+
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/_-]{12,}");
   private static final List<String> METHODS =
       List.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
@@ -89,6 +96,13 @@ class LinkScopeIT extends ApiTest {
           "filter=key%3D'@'+or+n%3E0&by=key",
           "filter=item*2%3E0",
           "after=@",
+          "totalsOnly=false",
+          "totalsOnly=true",
+          "q=sellers*",
+          "filter=sellersfe%3E0",
+          "filter=n%3E0",
+          "by=sellersfe",
+          "sort=-n",
           "period=2020-01",
           "period=2020-01&key=@");
 
@@ -97,15 +111,20 @@ class LinkScopeIT extends ApiTest {
   private final List<String> wrong = new ArrayList<>();
   private JsonObject othersEntry;
   private String link;
+  private List<String> secrets = List.of(OTHER, OTHERS_AMOUNT);
 
   private Answer send(String method, String path, String json) {
     return api.call(
-        method, path, bytes(json.replace('\'', '"').replace("@", OTHER)), "Content-Type", JSON);
+        method,
+        path,
+        bytes(json.replace('\'', '"').replace("@", OTHER).replace("#", PRIVATE)),
+        "Content-Type",
+        JSON);
   }
 
   private static String sale(String key, String amount) {
-    return "{'at':'2020-01-05T10:00:00Z','k':'%s','item':'%s','n':%s}"
-        .formatted(key, key.equals(OTHER) ? OTHER : "7", amount);
+    return "{'at':'2020-01-05T10:00:00Z','k':'%s','item':'%s','n':%s,'note':'%s'}"
+        .formatted(key, key.equals(OTHER) ? OTHER : "7", amount, PRIVATE);
   }
 
   private JsonObject append(String key, String amount) {
@@ -114,7 +133,9 @@ class LinkScopeIT extends ApiTest {
             JSON,
             sale(key, amount).replace('\'', '"'),
             "Parley-Key",
-            key)
+            key,
+            "Parley-Id",
+            PRIVATE + UUID.randomUUID())
         .is(201)
         .json();
   }
@@ -123,7 +144,7 @@ class LinkScopeIT extends ApiTest {
     send(
             "POST",
             "/streams/" + id + "/corrections",
-            "{'origin':%s,'sequence':%s,'reason':'mixed up with @','json':%s}"
+            "{'origin':%s,'sequence':%s,'reason':'mixed up with @ at #','json':%s}"
                 .formatted(entry.get("origin"), entry.get("sequence"), sale(key, "2")))
         .is(201);
   }
@@ -131,12 +152,13 @@ class LinkScopeIT extends ApiTest {
   @BeforeEach
   void billTwoCustomers() {
     String definition =
-        "{'streams':['%s'],'time':'/at','key':'/k','period':'month','fields':{'item':'/item'},'text':['/item'],%s'values':{'n':{'sum':'/n'},'top':{'max':'/n'}}}";
+        "{'streams':['%s'],'time':'/at','key':'/k','period':'month','fields':{'item':'/item'},'text':['/item','/note'],'computed':{'#':'n * coalesce(#rate, 1)'},%s'values':{'n':{'sum':'#'},'top':{'max':'/n'}}}";
     send("PUT", view, definition.formatted(id, "")).is(201);
     append("acme", "1");
     JsonObject billed = append("acme", "2");
     othersEntry = append(OTHER, OTHERS_AMOUNT);
     append(OTHER, "'unreadable'");
+    append("acme", "'" + PRIVATE + "'");
     // With a key after the other customer's, a cursor holds that customer.
     append("zulu", "1");
     move(append(OTHER, "2"), "acme");
@@ -150,15 +172,11 @@ class LinkScopeIT extends ApiTest {
     eventually("the view is filled", () -> api.get(view + "/periods").is(200));
     send("PUT", view + "/thresholds/" + OTHER, "{'value':'n','at':'1000000','key':'@'}").is(201);
     send("PUT", view + "/thresholds/all", "{'value':'n','at':'2000000'}").is(201);
-    link =
-        "Bearer "
-            + send(
-                    "POST",
-                    "/tokens",
-                    "{'views':['%s'],'keys':['acme'],'expiresIn':'1h'}".formatted(id))
-                .is(201)
-                .json()
-                .getString("token");
+  }
+
+  private void issueLink(String choices) {
+    String body = "{'views':['%s'],'keys':['acme']%s}".formatted(id, choices);
+    link = "Bearer " + send("POST", "/tokens", body).is(201).json().getString("token");
   }
 
   @AfterEach
@@ -169,6 +187,7 @@ class LinkScopeIT extends ApiTest {
 
   @Test
   void noResponseShowsAnotherCustomer() throws IOException {
+    issueLink("");
     Map<String, Set<String>> routes = routes();
     assertTrue(routes.keySet().containsAll(NARROWED));
     routes.forEach(
@@ -191,6 +210,39 @@ class LinkScopeIT extends ApiTest {
     // Only the base64 of a correction's receipt names the other customer there.
     Answer file = api.get(path(STATEMENT) + "/receipt?key=acme&entries=true").is(200);
     assertTrue(reveals(file) && !file.text().contains(OTHER));
+  }
+
+  @Test
+  void noResponseToANarrowLinkShowsAPayloadOrAFormula() {
+    secrets = List.of(OTHER, OTHERS_AMOUNT, PRIVATE);
+    issueLink("");
+    for (String route : List.of(VIEW + "/entries", STATEMENT + "/receipt")) {
+      assertTrue(reveals(own(route).toString()), route);
+    }
+    for (String kind : List.of("totals", "fields")) {
+      issueLink(",'shows':'%s'".formatted(kind));
+      // The other test shows that a link opens no further route.
+      for (String route : Stream.concat(NARROWED.stream(), NEUTRAL.stream()).toList()) {
+        QUERIES.forEach(query -> readAsLink(withQuery(route, query)));
+        boolean closed = kind.equals("totals") && route.endsWith("/entries");
+        readAsLink(path(route), "*/*").is(closed ? 403 : 200);
+      }
+      for (String route :
+          List.of(
+              VIEW + "/totals?q=7", VIEW + "/entries?q=7", STATEMENT + "/receipt?entries=true")) {
+        readAsLink(path(route), "*/*").is(403);
+      }
+      readAsLink(path(VIEW + "/totals?filter=n%3E1"), "*/*").is(kind.equals("totals") ? 403 : 200);
+      readAsLink(path(VIEW + "/entries"), "text/csv").is(kind.equals("totals") ? 403 : 200);
+      assertEquals("5", own(STATEMENT + "/receipt").getJsonObject("values").getString("n"));
+    }
+    assertEquals(List.of(), wrong);
+    assertEquals("\"7\"", own(VIEW + "/entries").getValue("/items/0/fields/item").toString());
+    assertFalse(reveals(api.get(path(STATEMENT) + "/receipt?key=acme&totalsOnly=true").is(200)));
+  }
+
+  private String withQuery(String route, String query) {
+    return path(route) + (query.isEmpty() ? "" : "?" + query.replace("@", OTHER));
   }
 
   private JsonObject own(String route) {
@@ -236,19 +288,23 @@ class LinkScopeIT extends ApiTest {
     api.get(path(route), Admin.HEADER, link).is(200);
     boolean found = false;
     for (String query : QUERIES) {
-      String first = path(route) + (query.isEmpty() ? "" : "?" + query.replace("@", OTHER));
+      String first = withQuery(route, query);
       for (String path = first; path != null; ) {
         Answer whole = api.get(path);
         found |= whole.status() == 200 && reveals(whole);
-        if (readAsLink(path, "*/*").status() == 200) {
-          readAsLink(path, "text/csv");
-        }
+        readAsLink(path);
         boolean more =
             whole.status() == 200 && query.contains("limit") && whole.json().containsKey("next");
         path = more ? first + "&after=" + whole.json().getString("next") : null;
       }
     }
     assertTrue(found || NEUTRAL.contains(route), "the administrator finds the marker in " + route);
+  }
+
+  private void readAsLink(String path) {
+    if (readAsLink(path, "*/*").status() == 200) {
+      readAsLink(path, "text/csv");
+    }
   }
 
   private Answer readAsLink(String path, String mediaType) {
@@ -259,14 +315,13 @@ class LinkScopeIT extends ApiTest {
     return response;
   }
 
-  private static boolean reveals(Answer response) {
+  private boolean reveals(Answer response) {
     return reveals(response.headers() + " " + response.text());
   }
 
   /** Decodes what looks like base64 at each alignment, and again within the result. */
-  private static boolean reveals(String text) {
-    return text.contains(OTHER)
-        || text.contains(OTHERS_AMOUNT)
+  private boolean reveals(String text) {
+    return secrets.stream().anyMatch(text::contains)
         || BASE64
             .matcher(text)
             .results()

@@ -111,6 +111,10 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
       parley("statement", "usage", SampleViews.MONTH, number, options).expect(0);
       Run.of("verify", file, "--policy", saved.policyWithoutWitnesses())
           .expect(0, "added up   yes");
+      Object[] totals = {"--key=acme", "--totals-only", "--force", "--receipt", file};
+      parley("statement", "usage", SampleViews.MONTH, number, totals).expect(0);
+      Run.of("verify", file, "--policy", saved.policyWithoutWitnesses())
+          .expect(0, "signed totals alone");
     }
   }
 

@@ -9,6 +9,7 @@ import io.parley.access.PasswordHash;
 import io.parley.access.Rights;
 import io.parley.access.RightsFormat;
 import io.parley.access.Role;
+import io.parley.access.Scope;
 import io.parley.access.User;
 import io.parley.access.Users;
 import io.parley.gossip.Gossip;
@@ -131,7 +132,13 @@ public final class TokenHost implements Writes, Users {
   }
 
   public Issued link(Caller caller) {
-    return tokens.link(caller, List.of("sales"), List.of("acme"), List.of(), Duration.ofHours(1));
+    return tokens.link(
+        caller,
+        List.of("sales"),
+        List.of("acme"),
+        List.of(),
+        Scope.Display.DEFAULT,
+        Duration.ofHours(1));
   }
 
   public void revoke(Caller caller, String id) {

@@ -22,6 +22,7 @@ import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.Scope;
 import io.parley.api.http.JsonFields;
+import io.parley.api.problem.RequestException;
 import io.parley.api.token.TokenRequests;
 import io.parley.crdt.InvalidInputException;
 import io.parley.head.NodeKeys;
@@ -32,6 +33,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** What one node issues, and to whom. */
@@ -75,6 +77,27 @@ class TokensTest {
     assertThrows(
         InvalidInputException.class,
         () -> tokens.create(admin, "a", Set.of(ADMIN), ann.rights(), HOUR));
+  }
+
+  @Test
+  void onlyALinkWithChoicesHasMembersThatEarlierNodesRefuse() {
+    String body = "{'views':['sales'],'keys':['acme']%s}";
+    Function<String, JsonObject> signed =
+        choices ->
+            ClaimsJson.write(
+                SignedToken.parse(request(body.formatted(choices)).getString("token"))
+                    .flatMap(SignedToken::claims)
+                    .orElseThrow());
+    Set<String> released = Set.of("chain", "roles", "rights", "user", "userAt", "views", "keys");
+    assertEquals(released, signed.apply("").keySet());
+    assertEquals(released, signed.apply(",'shows':'everything'").keySet());
+    JsonObject narrow = signed.apply(",'shows':'totals','customerName':'Ada Lovelace'");
+    assertEquals("totals", narrow.getString("shows"));
+    assertEquals("Ada Lovelace", narrow.getString("customerName"));
+    assertFalse(node.definitions.all().toString().contains("Lovelace"));
+    for (String wrong : List.of("null", "''", "'Totals'", "['totals']")) {
+      assertThrows(RequestException.class, () -> signed.apply(",'shows':" + wrong));
+    }
   }
 
   @Test

@@ -41,9 +41,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The line of one key with its receipts, which shows nothing of other keys. For one thread at a
  * time.
+ *
+ * <p>A totals file leaves out the body of the opening, which has the view's formulas. The line and
+ * the seal name their statement themselves, so they prove the totals without it. The opening's
+ * header only dates the statement, and its salted digest lets nobody guess a formula. The file has
+ * a format of its own, which released verifiers refuse.
  */
 public final class CustomerFile {
   private static final String FORMAT = "parley-statement@v1";
+  private static final String TOTALS_FORMAT = "parley-statement-totals@v1";
 
   /** The entries and tiles of so many receipts take a few megabytes at most. */
   private static final int BATCH = 256;
@@ -53,6 +59,7 @@ public final class CustomerFile {
   private final Caller reader;
   private final ReceiptRequest.Query options;
   private final boolean withEntries;
+  private final boolean totalsOnly;
   private final String key;
   private final Statement statement;
 
@@ -76,6 +83,13 @@ public final class CustomerFile {
     this.options =
         new ReceiptRequest.Query(query.parameter("witnesses"), query.parameter("wait"), "true");
     this.withEntries = QueryFlag.of("entries", query.parameter("entries"));
+    this.totalsOnly =
+        QueryFlag.of("totalsOnly", query.parameter("totalsOnly")) || !query.showsPayloads();
+    if (totalsOnly && withEntries) {
+      throw new RequestException(
+          query.showsPayloads() ? ProblemKind.INVALID_REQUEST : ProblemKind.FORBIDDEN,
+          "entries: got true, but this file holds only the signed totals");
+    }
     this.key = requireKey(query.key());
     this.statement = query.find(period, number);
     StatementReader.StoredLine line = query.line(statement, key).orElseThrow(this::noLine);
@@ -132,7 +146,23 @@ public final class CustomerFile {
 
   private void add(String part, Optional<Entry> found) {
     Entry entry = found.orElseThrow(() -> gone(part));
-    receipts.put(part, request(logs, entry.origin(), entry.sequence()).of(entry.digest()));
+    var asked =
+        new ReceiptRequest.Query(
+            options.witnesses(), options.maxWait(), Boolean.toString(hasBody(part)));
+    var request =
+        new ReceiptRequest(
+            logs, reader, entry.origin().toString(), Long.toString(entry.sequence()), asked);
+    receipts.put(part, request.of(entry.digest()));
+  }
+
+  private boolean hasBody(String part) {
+    return !(totalsOnly && part.equals(Records.OPENING));
+  }
+
+  private String proof(String part, ReceiptRequest request) {
+    return hasBody(part)
+        ? request.readWithBody().orElseThrow(() -> gone(part))
+        : new String(request.read(), UTF_8);
   }
 
   private ReceiptRequest request(SignedLogs from, Origin origin, long sequence) {
@@ -142,14 +172,19 @@ public final class CustomerFile {
   private JsonObject readable(Line line) {
     Heading heading = statement.heading();
     return Json.object()
-        .add("format", FORMAT)
+        .add("format", totalsOnly ? TOTALS_FORMAT : FORMAT)
         .addAll(heading.title())
-        .addAll(StatementJson.bounds(heading.definition(), heading.period()))
+        .addAll(
+            totalsOnly
+                ? Json.object()
+                : StatementJson.bounds(heading.definition(), heading.period()))
         .add("status", StatementJson.status(statement))
         .add("key", key)
         .add("entries", line.entries())
         // Earlier verifiers name the first member that they do not know.
-        .addAll(StatementJson.count(Heading.RULES, line.credited() == 0 ? 0 : heading.rules()))
+        .addAll(
+            StatementJson.count(
+                Heading.RULES, totalsOnly || line.credited() == 0 ? 0 : heading.rules()))
         .addAll(StatementJson.count("credited", line.credited()))
         .add("values", Records.values(heading.definition().values(), line.values()))
         .build();
@@ -190,8 +225,7 @@ public final class CustomerFile {
   /** If signatures are missing, it fails before it writes anything. */
   void writeTo(OutputStream out) throws IOException {
     Map<String, String> proofs = new LinkedHashMap<>();
-    receipts.forEach(
-        (part, request) -> proofs.put(part, request.readWithBody().orElseThrow(() -> gone(part))));
+    receipts.forEach((part, request) -> proofs.put(part, proof(part, request)));
     lastEntries.forEach(ReceiptRequest::requireSigned);
 
     write(out, "{\n");

@@ -130,11 +130,13 @@ enum StatementJson {
   }
 
   /** With what it takes to compute the statement again. */
-  JsonObjectBuilder detailed(Statement statement) {
+  JsonObjectBuilder detailed(Statement statement, boolean showsPayloads) {
     ViewDefinition view = statement.heading().definition();
     return statement(statement)
         .addAll(account(AccountJson.bySite(statement.summary().account())))
-        .add("definition", this == WHOLE ? view.json() : ScopedJson.definition(view).build())
+        .add(
+            "definition",
+            this == WHOLE ? view.json() : ScopedJson.definition(view, showsPayloads).build())
         .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
         .add("hash", statement.summary().place().hash().hex());
   }

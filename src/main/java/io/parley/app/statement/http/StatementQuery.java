@@ -194,7 +194,7 @@ public final class StatementQuery {
           breakdown,
           statement.period(),
           page,
-          json.detailed(statement)
+          json.detailed(statement, showsPayloads())
               .add("erased", page.erased())
               .addAll(ViewJson.warnings(warnings)));
     };
@@ -369,6 +369,10 @@ public final class StatementQuery {
       throw RequestException.invalid("key: got \"\", want a value");
     }
     return slice.keys().size() == 1 ? slice.keys().iterator().next() : parameter("key");
+  }
+
+  boolean showsPayloads() {
+    return type.showsPayloads();
   }
 
   boolean isSliced() {

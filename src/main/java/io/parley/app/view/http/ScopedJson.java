@@ -19,7 +19,7 @@ public final class ScopedJson {
    * Streams, paths, formulas and conditions may name other customers, so each name stands for its
    * path.
    */
-  public static JsonObjectBuilder definition(ViewDefinition view) {
+  public static JsonObjectBuilder definition(ViewDefinition view, boolean showsPayloads) {
     JsonObject whole = view.json();
     JsonObjectBuilder fields = Json.object();
     view.fields().forEach(field -> fields.add(field.name(), field.name()));
@@ -45,7 +45,7 @@ public final class ScopedJson {
             .addAll(only(whole, "zone", "period", "periodStart", "since"))
             .add("fields", fields)
             .add("values", values);
-    return view.isSearchable() ? json.add("text", Json.array().add("")) : json;
+    return showsPayloads && view.isSearchable() ? json.add("text", Json.array().add("")) : json;
   }
 
   /**
@@ -83,6 +83,32 @@ public final class ScopedJson {
           only(from, "site", "origin", "sequence", "timestamp", "id", "source", "sourceSequence"));
     }
     return json;
+  }
+
+  /**
+   * An entry for a link that shows only the view's fields. An id or a source may be a column of the
+   * payload, so those are left out too. Clients require a payload, and get an empty one.
+   */
+  static JsonObjectBuilder withoutPayload(JsonObjectBuilder members) {
+    JsonObject shown = entry(members).build();
+    JsonObjectBuilder json =
+        only(
+            shown,
+            "eventTime",
+            "viewKey",
+            "fields",
+            "values",
+            "site",
+            "origin",
+            "sequence",
+            "timestamp",
+            "stream",
+            "key",
+            "correction");
+    if (shown.get("from") instanceof JsonObject from) {
+      json.add("from", only(from, "site", "origin", "sequence", "timestamp"));
+    }
+    return json.add("mediaType", "text/plain").add("size", 0).add("text", "");
   }
 
   private static JsonObjectBuilder only(JsonObject whole, String... names) {

@@ -126,7 +126,9 @@ public final class ViewCsv {
         .filter(value -> value.kind() != Measure.Kind.COUNT)
         .forEach(value -> columns.add(value.name()));
     columns.addAll(REFERENCE);
-    columns.addAll(CsvWriter.PAYLOAD);
+    if (query.showsPayloads()) {
+      columns.addAll(CsvWriter.PAYLOAD);
+    }
     return table(
         columns, after -> query.withEntries(query.search(after, limit)).value(), this::entry);
   }
@@ -178,10 +180,12 @@ public final class ViewCsv {
     return Paging.limit(query.parameter("limit"), Paging.MAX, Paging.MAX);
   }
 
-  private static void referenceAndPayload(CsvWriter csv, Entry entry) throws IOException {
+  private void referenceAndPayload(CsvWriter csv, Entry entry) throws IOException {
     csv.text(entry.origin().toString());
     csv.number(Long.toString(entry.sequence()));
-    csv.payload(EntryReader.event(entry).orElse(entry));
+    if (query.showsPayloads()) {
+      csv.payload(EntryReader.event(entry).orElse(entry));
+    }
   }
 
   /** Several texts are a JSON array, because any separator could be part of one. */

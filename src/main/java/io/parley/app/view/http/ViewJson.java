@@ -72,8 +72,14 @@ public final class ViewJson {
     };
   }
 
-  static byte[] entry(ViewDefinition view, ViewQuery.Found found, Slice slice) {
+  static byte[] entry(
+      ViewDefinition view, ViewQuery.Found found, Slice slice, boolean withPayload) {
     JsonObjectBuilder json = reading(view, found.row().reading());
+    if (!withPayload) {
+      Entry entry = found.entry();
+      return Json.bytes(
+          ScopedJson.withoutPayload(EntryJson.withoutPayload(entry, false, withSite(entry, json))));
+    }
     return slice.isAll() ? item(found.entry(), json) : item(found.entry(), json, ScopedJson::entry);
   }
 

@@ -140,7 +140,7 @@ public final class ViewQuery {
     return () ->
         ViewJson.page(
             withEntries(rows),
-            found -> ViewJson.entry(definition(), found, slice),
+            found -> ViewJson.entry(definition(), found, slice, showsPayloads()),
             ViewJson.warnings(warnings));
   }
 
@@ -156,7 +156,7 @@ public final class ViewQuery {
   }
 
   TotalsQuery totalsQuery() {
-    return parser().totals(rights);
+    return type.permitted(parser().totals(rights));
   }
 
   private QueryParser parser() {
@@ -169,6 +169,10 @@ public final class ViewQuery {
 
   int totalsLimit(int byDefault) {
     return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
+  }
+
+  boolean showsPayloads() {
+    return type.showsPayloads();
   }
 
   boolean allowsPartial() {
@@ -257,6 +261,7 @@ public final class ViewQuery {
   }
 
   private Selection searchSelection() {
+    type.requireEntries();
     String order = parameter("order");
     if (order != null && !order.equals("desc")) {
       throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));

@@ -1,5 +1,6 @@
 package io.parley.app.view.http;
 
+import io.parley.access.Disclosure;
 import io.parley.access.Scope;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
@@ -15,6 +16,7 @@ import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Slice;
+import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.BilledPeriods;
 import io.parley.app.view.service.DroppedVersions;
 import io.parley.app.view.service.View;
@@ -106,7 +108,7 @@ public final class ViewType implements DefinitionType {
 
   /**
    * What the caller may see of a view. It refuses a {@code key} or {@code site} outside that,
-   * whether it exists or not.
+   * whether it exists or not, and a search of payloads that the caller may not see.
    */
   public Slice slice(View view, Map<String, List<String>> parameters) {
     if (scope == null) {
@@ -119,7 +121,41 @@ public final class ViewType implements DefinitionType {
         new Slice(Set.copyOf(scope.keys().stream().map(read).toList()), Set.copyOf(scope.sites()));
     requireOpen("key", parameters, key -> slice.hasKey(read.apply(key)));
     requireOpen("site", parameters, slice::hasSite);
+    // The searched texts need not be among the view's fields.
+    if (!showsPayloads() && parameters.containsKey("q")) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN, "This link shows no payloads, so it cannot search their words.");
+    }
     return slice;
+  }
+
+  private Disclosure shows() {
+    return scope == null ? Disclosure.EVERYTHING : scope.display().shows();
+  }
+
+  /**
+   * Whether the caller may see payloads. That includes a statement's opening, which has the
+   * formulas.
+   */
+  public boolean showsPayloads() {
+    return shows() == Disclosure.EVERYTHING;
+  }
+
+  /** Refuses a link that shows only totals. */
+  void requireEntries() {
+    if (shows() == Disclosure.TOTALS) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "This link shows only totals. It cannot list single entries, or filter by their values.");
+    }
+  }
+
+  /** Returns the query, unless it tests values of single entries that the caller may not see. */
+  TotalsQuery permitted(TotalsQuery query) {
+    if (query.selection().needsEntries()) {
+      requireEntries();
+    }
+    return query;
   }
 
   private static void requireOpen(
@@ -299,7 +335,7 @@ public final class ViewType implements DefinitionType {
     @Override
     public JsonObject definition() {
       if (scope != null) {
-        return ScopedJson.definition(view.definition()).build();
+        return ScopedJson.definition(view.definition(), showsPayloads()).build();
       }
       if (view.isServed()) {
         return Json.PROVIDER
