@@ -52,7 +52,7 @@ async function warningsOf({views: [view], keys = [], sites = [], shows}) {
 async function previewOf(request) {
   try {
     const [{token}, warnings] = await Promise.all([send('POST', 'tokens', {...request, expiresIn: PREVIEW_LIFETIME}), warningsOf(request)]);
-    return [...warnings, el('iframe', {title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}`, import.meta.url).href})];
+    return [...warnings, el('iframe', {name: 'link-preview', title: 'Preview of the customer’s page', src: new URL(`../customer.html#token=${token}`, import.meta.url).href})];
   } catch (failure) {
     return [notice('bad', messageOf(failure))];
   }

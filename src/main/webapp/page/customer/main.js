@@ -100,7 +100,8 @@ async function enter(tab) {
 }
 
 document.body.replaceChildren(masthead, main, foot);
-document.body.classList.toggle('embedded', top !== self);
+// The staff's preview is a frame too, but shows the page as it opens by itself.
+document.body.classList.toggle('embedded', top !== self && self.name !== 'link-preview');
 whenLoggedOut((/** @type {string | undefined} */ reason) => {
   forget();
   const state = reason?.includes('expired') ? 'has expired' : reason?.includes('incomplete') ? 'is incomplete' : 'is no longer valid';
