@@ -10575,7 +10575,7 @@ components:
       description: The members before `receipts` are a readable copy of what the opening and the line say. Each receipt is a C2SP tlog-proof with its body
       required: [format, view, period, number, start, end, status, key, entries, values, receipts]
       properties:
-        format: {type: string, example: parley-statement@v1}
+        format: {type: string, enum: [parley-statement@v1]}
         view: {type: string}
         period: {type: string}
         number: {type: integer}
