@@ -49,7 +49,7 @@ function statementReport(checked, withSites, trusted) {
     verdict(
       final && gaps.length === 0 ? 'good' : 'warning',
       final ? title : `${title}, but provisional`,
-      'These totals were signed for this account and period, and have not changed since.',
+      'These totals were signed for this account and period, as they are shown below.',
       text,
       ...gaps,
       !final && 'The file has no seal, so another statement may still supersede this one.',
