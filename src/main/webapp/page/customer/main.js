@@ -10,7 +10,7 @@ import {overview} from './overview.js';
 import {statementPage} from './statement.js';
 
 /** @import {Definition} from '../views/views/draft.js' */
-/** @typedef {{views: string[], keys: string[], sites: string[], expires: string}} Scope */
+/** @typedef {{views: string[], keys: string[], sites: string[], expires: string, shows?: 'totals' | 'fields' | 'everything', customerName?: string}} Scope */
 /** @typedef {{tab: View, issuer?: string, scope: Scope, view: string, definition: Definition}} Portal */
 
 const GUEST = {name: '', node: '', playground: [], may: () => false};
@@ -100,7 +100,8 @@ async function enter(tab) {
 }
 
 document.body.replaceChildren(masthead, main, foot);
-document.body.classList.toggle('embedded', top !== self);
+// The staff's preview is a frame too, but shows the page as it opens by itself.
+document.body.classList.toggle('embedded', top !== self && self.name !== 'link-preview');
 whenLoggedOut((/** @type {string | undefined} */ reason) => {
   forget();
   const state = reason?.includes('expired') ? 'has expired' : reason?.includes('incomplete') ? 'is incomplete' : 'is no longer valid';

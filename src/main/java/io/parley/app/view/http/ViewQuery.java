@@ -145,7 +145,7 @@ public final class ViewQuery {
     return () ->
         ViewJson.page(
             withEntries(rows),
-            found -> ViewJson.entry(definition(), found, slice),
+            found -> ViewJson.entry(definition(), found, slice, showsPayloads()),
             ViewJson.warnings(warnings));
   }
 
@@ -161,8 +161,9 @@ public final class ViewQuery {
   }
 
   TotalsQuery totalsQuery() {
-    return parser()
-        .totals(rights, isLink ? Map.of() : new StoredFormulas(views, view.name()).texts());
+    return type.permitted(
+        parser()
+            .totals(rights, isLink ? Map.of() : new StoredFormulas(views, view.name()).texts()));
   }
 
   private QueryParser parser() {
@@ -175,6 +176,10 @@ public final class ViewQuery {
 
   int totalsLimit(int byDefault) {
     return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
+  }
+
+  boolean showsPayloads() {
+    return type.showsPayloads();
   }
 
   boolean allowsPartial() {
@@ -268,6 +273,7 @@ public final class ViewQuery {
   }
 
   private Selection searchSelection() {
+    type.requireEntries();
     String order = parameter("order");
     if (order != null && !order.equals("desc")) {
       throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));
