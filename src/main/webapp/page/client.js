@@ -114,7 +114,7 @@ export async function call(method, where, {body, headers = {}, signal, timeout =
   }
   // A server refuses a long URL before Parley sees it, and gives no reason.
   if (!problem.type && where.length > 6000 && [400, 414, 431].includes(answer.status)) {
-    throw new Refusal(400, `The URL has ${answer.url.length} bytes, which is too long. With its headers, a request may have 32 KiB on Parley's WildFly, and 8 KiB on Payara and many proxies. Shorten the filter.`);
+    throw new Refusal(400, `The URL has ${answer.url.length} bytes, which is too long. With its headers, a request may have 16 KiB on Parley's WildFly, and 8 KiB on Payara and many proxies. Shorten the filter.`);
   }
   throw new Refusal(answer.status, problem.detail ?? problem.title ?? `The request failed with status ${answer.status}.`, problem);
 }

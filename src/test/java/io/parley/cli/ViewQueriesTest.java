@@ -296,6 +296,6 @@ class ViewQueriesTest extends ViewFixture {
   @Test
   void aServersRefusalOfALongUrlIsExplained() {
     cluster.next(ENTRIES, json(400, ""));
-    parley("search usage --sort -net --filter", "я".repeat(3400)).expect(2, "32 KiB");
+    parley("search usage --sort -net --filter", "я".repeat(3400)).expect(2, "16 KiB");
   }
 }

@@ -75,7 +75,7 @@ class RepeatableCallTest {
   void aServersRefusalOfALongUrlIsFinalAndNamesTheLimit() {
     cluster.next(TOTALS, json(400, ""));
     ViewQuery query = both.view("v").filter("я".repeat(3400));
-    assertTrue(assertThrows(RefusedException.class, query::totals).detail().contains("32 KiB"));
+    assertTrue(assertThrows(RefusedException.class, query::totals).detail().contains("16 KiB"));
   }
 
   @Test

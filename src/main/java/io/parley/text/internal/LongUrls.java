@@ -16,7 +16,7 @@ public final class LongUrls {
     int bytes = url.toASCIIString().length();
     return bytes > ALWAYS_FITS && List.of(400, 414, 431).contains(status)
         ? Optional.of(
-            "the URL has %s bytes, which is too long. With its headers, a request may have 32 KiB on Parley's WildFly, and 8 KiB on Payara and many proxies. Shorten the filter"
+            "the URL has %s bytes, which is too long. With its headers, a request may have 16 KiB on Parley's WildFly, and 8 KiB on Payara and many proxies. Shorten the filter"
                 .formatted(bytes))
         : Optional.empty();
   }

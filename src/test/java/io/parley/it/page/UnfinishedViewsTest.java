@@ -80,7 +80,7 @@ class UnfinishedViewsTest {
         node.requests.stream().filter(one -> one.contains("sort=-net")).findAny().orElseThrow();
     node.replyOnce(sorted.replace("sort=-net", "sort=net"), 414, "Too long");
     page.press("thead", "net");
-    page.see("32 KiB");
+    page.see("16 KiB");
   }
 
   private void logIn(String query) {

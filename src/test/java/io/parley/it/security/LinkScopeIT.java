@@ -102,6 +102,10 @@ class LinkScopeIT extends ApiTest {
           "filter=sellersfe%3E0",
           "filter=n%3E0",
           "by=sellersfe",
+          "values=margin",
+          "derive=x%3Dmargi",
+          "derive=x%3Dtotal(top)&by=key",
+          "having=key%3E0&by=key",
           "sort=-n",
           "period=2020-01",
           "period=2020-01&key=@");
@@ -171,6 +175,11 @@ class LinkScopeIT extends ApiTest {
         .is(200);
     eventually("the view is filled", () -> api.get(view + "/periods").is(200));
     send("PUT", view + "/thresholds/" + OTHER, "{'value':'n','at':'1000000','key':'@'}").is(201);
+    send(
+            "PUT",
+            view + "/formulas/margin",
+            "{'formula':'n * %s','label':'@'}".formatted(OTHERS_AMOUNT))
+        .is(204);
     send("PUT", view + "/thresholds/all", "{'value':'n','at':'2000000'}").is(201);
   }
 
@@ -234,6 +243,7 @@ class LinkScopeIT extends ApiTest {
       }
       readAsLink(path(VIEW + "/totals?filter=n%3E1"), "*/*").is(kind.equals("totals") ? 403 : 200);
       readAsLink(path(VIEW + "/entries"), "text/csv").is(kind.equals("totals") ? 403 : 200);
+      readAsLink(path(VIEW + "/totals?values=margin"), "*/*").is(400);
       assertEquals("5", own(STATEMENT + "/receipt").getJsonObject("values").getString("n"));
     }
     assertEquals(List.of(), wrong);

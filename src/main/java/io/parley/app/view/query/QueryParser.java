@@ -1,6 +1,7 @@
 package io.parley.app.view.query;
 
 import io.parley.app.view.EventTime;
+import io.parley.app.view.Measure;
 import io.parley.app.view.Texts;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
