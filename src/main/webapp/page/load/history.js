@@ -34,7 +34,7 @@ export function historyPanel(view, stream, loads, onUndone, supersede) {
   }
 
   /** @param {Load} one */
-  const actions = one => [supersede && button('Replace with this file', () => supersede(one.load)), button('Undo', () => undo(one), {class: 'danger'})];
+  const actions = one => [supersede && button('Replace with this file', () => supersede(one.load)), ' ', button('Undo', () => undo(one), {class: 'danger'})];
 
   const rows = table(loads.slice(0, MAX_SHOWN), {
     label: 'Loads',
