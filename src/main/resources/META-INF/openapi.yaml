@@ -8545,7 +8545,7 @@ components:
         erased: {type: integer, format: int64, description: Rows that are left out because their entry was erased}
         voided: {type: integer, format: int64, description: Rows that are left out because their entry was voided}
         superseded: {type: integer, format: int64, description: Entries of an earlier load that the option `supersede` or `reload` voids}
-        proposedIds: {type: object, additionalProperties: true, description: The options `idField` and `rowIds` that a dry run proposes for exports that overlap}
+        proposedIds: {type: object, additionalProperties: true, description: The options `idField` and `rowIds` and perhaps `replace` that a dry run proposes for exports that overlap}
         compared: {type: boolean, description: False if a fault kept the rows from being compared with the stream}
         source: {type: string}
         load: {type: string, description: The name by which it can be undone}
@@ -8602,6 +8602,7 @@ components:
         replaced: {type: integer, format: int64, description: 'Entries that the load has replaced, which stay so'}
         overlapping: {type: array, items: {type: string}, description: Later files that may have some of the voided rows too. Loading them again brings those rows back}
         reused: {type: integer, format: int64, description: 'Rows that used the id of an old entry. Where both have the same time, a view voids both'}
+        superseded: {type: array, items: {type: string}, description: 'Files that the load had superseded. To bring one back, load it with this load as `supersede`'}
         undoneBefore: {type: boolean}
     Problem:
       type: object

@@ -25,16 +25,17 @@ export function historyPanel(view, stream, loads, onUndone, supersede) {
       field('Reason', input('reason', {maxlength: 200}), 'Readers see it with your name.'),
     ];
     view.dialog({title: `Undo ${file}`, verb: 'Undo load', danger: true, content}, async form => {
-      const {voided, overlapping, reused} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()});
+      const {voided, overlapping, reused, superseded = []} = await send('POST', path('streams', stream, 'loads', 'undo'), {load, reason: String(form.get('reason')).trim()});
       onUndone();
       const advice = overlapping.length > 0 ? ` Later files may have some of these rows too. To keep those rows, load ${overlapping.join(', ')} again.` : '';
       const rivals = reused > 0 ? ` ${reused} of them used the ID of an old entry. Where both have the same time, a view voids both. Replace the old entry to bring it back.` : '';
-      return `Voided ${count(voided, 'entry', 'entries')}.${advice}${rivals}`;
+      const back = superseded.length > 0 ? ` ${superseded.join(', ')} stays superseded. To bring its rows back, choose that file, and then Replace with this file beside the undone load.` : '';
+      return `Voided ${count(voided, 'entry', 'entries')}.${advice}${rivals}${back}`;
     });
   }
 
   /** @param {Load} one */
-  const actions = one => [supersede && button('Replace with this file', () => supersede(one.load)), ' ', button('Undo', () => undo(one), {class: 'danger'})];
+  const actions = one => [supersede && button('Replace with this file', () => supersede(one.load)), ' ', one.state !== 'undone' && button('Undo', () => undo(one), {class: 'danger'})];
 
   const rows = table(loads.slice(0, MAX_SHOWN), {
     label: 'Loads',
@@ -46,7 +47,7 @@ export function historyPanel(view, stream, loads, onUndone, supersede) {
       ['Entries', one => number(one.entries), 'number'],
       ['Replaced', one => number(one.replaced), 'number'],
       ['State', ({state, supersededBy}) => (supersededBy ? badge('neutral', 'Superseded') : badge(TONES[state] ?? 'neutral', capitalised(state)))],
-      ['Actions', one => one.state !== 'undone' && !one.supersededBy && view.user.may('parley-corrector') && actions(one), 'actions'],
+      ['Actions', one => !one.supersededBy && view.user.may('parley-corrector') && actions(one), 'actions'],
     ],
   });
   const cut = loads.length > MAX_SHOWN && footer(hint(`These are the latest ${MAX_SHOWN}. parley append --loads lists all.`));

@@ -210,7 +210,7 @@ export function loadScreen(view, stream) {
   function idProposal(ids) {
     const again = loads.length > 0 ? ' Load the earlier files again with the same ID first.' : '';
     const text = `If your exports may overlap, identify each row by ${ids.idField}. It then counts once, even if a later export changes it.${again}`;
-    return keyed('/ids', notice(options.rowIds ? 'warning' : 'info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, ...ids}))))));
+    return keyed('/ids', notice(options.rowIds ? 'warning' : 'info', el('div', {class: 'load-note'}, el('p', {}, text), toolbar(button(`Use ${ids.idField} as the ID`, () => change({...options, idField: ids.idField, rowIds: ids.rowIds}))))));
   }
 
   function draw() {

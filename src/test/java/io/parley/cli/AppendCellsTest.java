@@ -79,4 +79,13 @@ class AppendCellsTest extends FilesFixture {
     parley(append, book, "--replace").expect(0, "Appended 2");
     parley(append, book).expect(0, "Appended 0");
   }
+
+  @Test
+  void eachListOfLeftOutColumnsIsRemembered() throws IOException {
+    Path january = write("jan.csv", "n,mail\n1,a\n");
+    parley("append s", january).expect(0);
+    parley("append s --leave-out mail", write("mar.csv", "n,mail\n3,c\n")).expect(0);
+    parley("append s --leave-out mail", january).expect(6, "other columns left out");
+    parley("append s", write("apr.csv", "n,mail\n4,d\n")).expect(0, "left out mail");
+  }
 }

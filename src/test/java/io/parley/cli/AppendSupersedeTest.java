@@ -2,6 +2,7 @@ package io.parley.cli;
 
 import static io.parley.client.testing.LoopbackCluster.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -164,5 +165,82 @@ class AppendSupersedeTest extends ExportsFixture {
     cluster.advance(Duration.ofDays(1));
     parley("append s --supersede old", write("new", "7\n")).expect(6, "expired");
     assertEquals("", payloads());
+  }
+
+  @Test
+  void otherLoadsOfASourceAreNotVoidedUnasked() throws IOException {
+    parley("append s --id-field Id", costs("g.csv", "a11")).expect(0);
+    parley("append s --id-field Id", costs("g.csv", "a11 b22")).expect(0);
+    Path day = costs("day.csv", "c33");
+    parley("append s --supersede s:g.csv@2", day).expect(6, "s:g.csv@1");
+    String till = "append t --source till --id-field Id --replace";
+    parley(till, costs("day.csv", "a11")).expect(0);
+    parley(till, costs("day.csv", "c33")).expect(0);
+    parley(till, day, "--reload").expect(6, "till@1");
+    parley(till, day, "--supersede=day.csv").expect(6, "till@1");
+    parley(till, day, "--supersede=till").expect(0, "voided 1");
+  }
+
+  @Test
+  void aNameMeansTheFileInTheSameFolder() throws IOException {
+    Files.createDirectory(folder.resolve("n"));
+    Files.createDirectory(folder.resolve("s"));
+    parley("append s", costs("n/a.csv", "a11 b12"), costs("s/a.csv", "c13")).expect(0);
+    parley("append s --supersede a.csv", costs("b.csv", "a15")).expect(6, "whole path");
+    parley("append s --supersede a.csv", costs("n/b.csv", "a15")).expect(0, "voided 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--csv", "--id-field=Id"})
+  void aSupersededFileComesBackOnlyOnRequest(String ids) throws IOException {
+    defineView("Date", "Cost");
+    Path old = costs("a.csv", "a11 b22");
+    parley("append s", ids, old).expect(0);
+    parley("append s --supersede a.csv", ids, costs("b.csv", "a15 c33")).expect(0);
+    parley("append s --replace", ids, old).expect(ids.equals("--csv") ? 2 : 6, "--supersede");
+    assertEquals("2 for 8", totals());
+    parley(advice(parley("append s --undo b.csv"), "--supersede .*"), ids, old).expect(0);
+    assertEquals("2 for 3", totals());
+  }
+
+  @Test
+  void idsThatOtherRowsMayHaveAreNotProposed() throws IOException {
+    Path north = costs("n.csv", "a11 b22");
+    assertFalse(parley("append s --dry-run --key n", north).out().contains("--id-field"));
+    Path morning = write("m.csv", "Date,Amount\n2020-03-01,5\n2020-03-01,6\n");
+    assertFalse(parley("append s --dry-run", morning).out().contains("--id-field"));
+    parley("append s --id-field Id --key n", north).expect(0);
+    parley("append s --id-field Id --key s --replace", costs("s.csv", "a15"))
+        .expect(0, "another --key");
+  }
+
+  @Test
+  void anErasedRowDoesNotTakeItsNeighboursNumber() throws IOException {
+    String append = "append s --id-field r --row-ids --key-field who --removed-rows skip";
+    parley(append, write("a.csv", "r,who\nr1,alice\nr1,bob\n")).expect(0);
+    parley("erase --key alice --reason asked").expect(0);
+    Path swapped = write("b.csv", "r,who\nr1,bob\nr1,alice\n");
+    parley(append + " --supersede a.csv", swapped).expect(6, "may bring them back");
+    parley(append + " --replace --dry-run", swapped).expect(0, "their order");
+  }
+
+  @Test
+  void aReloadFindsItsLoadByContentOrIsRefused() throws IOException {
+    parley("append s", write("a.csv", "k,n\nx,1\n,7\n")).expect(0);
+    Path renamed = write("b.csv", "k,n\nx,1\n,7\n");
+    parley("append s --reload --fill-down k", renamed).expect(6, "finds no load");
+    parley("append s --reload --key x", renamed).expect(0, "voided 2");
+  }
+
+  @Test
+  void theAdviceForEqualRowsOutlastsALaterRewrite() throws IOException {
+    defineView("Date", "Cost");
+    Object files = new Path[] {costs("a.csv", "a11 b22"), costs("b.csv", "b22 c33")};
+    String advised = advice(parley("append s", files), "--id-field .*?(?= --reload)");
+    parley(advised, files, "--reload").expect(0);
+    parley(advised, costs("c.csv", "c35 d41"), "--replace").expect(0);
+    assertEquals("4 for 9", totals());
+    parley("append t", write("d.csv", "k,n\nx,1\n"), write("e.csv", "k,n\ny,2\nx,1\n"))
+        .expect(0, "never rewrites");
   }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,9 @@ final class BatchSender {
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
     }
+    if (options.numbersIds() && options.replaces() && !options.restores()) {
+      warnOfShifts(batch);
+    }
     if (pretended != null) {
       batch.forEach(row -> pretend(row, pretended));
       return;
@@ -161,6 +165,17 @@ final class BatchSender {
     }
     if (last && unawaited) {
       target.endedWithoutWrite();
+    }
+  }
+
+  private static void warnOfShifts(List<Row> batch) {
+    Function<Row, String> shared = row -> row.event.replaceFirst("(#[0-9]+)?\"$", "");
+    var removed = batch.stream().filter(row -> row.standing.isRemoved()).map(shared).toList();
+    for (Row row : batch) {
+      if (row.standing == Standing.CHANGED && removed.contains(shared.apply(row))) {
+        row.warning =
+            "it shares its id with an erased or voided row. If their order has changed, it is that row, and must be removed again";
+      }
     }
   }
 

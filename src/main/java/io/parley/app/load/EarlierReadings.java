@@ -10,6 +10,7 @@ import io.parley.app.load.read.Line;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  * that reach the first such row, and among the stream's ids.
  */
 record EarlierReadings(Target target, Bookmarks bookmarks, Input input) {
-  /** {@code leftOut} is what the stream's latest load left out. */
-  void requireNone(List<String> leftOut) throws IOException {
+  /** {@code leftOut} has each list of columns that a load of the stream left out. */
+  void requireNone(Set<List<String>> leftOut) throws IOException {
     List<String> now = input.options().list(Option.LEAVE_OUT);
-    if (!leftOut.equals(now)) {
-      requireNone(leftOut, false, "this row was loaded with other columns left out");
+    for (List<String> then : leftOut.isEmpty() ? Set.of(List.<String>of()) : leftOut) {
+      if (!Set.copyOf(then).equals(Set.copyOf(now))) {
+        requireNone(then, false, "this row was loaded with other columns left out");
+      }
     }
     if (input.mayDifferFromLegacy()) {
       requireNone(

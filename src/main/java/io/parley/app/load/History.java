@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,10 @@ record History(
   /** Whether a row that comes again with these options is known by its id. */
   boolean sharesIds(LoadOptions options) {
     return options.hasIds() && idRule(options).equals(ids);
+  }
+
+  Stream<Load> live() {
+    return loads.stream().filter(load -> !load.undone && !load.superseded);
   }
 
   Optional<Load> latest() {

@@ -51,10 +51,15 @@ final class IdColumns {
 
   private long rows;
 
-  /** {@code numbered} says that rows may share the values, in this file or in a later one. */
-  record Proposal(List<String> columns, boolean numbered) {
+  /**
+   * @param numbered whether rows may share the values, in this file or in a later one
+   * @param coarse whether it rests on a date, which a file with the rest of that day has too
+   * @param vague whether only their order would tell the rows of one date apart
+   */
+  record Proposal(List<String> columns, boolean numbered, boolean coarse, boolean vague) {
     JsonObject options() {
-      return JsonText.object("idField", String.join(",", columns), "rowIds", numbered);
+      return JsonText.object(
+          "idField", String.join(",", columns), "rowIds", numbered, "replace", !coarse);
     }
 
     String flags() {
@@ -125,7 +130,11 @@ final class IdColumns {
         chosen.remove(chosen.size() - 1);
       }
     }
-    return new Proposal(chosen, number.isEmpty() || distinct(chosen) < rows);
+    boolean coarse =
+        number.isEmpty()
+            && (!precise || values(first).allMatch(value -> value.startsWith("00:00", 11)));
+    boolean vague = coarse && (chosen.size() == 1 || distinct(chosen) < sample.size());
+    return new Proposal(chosen, number.isEmpty() || distinct(chosen) < rows, coarse, vague);
   }
 
   private static boolean isTransaction(String name) {

@@ -43,6 +43,9 @@ final class Load {
   boolean finished;
   boolean undone;
 
+  /** Whether a later load of the same source has taken its place. */
+  boolean superseded;
+
   /** How many of its entries were erased or voided before it was undone. */
   long removed;
 
@@ -72,6 +75,7 @@ final class Load {
     this.finished = json.getBoolean("finished", false);
     this.undone = json.getBoolean("undone", false);
 
+    this.superseded = json.getBoolean("superseded", false);
     this.removed = JsonText.number(json, "removed");
   }
 
@@ -102,6 +106,8 @@ final class Load {
             finished,
             "undone",
             undone,
+            "superseded",
+            superseded,
             "removed",
             removed));
   }
@@ -127,7 +133,7 @@ final class Load {
         "state",
         undone ? "undone" : state,
         "supersededBy",
-        successor);
+        superseded ? source : successor);
   }
 
   long entries() {

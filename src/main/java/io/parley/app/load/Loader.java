@@ -2,6 +2,7 @@ package io.parley.app.load;
 
 import io.parley.app.load.Bookmarks.Stored;
 import io.parley.app.load.option.BadLineException;
+import io.parley.app.load.option.JsonText;
 import io.parley.app.load.option.LoadException;
 import io.parley.app.load.option.LoadOptions;
 import io.parley.app.load.option.Option;
@@ -149,10 +150,16 @@ public final class Loader {
   private void run(Input input, Recognition.@Nullable Result found, Report report, boolean dryRun)
       throws IOException {
     Resumption resumption = found == null ? null : found.resumption();
+    String successor = resumption == null ? null : resumption.history().successor();
+    if (successor != null && input.options().replaces() && !input.options().supersedes()) {
+      throw Supersession.refusal(
+          "this file has been superseded, and --replace would bring its old rows back. Leave it out, or go back to it with --supersede "
+              + JsonText.quote(successor));
+    }
     boolean remembers = resumption != null && !input.options().has(Option.UNCHECKED, Option.TEXT);
     RecentFiles files = remembers ? recent() : new RecentFiles(JsonValue.EMPTY_JSON_OBJECT);
     JsonObject before = files.json();
-    files.leftOut = input.options().list(Option.LEAVE_OUT);
+    files.leftOut.add(input.options().list(Option.LEAVE_OUT));
     if (resumption != null && input.options().supersedes()) {
       resumption.superseding.forEach(files::forget);
     }
@@ -170,9 +177,7 @@ public final class Loader {
         appending.run(resumption, review);
         scan.finish(report);
       }
-      if (resumption != null
-          && resumption.history().successor() != null
-          && !input.options().supersedes()) {
+      if (resumption != null && successor != null && !input.options().supersedes()) {
         files.forget(resumption.source());
       }
       if (resumption != null && !dryRun) {
@@ -235,7 +240,8 @@ public final class Loader {
    * Voids the entries that a load has added. The result has the members {@code load}, {@code file},
    * {@code voided}, {@code removed} (erased or voided before), {@code replaced} (which stay so),
    * {@code overlapping} (later files that may have some of its rows), {@code reused} (rows with the
-   * id of an old entry) and {@code undoneBefore}.
+   * id of an old entry), {@code superseded} (files that it had replaced, which stay so) and {@code
+   * undoneBefore}.
    *
    * @param name a load's name, or a file or a source, which stands for its latest load. That may be
    *     undone already, so a repeated call never reaches an earlier load

@@ -66,19 +66,22 @@ final class RecentFiles {
   private final Set<String> columns = new LinkedHashSet<>();
   private final List<File> files = new ArrayList<>();
 
-  /** The columns that the latest load left out. */
-  List<String> leftOut;
+  /** Each list of columns that a load left out. That of a whole file is empty. */
+  final Set<List<String>> leftOut = new LinkedHashSet<>();
 
   RecentFiles(JsonObject value) {
-    leftOut = JsonText.texts(value, "leftOut");
+    JsonText.objects(value, "readings").forEach(one -> leftOut.add(JsonText.texts(one, "leftOut")));
+    if (leftOut.isEmpty() && !value.isEmpty()) {
+      leftOut.add(List.of());
+    }
     columns.addAll(JsonText.texts(value, "columns"));
     JsonText.objects(value, "files").forEach(file -> files.add(new File(file)));
   }
 
   JsonObject json() {
     return JsonText.object(
-        "leftOut",
-        leftOut.isEmpty() ? null : leftOut,
+        "readings",
+        leftOut.stream().map(names -> JsonText.object("leftOut", names)).toList(),
         "columns",
         columns,
         "files",
@@ -123,6 +126,11 @@ final class RecentFiles {
 
     private final RewrittenRows rewritten;
     private boolean hasNewLines;
+
+    /** The columns of new rows that another load left out. */
+    private final Set<String> exposed = new TreeSet<>();
+
+    private final List<String> watched;
     private final Input input;
     private final String source;
     private final String ids;
@@ -138,6 +146,9 @@ final class RecentFiles {
     Scan(Input input, String source) {
       this.input = input;
       this.source = source;
+      List<String> omitted = input.options().list(Option.LEAVE_OUT);
+      this.watched =
+          leftOut.stream().flatMap(List::stream).filter(name -> !omitted.contains(name)).toList();
       this.ids = History.idRule(input.options());
       String key = input.options().text(Option.KEY);
       this.producer = key == null ? 0 : (key.hashCode() & 0xffff) + 1;
@@ -174,6 +185,11 @@ final class RecentFiles {
         return;
       }
       hasNewLines |= isNew;
+      for (String name : watched) {
+        if (isNew && input.format().find(line.fields(), name) != null) {
+          exposed.add(name);
+        }
+      }
       coverage.see(line);
       idColumns.see(line);
       rewritten.see(line.fields());
@@ -209,12 +225,15 @@ final class RecentFiles {
 
     /** Warns of rows that count twice, and remembers the input. */
     void finish(Report report) {
+      warnOfOptions(report);
       Proposal found =
           idColumns.propose(rewritten.columns(), input.options().text(Option.KEY_FIELD));
       // An id from columns lacks the key, so the rows of two shops would replace each other.
       boolean proposes =
           !input.options().has(Option.ID_FIELD, Option.CLOUDEVENTS)
-              && files.stream().noneMatch(this::hasOtherKey);
+              && found != null
+              && !found.vague()
+              && (producer == 0 || found.columns().stream().anyMatch(TimeCoverage::isShop));
       Proposal proposal = proposes ? found : null;
       report.proposedIds = proposal == null ? null : proposal.options();
       related.stream()
@@ -251,6 +270,23 @@ final class RecentFiles {
         }
         files.add(new File(file.build()));
         files.subList(0, Math.max(0, files.size() - MAX_FILES)).clear();
+      }
+    }
+
+    private void warnOfOptions(Report report) {
+      if (!exposed.isEmpty()) {
+        report.warning(
+            Problem.of(
+                    "an earlier load left out %s, and this one does not. If that must not be stored, add --leave-out, and erase the entries that have it"
+                        .formatted(String.join(", ", exposed)))
+                .or("Leave it out", Option.LEAVE_OUT, List.copyOf(exposed)));
+      }
+      if (report.count(Standing.CHANGED) > 0
+          && related.stream().noneMatch(this::sharesIds)
+          && files.stream().anyMatch(file -> hasOtherKey(file) && sharesIds(file))) {
+        report.warning(
+            Problem.of(
+                "its rows replace entries of another --key, which is no part of an id. If both are to count, give each key its own stream, and load the other file again with --replace"));
       }
     }
 
@@ -302,7 +338,9 @@ final class RecentFiles {
       }
       // Superseding the previous export of a rolling window would void the rows that have left it.
       boolean whole = time != null && time.whole();
-      String option = "--supersede " + JsonText.quote(other.source());
+      // A source that the user named may hold other files too.
+      String name = other.source().contains(":") ? other.source() : other.path();
+      String option = "--supersede " + JsonText.quote(name);
       facts.add(
           whole
               ? "If this file replaces that one, load it with " + option
@@ -311,18 +349,19 @@ final class RecentFiles {
       Problem problem =
           Problem.of(
               other.equals(overlapped) ? Problem.numberOf(place) : 0, String.join(". ", facts));
-      problem =
-          ids.isEmpty() && other.ids().isEmpty() ? problem.settledBy(Option.ROW_IDS) : problem;
-      return whole
-          ? problem.or("It replaces " + other.path(), Option.SUPERSEDE, other.source())
-          : problem;
+
+      return whole ? problem.or("It replaces " + other.path(), Option.SUPERSEDE, name) : problem;
     }
 
     private String reload(@Nullable Proposal proposal) {
-      String plain = ids.isEmpty() ? "--row-ids" : "the same --id-field and";
-      String flags = proposal == null ? plain : proposal.flags();
-      return "load all files again, oldest first, with %s --reload, and later ones with --replace in place of --reload"
-          .formatted(flags);
+      String advice =
+          "load all files again, oldest first, with %s --reload, and later ones with --replace in place of --reload";
+      if (proposal == null) {
+        return advice.formatted("--id-field COLUMNS")
+            + ". Name columns that the exporter never rewrites, and that tell a row from all others, also of other shops. If there are none, use --row-ids, and --leave-out for each column that may be rewritten";
+      }
+      return advice.formatted(proposal.flags())
+          + (proposal.coarse() ? ". These ids need exports of whole days" : "");
     }
   }
 }

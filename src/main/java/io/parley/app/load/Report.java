@@ -219,7 +219,7 @@ public final class Report {
     return rows == 0;
   }
 
-  private long count(Standing standing) {
+  long count(Standing standing) {
     return counts.getOrDefault(standing, 0L);
   }
 

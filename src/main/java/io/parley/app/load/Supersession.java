@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Puts a file in the place of earlier ones, its <b>predecessors</b>, and voids the rows that it
@@ -48,36 +49,95 @@ final class Supersession {
     }
     String given = input.options().text(Option.SUPERSEDE);
     if (given != null) {
-      String name = given.replaceFirst("@[0-9]+$", "");
-      List<Stored> named = called(name);
-      if (named.isEmpty()) {
-        throw refusal("the stream remembers no load of %s; --loads lists them".formatted(given));
-      }
-      Stored last = named.get(named.size() - 1);
-      Stored current = current(last);
-      include(current.isCalled(name, current.history().path()) ? current : last);
+      includeNamed(given);
     }
     if (input.options().has(Option.RELOAD)) {
-      List<Stored> named = called(input.fileName());
-      Comparison comparison = new Comparison(input, named);
-      for (Stored one : named) {
-        if (comparison.changeOf(one.bookmark()).orElse("").equals(Comparison.OPTION_DIFFERS)) {
-          include(one);
-        }
-      }
+      includeOwn();
     }
   }
 
-  /** Oldest first, by the number in the alias, but those from the input's own folder come last. */
-  private List<Stored> called(String name) {
-    return bookmarks
-        .all()
-        .filter(one -> one.history().ids() != null && one.isCalled(name, one.history().path()))
-        .sorted(
-            Comparator.comparing((Stored one) -> one.history().path().equals(input.path()))
-                .thenComparingInt(one -> one.alias().length())
-                .thenComparing(Stored::alias))
-        .toList();
+  private void includeNamed(String given) {
+    String name = given.replaceFirst("@[0-9]+$", "");
+    List<Stored> named = nearest(one -> one.isCalled(name, one.history().path()));
+    if (named.isEmpty()) {
+      throw refusal("the stream remembers no load of %s; --loads lists them".formatted(given));
+    }
+    Stored last = named.get(named.size() - 1);
+    Stored current = current(last);
+    Stored file = current.isCalled(name, current.history().path()) ? current : last;
+    if (!name.equals(given)) {
+      requireOnly(file, load -> given.endsWith("@" + load.number));
+    } else if (file.bookmark().marks().isEmpty() && !name.equals(file.source())) {
+      requireOnlyLatest(file, name);
+    }
+    include(file);
+  }
+
+  private void includeOwn() throws IOException {
+    Comparison comparison = new Comparison(input, bookmarks.all().toList());
+    nearest(one -> comparison.changeOf(one.bookmark()).orElse("").equals(Comparison.OPTION_DIFFERS))
+        .forEach(this::include);
+    Optional<Stored> named =
+        Optional.ofNullable(input.options().text(Option.SOURCE)).flatMap(this::read);
+    if (predecessors.isEmpty() && named.isPresent()) {
+      requireOnlyLatest(named.get(), input.fileName());
+      include(named.get());
+    } else if (predecessors.isEmpty()) {
+      throw refusal(
+          "--reload finds no load with this file's rows. If it was loaded in another form, name that load with --supersede. If it is new, leave out --reload");
+    }
+  }
+
+  /** Each load of a source that the user named may have been another file, even under one name. */
+  private static void requireOnlyLatest(Stored file, String name) {
+    long latest = file.history().live().mapToLong(load -> load.number).max().orElse(0);
+    requireOnly(file, load -> load.number == latest && file.isCalled(name, load.file));
+  }
+
+  /** A source is superseded as a whole. One that has begun to supersede itself has passed this. */
+  private static void requireOnly(Stored file, Predicate<Load> meant) {
+    Load other = file.history().live().filter(meant.negate()).findFirst().orElse(null);
+    if (other != null && !file.history().superseding().contains(file.source())) {
+      throw LoadException.refusal(
+          Problem.of(
+                  "nothing was changed, because the load %s of %s would be voided too. To replace one load, take it back with --undo, and then load this file. To replace all loads of that source, give --supersede %s"
+                      .formatted(
+                          other.name(file.source()), other.file, JsonText.quote(file.source())))
+              .or("It replaces all loads of that source", Option.SUPERSEDE, file.source()));
+    }
+  }
+
+  /** The versions of one file, oldest first. The input's path, then its folder, settles a doubt. */
+  private List<Stored> nearest(Predicate<Stored> fits) {
+    List<Stored> all =
+        bookmarks
+            .all()
+            .filter(one -> one.history().ids() != null && fits.test(one))
+            .sorted(
+                Comparator.comparingInt((Stored one) -> one.alias().length())
+                    .thenComparing(Stored::alias))
+            .toList();
+    List<Stored> near =
+        preferring(
+            preferring(all, input.path()::equals),
+            path -> folder(path).equals(folder(input.path())));
+    List<String> paths = near.stream().map(one -> one.history().path()).distinct().toList();
+    if (paths.size() > 1
+        && near.stream().map(one -> current(one).source()).distinct().count() > 1) {
+      throw refusal(
+          "it may replace %s. Give --supersede with the whole path"
+              .formatted(String.join(" or ", paths)));
+    }
+    return near;
+  }
+
+  private static List<Stored> preferring(List<Stored> all, Predicate<String> path) {
+    List<Stored> some = all.stream().filter(one -> path.test(one.history().path())).toList();
+    return some.isEmpty() ? all : some;
+  }
+
+  private static String folder(String path) {
+    return path.substring(0, Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
   }
 
   private void include(Stored file) {
@@ -105,6 +165,7 @@ final class Supersession {
 
   /** Finds the entries to void, after a dry run of the file that has met no problem. */
   void plan(Resumption tried, Report report) {
+    boolean meant = predecessors.containsKey(tried.source());
     read(tried.source()).ifPresent(this::include);
     for (Stored file : List.copyOf(predecessors.values())) {
       Stored current = current(file);
@@ -119,7 +180,7 @@ final class Supersession {
       include(current);
     }
     // Only a source that the user names can have had other rows than the file has now.
-    if (!input.options().has(Option.SOURCE) || !input.options().hasIds()) {
+    if (!meant || !input.options().has(Option.SOURCE) || !input.options().hasIds()) {
       predecessors.remove(tried.source());
     }
     predecessors.values().removeIf(file -> file.history().successor() != null);
@@ -152,10 +213,15 @@ final class Supersession {
   private void note(JsonObject answer, History file, EntrySet kept, Report report) {
     String was = answer.getString("was", "");
     boolean byLoad = RowCorrections.isByALoad(answer);
+    boolean removed = was.equals("erased") || (was.equals("voided") && !byLoad);
+    // Rows that share an id are numbered by position, so a removed one may now have another's id.
+    if (removed && input.options().numbersIds() && !input.options().restores()) {
+      throw Recognition.mayComeBack("entries of " + file.path());
+    }
     if (kept.contains(JsonText.member(answer, "corrects")) || (was.equals("voided") && byLoad)) {
       return;
     }
-    if (was.equals("erased") || was.equals("voided")) {
+    if (removed) {
       // A hash of the row does not recognise it once a value has changed.
       boolean known = file.sharesIds(input.options()) && !History.ROW_IDS.equals(file.ids());
       if (!known && !input.options().restores()) {
@@ -192,11 +258,17 @@ final class Supersession {
     Voids voids = new Voids(target, reason, false, answer -> {});
     lacking.forEachEvent(voids::add);
     voids.flush();
+    boolean itself = predecessors.containsKey(successor);
     read(successor).ifPresent(own -> predecessors.put(successor, own));
     StringBuilder lines = new StringBuilder();
     for (Stored file : predecessors.values()) {
       History old = file.history();
       String next = file.source().equals(successor) ? null : successor;
+      if (itself && next == null) {
+        old.loads().stream()
+            .limit(Math.max(0, old.loads().size() - 1))
+            .forEach(load -> load.superseded = true);
+      }
       History now = new History(old.ids(), old.path(), old.loads(), old.rows(), List.of(), next);
       Stored marked = new Stored(file.source(), file.alias(), file.bookmark(), now);
       lines.append(bookmarks.save(marked, !file.bookmark().marks().isEmpty()));

@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,8 +85,25 @@ final class Undo {
         voided == 0 ? List.of() : overlapping,
         "reused",
         voided == 0 ? 0 : load.reused,
+        "superseded",
+        superseded(bookmarks),
         "undoneBefore",
         repeated);
+  }
+
+  /** The files whose rows were voided in favour of a source that now has none either. */
+  private List<String> superseded(Bookmarks bookmarks) {
+    if (stored.history().successor() != null
+        || stored.history().live().anyMatch(other -> other.number != load.number)) {
+      return List.of();
+    }
+    var own = stored.history().loads().stream().filter(one -> one.superseded);
+    var others =
+        bookmarks.all().map(Stored::history).filter(one -> stored.source().equals(one.successor()));
+    return Stream.concat(own, others.flatMap(History::live))
+        .map(one -> one.file)
+        .distinct()
+        .toList();
   }
 
   private boolean isNumbered() {

@@ -250,6 +250,12 @@ public final class AppendCommand extends NodeCommand {
               "warning: later files may have some of these rows too. To keep those rows, load the files again after the undo: "
                   + String.join(", ", result.texts("overlapping")));
     }
+    for (String earlier : result.texts("superseded")) {
+      terminal()
+          .error(
+              "warning: %s stays superseded. To bring its rows back, load it with --supersede %s"
+                  .formatted(earlier, JsonText.quote(result.text("load"))));
+    }
     if (result.number("reused") > 0) {
       terminal()
           .error(

@@ -65,8 +65,11 @@ final class LoadText {
     if (report.has("proposedIds")) {
       Fields ids = report.object("proposedIds");
       terminal.print(
-          "If exports may overlap, load each with --id-field \"%s\"%s --replace"
-              .formatted(ids.text("idField"), ids.flag("rowIds") ? " --row-ids" : ""));
+          "If exports may overlap, load each with --id-field \"%s\"%s%s"
+              .formatted(
+                  ids.text("idField"),
+                  ids.flag("rowIds") ? " --row-ids" : "",
+                  ids.flag("replace") ? " --replace" : ""));
     }
     report.objects("warnings").forEach(warning -> terminal.print("warning: " + counted(warning)));
     report.objects("problems").forEach(problem -> terminal.print("problem: " + counted(problem)));

@@ -112,6 +112,7 @@ class WorkbookTest extends InputFixture {
           a;n~x;=1+1 # - # {'leaveOut':['n']} # {a:x}
           a;n~x;2~小計;=SUM(B2:B2)~y;3~小計;=~計;=B3+B5 # - # {'summaryRows':'skip'} # {a:x,n:2} {a:y,n:3}
           a;b;n~x;t;2~x 計;;2~y;t;3~y 計;;3~計;;5 # - # {'summaryRows':'skip'} # {a:x,b:t,n:2} {a:y,b:t,n:3}
+          a;n~x;2~y;3~both;5=B2+B3 # - # {'summaryRows':'skip'} # {a:x,n:2} {a:y,n:3} {a:both,n:5}
           n;s~2;2=SUM(A$2:A2)~3;5=B2+A3 # - # {} # {n:2,s:2} {n:3,s:5}
           a;n~x;1.789~y;~z;1,5 # - # {'decimalComma':['n'],'fillDown':['n']} # {a:x,n:1.789} {a:y,n:1.789} {a:z,n:1.5}
           a;b;n~x;1;9~;2;~;4;9 # A2:A3 C2:C4 # {} # {a:x,b:1,n:9} {a:x,b:2,n:} {a:,b:4,n:}
@@ -133,5 +134,16 @@ class WorkbookTest extends InputFixture {
         problem(sheet("a;b;n~x;1;2~y;=1;=2", ""), "{'summaryRows':'skip'}")
             .message()
             .startsWith("line 3: b: its formula was saved without a result"));
+  }
+
+  @Test
+  void zerosAreDoubtfulWithoutARequestToRecalculate() throws IOException {
+    Path file = sheet("a;b;n~x;2;0.0=B2*2", "");
+    try (FileSystem zip = FileSystems.newFileSystem(file)) {
+      Path book = zip.getPath("xl/workbook.xml");
+      Files.writeString(book, Files.readString(book).replaceAll("<calcPr[^>]*>", ""));
+    }
+    assertEquals("{'a':'x','b':'2','n':'0'}", read(file, options("{}")));
+    assertTrue(warnings.toString().contains("saved as 0"));
   }
 }

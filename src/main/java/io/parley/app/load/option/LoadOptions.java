@@ -113,7 +113,13 @@ public final class LoadOptions {
 
   /** Whether any of them is given. */
   public boolean has(Option... options) {
-    return Stream.of(options).anyMatch(values::containsKey);
+    // This runs many times for each row, where a stream is too slow.
+    for (Option option : options) {
+      if (values.containsKey(option)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public @Nullable String text(Option option) {
@@ -149,6 +155,11 @@ public final class LoadOptions {
   /** Whether the entries bring their own identities, and need no sequence numbers. */
   public boolean hasIds() {
     return has(CLOUDEVENTS, ID_FIELD, ROW_IDS);
+  }
+
+  /** Whether rows that share the values of their id columns are told apart by their order. */
+  public boolean numbersIds() {
+    return has(ID_FIELD) && has(ROW_IDS);
   }
 
   /** Whether the file takes the place of an earlier one. */

@@ -311,7 +311,8 @@ public final class LineFormat {
         : found.equals(JsonValue.NULL) || (found instanceof String text && text.isBlank());
   }
 
-  private @Nullable Object find(Object value, String field) {
+  /** The value of a column or of a path; null if there is none. */
+  public @Nullable Object find(Object value, String field) {
     if (value instanceof Map<?, ?> top && top.containsKey(field)) {
       return top.get(field);
     }

@@ -19,6 +19,8 @@ record Cell(String text, Type type, Role role) {
   enum Role {
     VALUE,
     SUM,
+    /** Single cells with plus signs between them. */
+    ADDITION,
     STATISTIC
   }
 

@@ -31,7 +31,11 @@ record Row(long line, List<String> cells, boolean unterminated, List<Cell> typed
   }
 
   boolean hasFormula(Cell.Role role) {
-    return typed.stream().anyMatch(cell -> cell.role() == role);
+    return typed.stream()
+        .anyMatch(
+            cell ->
+                cell.role() == role
+                    && (role != Cell.Role.ADDITION || cell.type() != Cell.Type.DATE));
   }
 
   /** Empty beyond the row's end. */

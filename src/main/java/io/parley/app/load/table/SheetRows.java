@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Libraries save a formula without a result, or with 0, and ask for a recalculation on opening.
  * In such a workbook, a 0 counts as unsaved if no formula of the sheet has another result, and as
- * doubtful if none in its column has. That and the merged ranges, which follow the last row, are
- * known only after a whole pass, the {@link Survey}.
+ * doubtful if none in its column has. Some do not ask, so without that request a 0 is doubtful in
+ * the first case, or if it is spelled 0.0. That and the merged ranges, which follow the last row,
+ * are known only after a whole pass, the {@link Survey}.
  */
 final class SheetRows implements Sample.Rows {
   private static final Pattern ADDRESS = Pattern.compile("\\b([A-Z]{1,3})[0-9]+\\b");
@@ -26,7 +27,7 @@ final class SheetRows implements Sample.Rows {
   /** These match formulas in which # stands for a cell of the formula's own column. */
   private static final Pattern SUM =
       Pattern.compile(
-          "(SUM|SUBTOTAL|AGGREGATE)\\([0-9,]*+#([#:,+]|\\)\\+SUM\\()*+\\)|#(\\+#)++|SUBTOTAL\\(\\d+,[^\\[]*\\[[^\\[]*]\\)");
+          "(SUM|SUBTOTAL|AGGREGATE)\\([0-9,]*+#([#:,+]|\\)\\+SUM\\()*+\\)|SUBTOTAL\\(\\d+,[^\\[]*\\[[^\\[]*]\\)");
 
   private static final Pattern STATISTIC =
       Pattern.compile("(SUM|AVERAGE|COUNT|MIN|MAX|MEDIAN)\\w*\\([^()]*#:#[^()]*\\)");
@@ -153,13 +154,15 @@ final class SheetRows implements Sample.Rows {
       return cell;
     } else if (value == null || (value.isEmpty() && type.matches("n?"))) {
       return new Cell("", Cell.Type.UNSAVED, formula);
-    } else if (survey.recalculates
+    } else if ((survey.recalculates || value.equals("0.0") || survey.computed.isEmpty())
         && !value.isEmpty()
         && isPlaceholder(value)
         && !survey.computed.get(column)) {
       return new Cell(
           cell.text(),
-          survey.computed.isEmpty() ? Cell.Type.UNSAVED : Cell.Type.DOUBTFUL_ZERO,
+          survey.recalculates && survey.computed.isEmpty()
+              ? Cell.Type.UNSAVED
+              : Cell.Type.DOUBTFUL_ZERO,
           formula);
     }
     return cell;
@@ -182,6 +185,9 @@ final class SheetRows implements Sample.Rows {
         shape
             .replaceAll("^[=+]+|\\s|_XLFN\\.", "")
             .replaceFirst("^(?:ROUND|IFERROR)\\((.*),[^,]*\\)$", "$1");
+    if (shape.matches("#(\\+#)++")) {
+      return Cell.Role.ADDITION;
+    }
     if (SUM.matcher(shape).matches()) {
       return Cell.Role.SUM;
     }

@@ -66,7 +66,16 @@ final class SummaryRows {
   boolean hasTotalFormula(Row row) {
     return !legacy
         && (row.hasFormula(Cell.Role.SUM)
+            || (row.hasFormula(Cell.Role.ADDITION) && !isRecord(row))
             || (row.hasFormula(Cell.Role.STATISTIC) && hasNewGap(row)));
+  }
+
+  /** A bundle's price adds cells as a grand total does, but that has only a label beside it. */
+  private boolean isRecord(Row row) {
+    long plain = row.filled().filter(at -> row.typed().get(at).role() == Cell.Role.VALUE).count();
+    return !hasNewGap(row)
+        && (groups.isEmpty() || plain > 1)
+        && row.cells().stream().noneMatch(TOTAL.asMatchPredicate());
   }
 
   /** The sums since the last total of the same shape. */

@@ -71,6 +71,12 @@ final class TypedCells {
                         .formatted(name, name))
                 .in(name)
                 .or("Give it to each row", Option.FILL_DOWN, List.of(name)));
+      } else if (cell.role() == Cell.Role.ADDITION && cell.isAmount()) {
+        warnings.accept(
+            row.problem(
+                    name
+                        + ": it adds up other rows, and is loaded as a record. If it is a total, label it Total")
+                .in(name));
       } else if (cell.type() == Cell.Type.ERROR && option == null) {
         warnings.accept(
             row.problem("%s: the error %s is stored as text".formatted(name, cell.text()))
