@@ -74,7 +74,7 @@ function optionOf(name, typed) {
  * @param {Problem} problem
  */
 function wording({message, choices}) {
-  const facts = message.replace(/ \([^()]*--([^()]|\([^()]*\))*\)/g, '').replace(/got (.+), want its format/, '$1 can be read in several ways').split(/(?<=[;.]) /).filter(part => !/(^|\s)--[a-z]/.test(part));
+  const facts = message.replace(/ \([^()]*--([^()]|\([^()]*\))*\)/g, '').replace(/got (.+), want its format/, '$1 needs a format').split(/(?<=[;.]) /).filter(part => !/(^|\s)--[a-z]/.test(part));
   return capitalised(choices.length > 0 && facts.length > 0 ? facts.join(' ') : message).replace(/[;.]?$/, '.');
 }
 
@@ -84,7 +84,7 @@ export function questions({problems, warnings}, options, change, mayCorrect) {
   function question(problem, tone) {
     const {choices, option = '', count, column} = problem;
     const allowed = choices.filter(choice => mayCorrect || !(choice.options.replace || choice.options.supersede));
-    const typed = choices.length === 0 && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(options, patch)));
+    const typed = (choices.length === 0 || option === 'columns') && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(options, patch)));
     // The preview lists no columns while each row has a problem.
     const omit = column && choices.some(choice => choice.options.verbatim) && button(`Leave out ${column}`, () => change(patched(options, {leaveOut: [column]})));
     const content = [

@@ -38,6 +38,8 @@ class AppendCellsTest extends FilesFixture {
 
   @Test
   void whatLoadedWithoutAStopGetsAWarning() {
+    piped("d,No.\n2 févr. 2024,200011-\n", "append v --csv").expect(0, "no view reads");
+    piped("d,n\n合計,3\n2025-10-01,1\n2025-11-01,2\n", "append w --csv").expect(0, "is a total");
     parley("append s", SMALL.resolve("compact.csv")).expect(0, "--date 'Date=yyyyMMdd'");
     parley("append t", SMALL.resolve("local-date.jsonl")).expect(0, "--date 'date=");
     piped("m,n\n\" $ 1.50 \",\"$2.50 \"\n", "append u --csv").expect(0, "--decimal-point 'm,n'");
@@ -84,7 +86,7 @@ class AppendCellsTest extends FilesFixture {
   void eachListOfLeftOutColumnsIsRemembered() throws IOException {
     Path january = write("jan.csv", "n,mail\n1,a\n");
     parley("append s", january).expect(0);
-    parley("append s --leave-out mail", write("mar.csv", "n,mail\n3,c\n")).expect(0);
+    parley("append s --leave-out mail,x", write("mar.csv", "n,mail,x\n3,c,c\n")).expect(0);
     parley("append s --leave-out mail", january).expect(6, "other columns left out");
     parley("append s", write("apr.csv", "n,mail\n4,d\n")).expect(0, "left out mail");
   }

@@ -120,7 +120,9 @@ final class IdColumns {
     usable.stream()
         .filter(
             name ->
-                TimeCoverage.isShop(name) || (number.isEmpty() && name.equalsIgnoreCase(keyField)))
+                TimeCoverage.isShop(name)
+                    || (number.isEmpty() && name.equalsIgnoreCase(keyField))
+                    || (number.isEmpty() && words(name).equals("sku")))
         .limit(2)
         .forEach(chosen::add);
     for (String name : precise ? List.<String>of() : usable) {

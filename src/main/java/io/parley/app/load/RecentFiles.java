@@ -146,9 +146,12 @@ final class RecentFiles {
     Scan(Input input, String source) {
       this.input = input;
       this.source = source;
-      List<String> omitted = input.options().list(Option.LEAVE_OUT);
+
       this.watched =
-          leftOut.stream().flatMap(List::stream).filter(name -> !omitted.contains(name)).toList();
+          leftOut.stream()
+              .flatMap(List::stream)
+              .flatMap(names -> Stream.of(names.split(",")))
+              .toList();
       this.ids = History.idRule(input.options());
       String key = input.options().text(Option.KEY);
       this.producer = key == null ? 0 : (key.hashCode() & 0xffff) + 1;

@@ -54,6 +54,8 @@ public final class LocalValues {
   private static final Pattern NAME_OF_A_NUMBER =
       Pattern.compile("(?iu).*(id|n[or]\\.?|number|code|zip|amount|total|price|count|tokens)");
 
+  private static final Pattern FOREIGN_DATE =
+      Pattern.compile("\\d\\d?\\.? \\p{L}{3,}\\.? 20\\d\\d\\b.*");
   private static final String COMPACT = "yyyyMMddHHmmss";
 
   /** The patterns that are offered for a date, if they can read it. */
@@ -95,6 +97,7 @@ public final class LocalValues {
 
   private final List<Column> columns = new ArrayList<>();
   private final List<Row> sample;
+  private final List<Problem> notDates = new ArrayList<>();
 
   /** Columns of dates with words, such as a zone's name. Released commands took them for text. */
   private final List<Column> wordyDates = new ArrayList<>();
@@ -114,6 +117,9 @@ public final class LocalValues {
       List<String> cells =
           sample.stream().filter(row -> row.has(index)).map(row -> row.cell(index)).toList();
       boolean text = 2 * cells.stream().filter(Row::isNumberOrDate).count() < cells.size();
+      if (!cells.isEmpty() && sample.get(0).has(index) && !named.contains(names.cell(index))) {
+        noteIfNoDate(names.cell(index), cells);
+      }
       boolean padded =
           text
               && 2 * cells.stream().map(DecimalMark::unpadded).filter(Row::isNumberOrDate).count()
@@ -133,6 +139,20 @@ public final class LocalValues {
                 row ->
                     columns.stream()
                         .anyMatch(column -> doubt(column, row) != null && isFault(column, row)));
+  }
+
+  private void noteIfNoDate(String name, List<String> cells) {
+    String first = cells.get(0);
+    boolean label =
+        cells.size() > 2
+            && !Character.isDigit(first.charAt(0))
+            && cells.stream().skip(1).allMatch(cell -> cell.matches("\\d{4}-\\d\\d-.*"));
+    if (label || (FOREIGN_DATE.matcher(first).matches() && !isDate(first))) {
+      String advice = label ? "If this row is a total, delete it" : "Export months as numbers";
+      String text =
+          "%s: no view reads %s as a date. %s".formatted(name, JsonText.shown(first), advice);
+      notDates.add(sample.get(0).problem(text).in(name));
+    }
   }
 
   /** Warnings about the values of a JSON object, by their paths. */
@@ -156,7 +176,7 @@ public final class LocalValues {
 
   /** Points out the columns that probably have dates or amounts, but may be loaded as they are. */
   List<Problem> hints(boolean table) {
-    List<Problem> found = new ArrayList<>();
+    List<Problem> found = new ArrayList<>(notDates);
     for (Column column : wordyDates) {
       Row row = sample.stream().filter(one -> one.has(column.index)).findFirst().orElseThrow();
       found.add(orVerbatim(column, Objects.requireNonNull(doubt(column, row))));
@@ -245,7 +265,9 @@ public final class LocalValues {
   /** Null if the cell leaves no doubt. */
   private @Nullable Problem doubt(Column column, Row row) {
     String cell = row.cell(column.index);
-    if (USUAL.matcher(cell).matches() || cell.equals("-")) {
+    if (USUAL.matcher(cell).matches()
+        || cell.equals("-")
+        || (cell.endsWith("-") && column.name.matches("(?i).*\\b(id|n[or]\\.?)"))) {
       return null;
     }
     if (isDate(cell)) {
