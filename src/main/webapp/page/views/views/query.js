@@ -1,4 +1,4 @@
-/** What the address says about one view. Apart from `view`, `show`, `range`, `chart`, `compare`, `order` (the `sort` of entries), `period` and `number`, it has the API's parameters. */
+/** What the address says about one view. Apart from `view`, `show`, `range`, `chart`, `compare`, `plain` (without stored formulas), `order` (the `sort` of entries), `period` and `number`, it has the API's parameters. */
 
 import {path} from '../../client.js';
 import {numericValues} from './figures.js';

@@ -22,7 +22,8 @@ const PAGE_SIZE = 50;
 
 /** @type {(context: Context) => Section} */
 export function totals(context) {
-  const {tab, query, asked, definition, formulas, isReady, draw, ask} = context;
+  const {tab, query, asked, definition, isReady, draw, ask} = context;
+  const formulas = asked.has('plain') ? [] : context.formulas;
   const window = windowOf(asked);
   const by = listOf(asked, 'by');
   const values = Object.entries(definition.values ?? {});

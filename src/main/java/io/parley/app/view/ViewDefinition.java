@@ -319,7 +319,7 @@ public record ViewDefinition(
   }
 
   /** Whether it rejects an entry that is not JSON. */
-  boolean needsJson() {
+  public boolean needsJson() {
     return !formulas.isEmpty()
         || time != null
         || key != null

@@ -85,6 +85,8 @@ export function calculateMenu(tab, menus, {definition, query, ask}, stored) {
     comparisons(query, definition).map(({name, title, lacks}) =>
       checkbox(lacks ? `${title} (${lacks})` : title, {name: 'compare', value: name, disabled: Boolean(lacks), checked: !lacks && chosen.includes(name), onchange: () => toggle(name)}),
     ),
+    // A stored formula may fail for one group, which must not keep anyone from the view's own values.
+    stored.length > 0 && checkbox('Stored formulas', {checked: !query.has('plain'), onchange: () => ask(changed(query, {plain: query.has('plain') ? undefined : 'true', sort: undefined}))}),
     stored.map(one => [row(`${one.name}=${one.formula}`, mayStore && [button('Edit', () => edit(one)), button('Delete', () => remove(one))]), one.problem && hint(one.problem)]),
     query.getAll('derive').map(text => row(text, button('Remove', () => ask(without(derivedName(text)))))),
     option('Add a formula…', () => edit()),

@@ -1,13 +1,16 @@
 package io.parley.app.view.http;
 
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Versions;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
+import io.parley.app.view.Window;
 import io.parley.app.view.formula.Formula;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.query.Filter;
 import io.parley.app.view.query.ResultPage;
 import io.parley.app.view.query.Selection;
+import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.words.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +77,20 @@ final class QueryWarnings {
       }
     }
     return warnings;
+  }
+
+  /** Half a month beside a whole one looks like a fall. */
+  static List<String> ofComparison(ViewDefinition view, TotalsQuery query) {
+    Window window = query.window();
+    long to = query.selection().to();
+    return window != null
+            && query.derivation().lookback() > 0
+            && to != EventTime.MAX
+            && view.start(window, to) != to
+        ? List.of(
+            "previous: the range has only a part of its last %s, but the whole one before it"
+                .formatted(window.label()))
+        : List.of();
   }
 
   private static Optional<String> hint(ViewDefinition view, String name, String value) {

@@ -51,6 +51,11 @@ final class VersionWarnings {
     versions.keySet().removeIf(periods -> !isSelected(view, periods, selection));
     versions.forEach(
         (periods, version) -> {
+          if (selection.words() != null && version.texts().isEmpty() && version.needsJson()) {
+            warnings.add(
+                "q: %s have no texts to search, so no word finds or excludes their entries"
+                    .formatted(periods));
+          }
           IntStream.range(version.fields().size(), view.fields().size())
               .filter(fields)
               .forEach(

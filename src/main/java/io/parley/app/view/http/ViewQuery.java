@@ -226,7 +226,11 @@ public final class ViewQuery {
             value.omitted().conflicts(),
             value.expired(),
             closed != null && closed.includesErased()),
-        Stream.of(lagWarning(), VersionWarnings.of(definition(), query), value.warnings())
+        Stream.of(
+                lagWarning(),
+                VersionWarnings.of(definition(), query),
+                QueryWarnings.ofComparison(definition(), query),
+                value.warnings())
             .flatMap(List::stream)
             .toList());
   }

@@ -43,6 +43,9 @@ public final class DerivedRows {
   private final List<Integer> outputs;
   private final boolean keepsRows;
 
+  /** The range cuts a window short that starts earlier. */
+  private final long from;
+
   /** The last row of each group. */
   private final Map<List<@Nullable String>, Row> last = new HashMap<>();
 
@@ -53,6 +56,7 @@ public final class DerivedRows {
 
   public DerivedRows(ViewDefinition view, TotalsQuery query) {
     this.view = view;
+    this.from = query.selection().from();
     this.window = query.window();
     this.derivation = query.derivation();
     this.keepsRows = derivation.needsWindow();
@@ -128,7 +132,7 @@ public final class DerivedRows {
             switch (call.function()) {
               case TOTAL -> (all == null ? row : all).slots[call.argument()];
               case PREVIOUS ->
-                  before != null && before.start == previousStart
+                  before != null && before.start == previousStart && before.start >= from
                       ? before.slots[call.argument()]
                       : null;
               case RUNNING ->

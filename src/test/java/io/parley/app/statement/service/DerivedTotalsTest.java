@@ -64,7 +64,7 @@ class DerivedTotalsTest extends SalesFixture {
           by=key&derive=x=case when amount > 50 then upper(key) end | - BIRCH -
           window=month&derive=x=round(100 * amount / previous(amount) - 100) | - -75
           window=month&from=2027-02-01&derive=x=previous(amount) | 100.00
-          window=month&from=2027-01-03&derive=x=previous(amount) | - 60.00
+          window=month&from=2027-01-03&derive=x=previous(amount) | - -
           window=day&derive=x=previous(amount) | - 40.00 -
           window=month&derive=x=running(amount) | 100.00 125.00
           """)
@@ -124,5 +124,12 @@ class DerivedTotalsTest extends SalesFixture {
 
     a.node.write(a.node.views.deleting(VIEW));
     assertEquals(Map.of(), formulas.texts());
+  }
+
+  @Test
+  void aComparisonWithHalfAWindowWarns() {
+    String query = "window=month&derive=x=previous(amount)&to=";
+    assertTrue(totals(a, query + "2027-02-15").get("warnings").toString().contains("only a part"));
+    assertEquals(null, totals(a, query + "2027-03-01").get("warnings"));
   }
 }
