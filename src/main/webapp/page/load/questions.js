@@ -58,6 +58,17 @@ export function patched(options, patch) {
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value));
 }
 
+/** @type {(options: Options, name: string, column: string) => Options} Takes a column out of a list, whose items may be like `a,b=d.M.y`. */
+function without(options, name, column) {
+  const isOther = (/** @type {string} */ one) => one.trim().toLowerCase() !== column.toLowerCase();
+  const items = [options[name] ?? []].flat().map(String).flatMap(item => {
+    const end = name === 'date' ? item.lastIndexOf('=') : item.length;
+    const others = isOther(item.slice(0, end)) ? item.slice(0, end).split(',').filter(isOther) : [];
+    return others.length > 0 ? [others.join(',') + item.slice(end)] : [];
+  });
+  return {...options, [name]: items.length > 0 && items};
+}
+
 /** @type {(name: string, typed: string) => Options} */
 function optionOf(name, typed) {
   const example = OPTIONS[name]?.[1];
@@ -84,14 +95,18 @@ export function questions({problems, warnings}, options, change, mayCorrect) {
   function question(problem, tone) {
     const {choices, option = '', count, column} = problem;
     const allowed = choices.filter(choice => mayCorrect || !(choice.options.replace || choice.options.supersede));
-    const typed = (choices.length === 0 || option === 'columns') && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(options, patch)));
+    // An answer takes the place of a format that does not fit its column.
+    const misfit = choices.length === 0 && ['date', 'decimalComma', 'decimalPoint'].includes(option) && column;
+    const rest = misfit ? without(options, option, misfit) : options;
+    const keep = misfit && button(`Keep ${misfit} as it is`, () => change(patched(rest, {verbatim: [misfit]})));
+    const typed = (choices.length === 0 || option === 'columns') && OPTIONS[option]?.[1] !== undefined && answerForm(option, option === 'date' && column ? `${column}=` : '', patch => change(patched(rest, patch)));
     // The preview lists no columns while each row has a problem.
     const omit = column && choices.some(choice => choice.options.verbatim) && button(`Leave out ${column}`, () => change(patched(options, {leaveOut: [column]})));
     const content = [
       el('p', {}, el('strong', {}, tone === 'bad' ? 'Needs an answer' : 'Worth a look'), count > 1 && ` · ${number(count)} times`),
       el('p', {}, wording(problem)),
       allowed.length < choices.length && hint('Replacing rows needs the role parley-corrector.'),
-      toolbar(allowed.map(choice => button(choice.label, () => change(patched(options, choice.options)))), omit),
+      toolbar(allowed.map(choice => button(choice.label, () => change(patched(options, choice.options)))), keep, omit),
       typed,
     ];
     return keyed(problem.message, notice(tone, el('div', {class: 'load-note'}, content)));

@@ -43,6 +43,9 @@ class InputTest extends InputFixture {
           t.csv  # a,d,d~x,1.2.2026,$1~ # {'leaveOut':['D']} # {'a':'x'}
           t.json # {'n':1.50}~{'u':[{'m':1,'k':null}],'M':2}~ # {'leaveOut':['u.m,m']} # {'n':1.50} {'u':[{'k':null}]}
           t.json # [{'d':20260302,'i':[{'p':'1,5'},{'p':1.789}]}] # {'elements':true,'date':['d=yyyyMMdd'],'decimalComma':['i.p']} # {'d':'2026-03-02','i':[{'p':'1.5'},{'p':1.789}]}
+          t.csv  # d,n~2 févr. 2024,1~3 MÄRZ 2024,2~4 dic 2024,3~ # {'date':['d=d MMM y']} # {'d':'2024-02-02','n':'1'} {'d':'2024-03-03','n':'2'} {'d':'2024-12-04','n':'3'}
+          t.csv  # d,n~All,$3~2026-01,$1~2026-02,$2~ # {'decimalPoint':['n'],'summaryRows':'skip'} # {'d':'2026-01','n':'1'} {'d':'2026-02','n':'2'}
+          t.csv  # d,n~due,4~2026-01,1~2026-02,2~ # {'summaryRows':'skip'} # {'d':'due','n':'4'} {'d':'2026-01','n':'1'} {'d':'2026-02','n':'2'}
           t.csv  # d,n~44621,1~ # {'date':['d=serial1904']} # {'d':'2026-03-02','n':'1'}
           t.csv  # d,n~1.7.2026 9:00 MST,1~1.7.2026 9:00 cest,2~ # {'date':['d=d.M.y H:mm z']} # {'d':'2026-07-01T09:00:00-07:00','n':'1'} {'d':'2026-07-01T09:00:00+02:00','n':'2'}
           t.csv  # d,n~1.7.2026 9:00 Asia/Tokyo,1~1.7.2026 9:00 GMT+02:00,2~ # {'date':['d=d.M.y H:mm z']} # {'d':'2026-07-01T09:00:00+09:00','n':'1'} {'d':'2026-07-01T09:00:00+02:00','n':'2'}
@@ -63,6 +66,8 @@ class InputTest extends InputFixture {
           t.csv  # a;n~x;1.234,5~                 # 2 # n # {'a':'x','n':'1234.5'}
           t.csv  # l,m,n~$1.50,'$2.00 ',3~1,2,'1,234'~ # 2 # l # {'l':'1.50','m':'2.00','n':'3'} {'l':'1','m':'2','n':'1234'}
           t.csv  # a,n~x,1~Total,1~               # 3 #   # {'a':'x','n':'1'}
+          t.csv  # r,n~17-,$1.50~A-1,2~           # 2 # n # {'r':'17-','n':'1.50'} {'r':'A-1','n':'2'}
+          t.csv  # x,1~                           # 1 #   # {'column1':'x','column2':'1'}
           t.csv  # a|n~x|1~                       # 1 #   # {'a':'x','n':'1'}
           t.txt  # a,n~x,1~                       # 1 #   # {'a':'x','n':'1'}
           t.json # [~{'n':1}~]                    # 1 #   # {'n':1}
@@ -119,6 +124,7 @@ class InputTest extends InputFixture {
           {'mail':1}         # {'leaveOut':['mial']} # --leave-out: got "mial"
           a,mail~x,1~        # {'leaveOut':['mial'],'csv':true} # --leave-out: got "mial"
           m,n~$1.5,2~3,$4.5~ # {'csv':true}     # --decimal-point 'm,n'
+          d,n~2 listopad 2024,1~ # {'date':['d=d MMM y']} # languages disagree
           [1]                # {'records':'R'}  # give --elements
           1                  # {'recrds':'R'}   # option "recrds": unknown
           1                  # {'date':'d=y'}   # want an array of strings

@@ -7,15 +7,18 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
+import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,12 +36,17 @@ final class DatePattern {
   private static final Pattern ABBREVIATION =
       Pattern.compile("[A-Za-z]{2,5}(?![-+/_A-Za-z]| [A-Za-z]+ [A-Za-z]| (?i:Time))");
 
+  private static final Pattern WORD = Pattern.compile("([\\p{L}\\p{M}]+)\\.?");
+
   private final String pattern;
   private final DateTimeFormatter format;
   private final ZoneNames zones;
 
   /** Reads what comes before a zone's name. Null unless the pattern has such a name. */
   private final @Nullable DateTimeFormatter beforeName;
+
+  /** Reads what comes before a month's name. Null unless the pattern has such a name. */
+  private final @Nullable DateTimeFormatter beforeMonth;
 
   /** Reads a cell from which the zone's name was removed. */
   private final DateTimeFormatter withoutName;
@@ -51,6 +59,8 @@ final class DatePattern {
       // Spreadsheets drop leading zeros.
       String lenient = pattern.replaceAll("(?<![A-Za-z])([dMHh])\\1(?![A-Za-z])", "$1");
       this.format = formatter(lenient);
+      int month = lenient.indexOf("MMM");
+      this.beforeMonth = month < 0 ? null : formatter(lenient.substring(0, month));
       Matcher name = ZONE_NAME.matcher(lenient);
       this.beforeName = name.find() ? formatter(lenient.substring(0, name.start())) : null;
       this.withoutName = formatter(name.replaceFirst(""));
@@ -89,6 +99,25 @@ final class DatePattern {
     return name.lookingAt() ? name.toMatchResult() : null;
   }
 
+  private String withEnglishMonth(String text) {
+    ParsePosition end = new ParsePosition(0);
+    if (beforeMonth == null || beforeMonth.parseUnresolved(text, end) == null) {
+      return text;
+    }
+    Matcher word = WORD.matcher(text).region(end.getIndex(), text.length());
+    Set<Month> months = word.lookingAt() ? MonthNames.meanings(word.group()) : Set.of();
+    if (months.size() > 1) {
+      throw new IllegalArgumentException(
+          "want the month as a number, since languages disagree about " + word.group());
+    }
+    TextStyle style = pattern.contains("MMMM") ? TextStyle.FULL : TextStyle.SHORT;
+    return months.isEmpty()
+        ? text
+        : text.substring(0, word.start())
+            + months.iterator().next().getDisplayName(style, Locale.US)
+            + text.substring(pattern.matches(".*MMM['\\[]*\\..*") ? word.end(1) : word.end());
+  }
+
   boolean reads(String cell) {
     try {
       return !iso(cell).isEmpty();
@@ -100,7 +129,7 @@ final class DatePattern {
   /** A time gets an offset only if the cell has one, or a zone. */
   String iso(String cell) {
     try {
-      String text = cell.replaceAll("\\h", " ");
+      String text = withEnglishMonth(cell.replaceAll("\\h", " "));
       MatchResult name = abbreviation(text);
       TemporalAccessor parsed =
           name == null

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A text's separator, and where its table begins.
@@ -24,6 +25,15 @@ record Layout(char separator, long line) {
   private record Candidate(char separator, List<Row> titles, Row header, List<Row> records) {
     boolean fits(Row row) {
       return row.cells().size() >= header.width() && row.width() <= header.cells().size();
+    }
+
+    /** A table without a header must begin on the first line. */
+    Problem orNumbered(Problem problem) {
+      List<String> names =
+          IntStream.rangeClosed(1, header.cells().size()).mapToObj(n -> "column" + n).toList();
+      return titles.isEmpty()
+          ? problem.or("There is no header: number the columns", Option.COLUMNS, names)
+          : problem.settledBy(Option.COLUMNS);
     }
 
     long fitting() {
@@ -88,11 +98,11 @@ record Layout(char separator, long line) {
     } else if (!best.records.isEmpty() && best.records.stream().noneMatch(Row::hasNumberOrDate)) {
       // Where all is text, nothing tells a header from a record.
       warnings.accept(
-          Problem.of(
+          best.orNumbered(
+              Problem.of(
                   best.header.line(),
                   "line %s is taken as the header, with the first column %s. For a file without a header, give --columns"
-                      .formatted(best.header.line(), JsonText.shown(best.header.cell(0))))
-              .settledBy(Option.COLUMNS));
+                      .formatted(best.header.line(), JsonText.shown(best.header.cell(0))))));
     }
     return new Layout(best.separator, best.header.line());
   }
@@ -171,11 +181,11 @@ record Layout(char separator, long line) {
       if (Row.isNumberOrDate(name)) {
         throw new CsvException(
             header,
-            header
-                .problem(
-                    "got %s, want the name of a column. Give the header's line with --header-line, or the names for a file without one with --columns"
-                        .formatted(JsonText.shown(name)))
-                .settledBy(Option.COLUMNS)
+            table
+                .orNumbered(
+                    header.problem(
+                        "got %s, want the name of a column. Give the header's line with --header-line, or the names for a file without one with --columns"
+                            .formatted(JsonText.shown(name))))
                 .or("This line is the header", Option.HEADER_LINE, header.line()));
       }
     }

@@ -38,6 +38,7 @@ public final class LocalValues {
       Pattern.compile("[,(\u2212'\u2019\\p{Sc}]|-$|\\h\\d{3}\\.");
 
   private static final Pattern THOUSANDS_OR_FRACTION = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
+  private static final Pattern CODE = Pattern.compile("\\p{L}[-/_\\p{L}]*+\\d[-/\\w]*");
   private static final Pattern FRACTION = Pattern.compile("-?\\d+\\.\\d+");
 
   /**
@@ -54,8 +55,9 @@ public final class LocalValues {
   private static final Pattern NAME_OF_A_NUMBER =
       Pattern.compile("(?iu).*(id|n[or]\\.?|number|code|zip|amount|total|price|count|tokens)");
 
-  private static final Pattern FOREIGN_DATE =
-      Pattern.compile("\\d\\d?\\.? \\p{L}{3,}\\.? 20\\d\\d\\b.*");
+  private static final Pattern WORDY_DATE =
+      Pattern.compile(
+          "(?:\\d\\d?\\.?[\\h-](?:de )?|(?=\\S+ \\d\\d?, \\d{4}))([\\p{L}\\p{M}]{3,})\\.?[\\h-](?:de |\\d\\d?, )?\\d{2,4}(?:,?\\h\\d.*)?");
   private static final String COMPACT = "yyyyMMddHHmmss";
 
   /** The patterns that are offered for a date, if they can read it. */
@@ -73,11 +75,11 @@ public final class LocalValues {
           "d-M-yy",
           "M-d-yy",
           "d MMM yyyy",
-          "d MMMM yyyy",
+          "d. MMM yyyy",
+          "d 'de' MMM 'de' yyyy",
           "d-MMM-yyyy",
           "d-MMM-yy",
-          "MMM d, yyyy",
-          "MMMM d, yyyy");
+          "MMM d, yyyy");
 
   private static final List<String> TIMES =
       List.of(
@@ -97,7 +99,6 @@ public final class LocalValues {
 
   private final List<Column> columns = new ArrayList<>();
   private final List<Row> sample;
-  private final List<Problem> notDates = new ArrayList<>();
 
   /** Columns of dates with words, such as a zone's name. Released commands took them for text. */
   private final List<Column> wordyDates = new ArrayList<>();
@@ -117,9 +118,6 @@ public final class LocalValues {
       List<String> cells =
           sample.stream().filter(row -> row.has(index)).map(row -> row.cell(index)).toList();
       boolean text = 2 * cells.stream().filter(Row::isNumberOrDate).count() < cells.size();
-      if (!cells.isEmpty() && sample.get(0).has(index) && !named.contains(names.cell(index))) {
-        noteIfNoDate(names.cell(index), cells);
-      }
       boolean padded =
           text
               && 2 * cells.stream().map(DecimalMark::unpadded).filter(Row::isNumberOrDate).count()
@@ -129,7 +127,7 @@ public final class LocalValues {
         boolean unclear = separator == ';' && cells.stream().noneMatch(LocalValues::isFraction);
         columns.add(new Column(index, names.cell(index), unclear, padded));
       } else if (!named.contains(names.cell(index))
-          && cells.stream().allMatch(LocalValues::isDate)) {
+          && 2 * cells.stream().filter(LocalValues::isAnyDate).count() > cells.size()) {
         wordyDates.add(new Column(index, names.cell(index), false, false));
       }
     }
@@ -139,20 +137,6 @@ public final class LocalValues {
                 row ->
                     columns.stream()
                         .anyMatch(column -> doubt(column, row) != null && isFault(column, row)));
-  }
-
-  private void noteIfNoDate(String name, List<String> cells) {
-    String first = cells.get(0);
-    boolean label =
-        cells.size() > 2
-            && !Character.isDigit(first.charAt(0))
-            && cells.stream().skip(1).allMatch(cell -> cell.matches("\\d{4}-\\d\\d-.*"));
-    if (label || (FOREIGN_DATE.matcher(first).matches() && !isDate(first))) {
-      String advice = label ? "If this row is a total, delete it" : "Export months as numbers";
-      String text =
-          "%s: no view reads %s as a date. %s".formatted(name, JsonText.shown(first), advice);
-      notDates.add(sample.get(0).problem(text).in(name));
-    }
   }
 
   /** Warnings about the values of a JSON object, by their paths. */
@@ -176,9 +160,13 @@ public final class LocalValues {
 
   /** Points out the columns that probably have dates or amounts, but may be loaded as they are. */
   List<Problem> hints(boolean table) {
-    List<Problem> found = new ArrayList<>(notDates);
+    List<Problem> found = new ArrayList<>();
     for (Column column : wordyDates) {
-      Row row = sample.stream().filter(one -> one.has(column.index)).findFirst().orElseThrow();
+      Row row =
+          sample.stream()
+              .filter(one -> isAnyDate(one.cell(column.index)))
+              .findFirst()
+              .orElseThrow();
       found.add(orVerbatim(column, Objects.requireNonNull(doubt(column, row))));
     }
     for (Column column : columns) {
@@ -265,12 +253,10 @@ public final class LocalValues {
   /** Null if the cell leaves no doubt. */
   private @Nullable Problem doubt(Column column, Row row) {
     String cell = row.cell(column.index);
-    if (USUAL.matcher(cell).matches()
-        || cell.equals("-")
-        || (cell.endsWith("-") && column.name.matches("(?i).*\\b(id|n[or]\\.?)"))) {
+    if (USUAL.matcher(cell).matches() || cell.equals("-")) {
       return null;
     }
-    if (isDate(cell)) {
+    if (isAnyDate(cell)) {
       Problem problem =
           wantFormat(
                   column,
@@ -288,6 +274,10 @@ public final class LocalValues {
         && !(column.unclearPoint && THOUSANDS_OR_FRACTION.matcher(cell).matches())) {
       return null;
     }
+    // Among codes such as A-17, a dash after digits is no minus, and no format would read them all.
+    if (cell.matches("\\d+-") && sample.stream().anyMatch(other -> isCode(column, other))) {
+      return null;
+    }
     List<DecimalMark> marks =
         Stream.of(DecimalMark.values())
             .filter(mark -> mark.reads(DecimalMark.unpadded(cell)))
@@ -299,14 +289,28 @@ public final class LocalValues {
             marks.stream()
                 .map(mark -> "%s '%s'".formatted(mark.option.flag(), column.name))
                 .collect(Collectors.joining(" or ")));
+    boolean alike = marks.stream().map(mark -> mark.plain(cell)).distinct().count() < marks.size();
     for (DecimalMark mark : marks) {
-      problem = problem.or(cell + " is " + mark.plain(cell), mark.option, List.of(column.name));
+      String which = alike ? " (decimal " + mark.name().toLowerCase(Locale.ROOT) + ")" : "";
+      problem =
+          problem.or(cell + " is " + mark.plain(cell) + which, mark.option, List.of(column.name));
     }
     return marks.isEmpty() ? null : problem;
   }
 
+  private static boolean isCode(Column column, Row row) {
+    String cell = row.cell(column.index);
+    return CODE.matcher(cell).matches() && !cell.equals(column.name);
+  }
+
   static boolean isDate(String cell) {
     return DATE.matcher(cell).matches() || Row.isDateWithMonthName(cell);
+  }
+
+  /** Includes other languages. Release 1.0.0 loaded those as text, so they stop no load. */
+  static boolean isAnyDate(String cell) {
+    var wordy = WORDY_DATE.matcher(cell);
+    return isDate(cell) || (wordy.matches() && !MonthNames.meanings(wordy.group(1)).isEmpty());
   }
 
   private static Problem wantFormat(Column column, Row row, String advice) {
@@ -318,7 +322,7 @@ public final class LocalValues {
   /** The patterns that read this cell and the sample's dates, each with a label. */
   private Map<String, String> patternsOf(Column column, String cell) {
     List<String> others =
-        sample.stream().map(row -> row.cell(column.index)).filter(LocalValues::isDate).toList();
+        sample.stream().map(row -> row.cell(column.index)).filter(LocalValues::isAnyDate).toList();
     Map<String, String> fitting = new LinkedHashMap<>();
     for (String date : DATES) {
       for (String time : TIMES) {

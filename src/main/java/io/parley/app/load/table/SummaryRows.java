@@ -2,8 +2,10 @@ package io.parley.app.load.table;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises totals and notes, which a view would count as records. */
@@ -14,6 +16,9 @@ final class SummaryRows {
   private static final Pattern AMOUNT =
       Pattern.compile("[-+\u2212(\\p{Sc}\\h]*+[0-9][0-9.,'\u2019\\h]*+[-)%\\p{Sc}]?");
   private static final Pattern SUMMAND = Pattern.compile("-?[0-9]++([.,][0-9]++)?");
+
+  /** Leaves room for a title and a header among the lines of a sample. */
+  private static final int LONG_SAMPLE = 40;
 
   private final Row names;
   private final long columns;
@@ -60,6 +65,51 @@ final class SummaryRows {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether the first row has a label where the others have dates, and then their sums. A long
+   * table goes on beyond its sample, so there the amounts need only reach the sums.
+   */
+  static boolean beginsWithTotal(List<Row> sample) {
+    return Stream.of(DecimalMark.values()).anyMatch(mark -> beginsWithTotal(sample, mark));
+  }
+
+  private static boolean beginsWithTotal(List<Row> sample, DecimalMark mark) {
+    List<Row> dated =
+        sample.stream()
+            .filter(
+                row ->
+                    row.cell(0).matches("\\d{4}[-/]\\d\\d\\b.*")
+                        || LocalValues.isAnyDate(row.cell(0)))
+            .toList();
+    if (dated.size() < 2 || dated.size() < sample.size() - 2) {
+      return false;
+    }
+    Row first = sample.get(0);
+    boolean partial = sample.size() >= LONG_SAMPLE;
+    boolean found = false;
+    for (int column : first.filled().filter(at -> at > 0).toArray()) {
+      double sum =
+          dated.stream()
+              .filter(row -> row.has(column))
+              .mapToDouble(row -> amount(row.cell(column), mark))
+              .sum();
+      double excess = Math.abs(amount(first.cell(column), mark)) - Math.abs(sum);
+      // The tolerance allows for rounded amounts.
+      boolean fits = Math.abs(excess) <= 1e-3 * Math.abs(sum) || (partial && excess > 0);
+      if (!fits) {
+        return false;
+      }
+      found |= sum != 0;
+    }
+    return found && !dated.contains(first) && !Row.isNumberOrDate(first.cell(0));
+  }
+
+  private static double amount(String cell, DecimalMark mark) {
+    return mark.reads(DecimalMark.unpadded(cell))
+        ? Double.parseDouble(mark.plain(cell))
+        : Double.NaN;
   }
 
   /** An average in a complete record may be an estimate for a missing value. */

@@ -20,6 +20,9 @@ final class Table {
   private final TypedCells cells;
   private final Consumer<Problem> warnings;
 
+  /** The line of a total above the records, or 0. */
+  private final long leadingTotal;
+
   Table(
       Header header,
       char separator,
@@ -39,6 +42,9 @@ final class Table {
     this.cells = new TypedCells(header, options, warnings);
     this.fillDown = new FillDown(options.given, header.columns(), warnings);
     this.warnings = warnings;
+    // An unchecked load continues by the number of rows, so it must count as release 1.0.0 did.
+    boolean asBefore = options.legacy || options.given.has(Option.UNCHECKED);
+    this.leadingTotal = !asBefore && SummaryRows.beginsWithTotal(sample) ? sample.get(0).line() : 0;
   }
 
   /** Null if the row is skipped. */
@@ -56,23 +62,28 @@ final class Table {
     if (row.width() == 0) {
       return null;
     }
-    if (!"keep".equals(summaryRows) && summaries.test(row)) {
+    boolean summary = !"keep".equals(summaryRows) && summaries.test(row);
+    if (summary || (row.line() == leadingTotal && !"keep".equals(summaryRows))) {
       String start = JsonText.shown(row.cell(row.filled().findFirst().orElseThrow()));
-      if (summaryRows == null) {
-        throw new CsvException(
-            row,
-            row.problem(
-                    "the row that begins with %s looks like a total or a note, not a record; add --summary-rows skip or --summary-rows keep"
-                        .formatted(start))
-                .or("Skip such rows", Option.SUMMARY_ROWS, "skip")
-                .or("Keep them as records", Option.SUMMARY_ROWS, "keep"));
+      if (summaryRows != null) {
+        warnings.accept(
+            Problem.of(
+                row.line(),
+                "line %s, which begins with %s, is skipped as a total or a note"
+                    .formatted(row.line(), start)));
+        return null;
       }
-      warnings.accept(
-          Problem.of(
-              row.line(),
-              "line %s, which begins with %s, is skipped as a total or a note"
-                  .formatted(row.line(), start)));
-      return null;
+      Problem question =
+          row.problem(
+                  "the row that begins with %s looks like a total or a note, not a record; add --summary-rows skip or --summary-rows keep"
+                      .formatted(start))
+              .or("Skip such rows", Option.SUMMARY_ROWS, "skip")
+              .or("Keep them as records", Option.SUMMARY_ROWS, "keep");
+      if (summary) {
+        throw new CsvException(row, question);
+      }
+      // Release 1.0.0 loaded such a file without a stop.
+      warnings.accept(question);
     }
     Map<String, String> record = header.record(row);
     cells.apply(row, record, fillDown);
