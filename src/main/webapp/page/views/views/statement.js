@@ -140,7 +140,7 @@ export function statementPage(tab, query) {
   function fileButton(label, statement, key, content, compressed = false) {
     const progress = (/** @type {string} */ text) => tab.toast('good', `Downloading… ${text}`);
     const download = async () => saveFile(statement, await readFile(statement, key, content, progress), compressed);
-    return keyed(label, button(label, tab.action(download), {title: `Its receiver can verify it, and ${content === 'totalsOnly' ? 'sees no' : 'sees the view’s'} formulas`}));
+    return keyed(label, button(label, tab.action(download), {title: `Its receiver can verify it, and ${content === 'totalsOnly' ? 'sees no' : 'sees the view’s'} formulas${content === 'entries' ? ' and every column of the entries' : ''}`}));
   }
 
   showInstead(empty('Loading…'));
