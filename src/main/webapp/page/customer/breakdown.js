@@ -10,9 +10,20 @@ import {Listing} from './listing.js';
 import {dimensionsOf, groupColumn, labelOf, valueColumns} from './names.js';
 
 /** @import {Total} from '../views/views/query.js' */
+/** @import {Portal} from './main.js' */
 /** @import {Shown} from './overview.js' */
 
 const PAGE_SIZE = 10;
+
+/**
+ * What the selected entries can be broken down by. The site is among them once an entry is known to have one.
+ * @type {(portal: Pick<Portal, 'tab' | 'scope'>, selection: URLSearchParams, draw: () => void) => (name: string) => boolean}
+ */
+export function offered({tab, scope}, selection, draw) {
+  /** @type {Listing<Total> | false} Of two groups, at least one is a site. */
+  const sites = scope.sites.length === 0 && new Listing(tab, changed(selection, {window: ALL_TIME, by: 'site'}), 2, draw);
+  return name => name !== 'site' || !sites || sites.items.some(total => groupValue(total, name) !== null);
+}
 
 /** @param {Shown} shown */
 export function breakdown({tab, definition, scope, selection, draw}) {
@@ -23,16 +34,18 @@ export function breakdown({tab, definition, scope, selection, draw}) {
   const [ranked] = numericValues(definition);
   /** @type {Listing<Total>} */
   const totals = new Listing(tab, changed(selection, {window: ALL_TIME, by: dimensions[0], sort: ranked && `-${ranked}`}), PAGE_SIZE, draw);
+  const isOffered = offered({tab, scope}, selection, draw);
   const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => totals.ask({by: event.target.value});
 
   function render() {
     const by = totals.query.get('by') ?? '';
+    const choices = dimensions.filter(isOffered);
     // Without fields or sites, it would only repeat the totals.
-    if (dimensions.length === 1 && by === 'site' && totals.items.every(total => groupValue(total, by) === null)) {
+    if (choices.length === 0) {
       return undefined;
     }
     const tools = [
-      dimensions.length > 1 && select(dimensions.map(name => [name, `By ${labelOf(name).toLowerCase()}`]), by, {'aria-label': 'Break down', onchange}),
+      choices.length > 1 && select(choices.map(name => [name, `By ${labelOf(name).toLowerCase()}`]), by, {'aria-label': 'Break down', onchange}),
       button('CSV', tab.action(() => downloadCsv(totals.query)), {'aria-label': 'Breakdown as CSV'}),
     ];
     const rows = fitted(table(totals.items, {label: 'Totals by group', stacked: true, columns: [groupColumn(by), ...valueColumns(definition)]}));

@@ -12,6 +12,7 @@ import {changed, parametersOf, routeOf} from '../views/views/query.js';
 import {readAllLines} from '../views/views/requests.js';
 import {rangeName} from '../views/views/times.js';
 import {address, addressWith, go} from './address.js';
+import {offered} from './breakdown.js';
 import {dayOf, dimensionsOf, groupColumn, holderOf, labelOf, periodTitle, valueColumns} from './names.js';
 import {Part} from './part.js';
 
@@ -60,12 +61,15 @@ export async function statementPage(portal) {
 
   /** @type {Whole | undefined} */
   let whole;
+  /** @type {ReturnType<typeof offered> | undefined} */
+  let isOffered;
   const part = new Part(tab, load, draw);
 
   async function load() {
     if (whole?.status !== 'final') {
       whole = await readAllLines(read);
     }
+    isOffered ??= offered(portal, new URLSearchParams({view, from: whole.start, to: whole.end}), draw);
     return whole.status !== 'final';
   }
 
@@ -104,7 +108,7 @@ export async function statementPage(portal) {
     if (!hasOneKey && !by) {
       columns.push(['Actions', line => line.key && verifyButton(portal, statement, {...line, key: line.key}), 'actions screen-only']);
     }
-    const choices = dimensionsOf(definition, scope).filter(name => name !== 'key').map(name => [name, `By ${labelOf(name).toLowerCase()}`]);
+    const choices = dimensionsOf(definition, scope).filter(name => name !== 'key' && (name === by || isOffered?.(name))).map(name => [name, `By ${labelOf(name).toLowerCase()}`]);
     const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => go({by: event.target.value || undefined});
     return panel(
       {title: 'Lines', tools: choices.length > 0 && select([['', 'By account'], ...choices], by, {id: 'by', 'aria-label': 'Break down', onchange})},

@@ -29,7 +29,7 @@ export function totals(context) {
   const values = Object.entries(definition.values ?? {});
   const {request, columns: further} = derived(asked, definition, formulas);
   const furtherTiles = storedColumns(formulas, false);
-  const charted = window === ALL_TIME && by.length === 0 ? undefined : chartedValue(asked, definition);
+  const charted = window === ALL_TIME && by.length === 0 ? undefined : (furtherTiles.find(one => one.name === asked.get('chart'))?.name ?? chartedValue(asked, definition));
   const chart = charted ? plot(context, charted) : undefined;
 
   /** @type {Results<Total>} */
@@ -49,11 +49,11 @@ export function totals(context) {
     }
   }
 
-  /** @param {[string, Measure]} value */
-  function tileOf([name, how]) {
-    const choices = numericValues(definition);
+  /** @type {(name: string, how: Measure, label?: string) => HTMLElement} */
+  function tileOf(name, how, label = name) {
+    const choices = [...numericValues(definition), ...furtherTiles.map(one => one.name).filter(one => !Number.isNaN(Number(whole?.values[one])))];
     const choose = () => ask(changed(query, {chart: name, sort: undefined}));
-    return tile(name, whole?.values[name], how, charted !== undefined && choices.length > 1 && choices.includes(name) && {isCharted: name === charted, choose});
+    return tile(label, whole?.values[name], how, charted !== undefined && choices.length > 1 && choices.includes(name) && {isCharted: name === charted, choose});
   }
 
   /** @type {(name: string, isLargestFirst?: boolean) => Order} */
@@ -94,7 +94,7 @@ export function totals(context) {
     return el(
       'div',
       {class: 'stack', 'data-key': 'Totals'},
-      whole && el('div', {class: 'tiles', role: 'group', 'aria-label': 'Figures of the whole range', 'data-key': '/figures'}, values.map(tileOf), furtherTiles.map(({name, label, how}) => tile(label, whole?.values[name], how))),
+      whole && el('div', {class: 'tiles', role: 'group', 'aria-label': 'Figures of the whole range', 'data-key': '/figures'}, values.map(value => tileOf(...value)), furtherTiles.map(({name, label, how}) => tileOf(name, how, label))),
       results.notes(),
       !results.isRefused && chart?.render(),
       keyed('/table', panel(head, results.content(rows, 'No totals', 'No entry that you may read matches. Try a longer range, or fewer filters.'))),

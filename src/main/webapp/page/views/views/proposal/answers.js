@@ -7,6 +7,7 @@ import {draftOf, jsonOf, nameFor, newJson, newValue} from '../draft.js';
 import {rounded} from '../figures.js';
 import {allOf, literal} from '../formulas.js';
 import {FILLED, mostly, ranked} from './columns.js';
+import {durationText} from './durations.js';
 
 /** @import {Draft} from '../draft.js' */
 /** @import {Amount, Column, Sheet, Source} from './columns.js' */
@@ -19,6 +20,7 @@ import {FILLED, mostly, ranked} from './columns.js';
  * @property {(Amount | undefined)[]} operands of a combination
  * @property {boolean} [inCents]
  * @property {Column | null} [currency]
+ * @property {string} unit of an amount without a currency column
  * @property {Time | null} [time]
  * @property {boolean} [isUtc] of a time without an offset
  * @property {string} zone
@@ -67,34 +69,50 @@ export const tickedRows = ({keys}, {unticked}, ignored) =>
 /** @param {Answers} answers a day is empty if the row's time is unreadable */
 export const daysOf = ({time, isUtc, zone}) => (isUtc ? time?.utcDays(zone) : time?.localDays(zone));
 
-/** @type {(currency: Column, amount: Amount, rows: number[]) => string[]} */
-const codesOf = ({values, texts}, {numbers}, rows) => values.filter(code => rows.some(row => texts[row] === code && numbers[row] !== null)).slice(0, MAX_CURRENCIES);
+/** @type {(currency: Column, amount: Amount, rows: number[]) => string[]} free items often lack a currency, and need no total */
+const codesOf = ({values, texts}, {numbers}, rows) => values.filter(code => rows.some(row => texts[row] === code && (code === 'NONE' ? numbers[row]?.units : numbers[row] !== null))).slice(0, MAX_CURRENCIES);
+
+/** @param {string} code */
+const currencyName = code => (code === 'NONE' ? 'without currency' : code);
 
 /**
- * Adds up rows as the view would. Currencies stay apart until the user says that there is only one.
- * @type {(sheet: Sheet, answers: Answers) => (rows: number[]) => {total: string, rejected: number, empty: number}}
+ * Adds up rows as the view would. It names no currency until the user has chosen one, because a column may be about another amount.
+ * @type {(sheet: Sheet, answers: Answers) => (rows: number[]) => {total: string, rejected: number, empty: number, mayMix: boolean}}
  */
 export function adder(sheet, answers) {
   const [amount, days] = [amountOf(answers), daysOf(answers)];
-  const currency = answers.currency === undefined ? ranked(sheet.currencies, one => one.values.length)[0] : answers.currency;
-  const codes = amount && answers.currency && codesOf(answers.currency, amount, tickedRows(sheet, answers));
+  const {currency, unit} = answers;
+  const codes = amount && currency && codesOf(currency, amount, tickedRows(sheet, answers));
   return rows => {
     const sums = new Map();
     let [rejected, empty] = [0, 0];
     for (const row of rows) {
       const number = amount ? amount.numbers[row] : null;
-      const code = currency?.texts[row] ?? '';
-      if (number === undefined || days?.[row] === '' || (number && codes && !codes.includes(code))) {
+      const code = currency?.texts[row] ?? unit.trim();
+      const isListed = !codes || codes.includes(code);
+      if (number === undefined || days?.[row] === '' || (number?.units && !isListed)) {
         rejected++;
-      } else if (number) {
+      } else if (number && isListed) {
         sums.set(code, sums.has(code) ? sum(sums.get(code), number) : number);
-      } else if (amount) {
+      } else if (amount && !number) {
         empty++;
       }
     }
-    const totals = [...sums].sort().map(([code, total]) => `${rounded(plain(total), {})}${code && (answers.currency ? ` ${code}` : ` in ${code} rows`)}`);
-    return {total: amount ? totals.join(' · ') || '0' : count(rows.length - rejected, 'row'), rejected, empty};
+    const totals = [...sums].sort().map(([code, total]) => (amount?.isDuration ? durationText(total) : `${rounded(plain(total), {})} ${currencyName(code)}`.trim()));
+    return {total: amount ? totals.join(' · ') || '0' : count(rows.length - rejected, 'row'), rejected, empty, mayMix: Boolean(amount) && currency === undefined};
   };
+}
+
+/** @type {(sheet: Sheet, answers: Answers) => string} the window that spreads the rows over several bars */
+export function windowFor(sheet, answers) {
+  const days = daysOf(answers) ?? [];
+  const rows = tickedRows(sheet, answers).filter(row => days[row]);
+  const dates = rows.map(row => days[row]).sort();
+  const span = (Date.parse(dates[dates.length - 1]) - Date.parse(dates[0])) / 86_400_000;
+  if (span === 0) {
+    return new Set(rows.map(row => answers.time?.texts[row])).size > 1 ? 'hour' : 'day';
+  }
+  return span < 31 && !dates.every(date => date.endsWith('-01')) ? 'day' : span > 5 * 365 ? 'year' : 'month';
 }
 
 /** @type {(column: Column, unticked: string[], countsOthers: boolean) => string} */
@@ -131,19 +149,21 @@ export function definitionOf(stream, sheet, answers) {
   const amount = amountOf(answers);
   if (amount && currency) {
     // Each currency is a value of its own, so that no chart, statement or threshold can mix them.
-    const codes = codesOf(currency, amount, tickedRows(sheet, answers));
+    const found = codesOf(currency, amount, tickedRows(sheet, answers));
+    const codes = found.length > 0 ? found : currency.values.slice(0, 1);
     const actual = compute('currency_code', `upper(coalesce(nullif(trim(${currency.term}), ''), 'NONE'))`);
     // A text in place of a number rejects the row and says why. Otherwise a new currency would be missing unnoticed.
-    const unlisted = compute('unlisted', `case when (${amount.term}) is not null and ${actual} not in (${codes.map(literal).join(', ')}) then 'the unlisted currency ' || ${actual} end`);
+    const unlisted = compute('unlisted', `case when (${amount.term}) <> 0 and ${actual} not in (${codes.map(literal).join(', ')}) then 'the unlisted currency ' || ${actual} end`);
     for (const code of codes) {
-      addSum({name: codes.length > 1 ? `${amount.name} ${code}` : amount.name, term: `case ${actual} when ${literal(code)} then ${amount.term} else ${unlisted} end`}, true, code === 'NONE' ? '' : code.slice(0, 16));
+      addSum({name: codes.length > 1 ? `${amount.name} ${currencyName(code)}` : amount.name, term: `case ${actual} when ${literal(code)} then ${amount.term} else ${unlisted} end`}, true, code === 'NONE' ? '' : code.slice(0, 16));
     }
   } else if (amount) {
-    addSum(amount, sheet.isSample || amount.numbers.includes(null));
+    addSum(amount, sheet.isSample || amount.numbers.includes(null), amount.isDuration ? 'seconds' : answers.unit.trim());
   }
   // A column whose values never repeat gives a group for each row.
   const labels = ranked(sheet.columns.filter(one => !mostly(one, text => /^[-+\d.,:/ TZ]+$/.test(text))), ({values, texts}) => values.length > 1 && 2 * values.length <= texts.filter(Boolean).length);
   const paths = new Set([...unticked.keys(), ...sheet.currencies, ...sheet.states.filter(one => !one.values.includes(FILLED)).slice(0, 2), ...labels].map(one => one.path ?? ''));
-  [...paths].filter(path => path !== draft.key && path !== amount?.path).slice(0, MAX_FIELDS).forEach(path => draft.fields.push({name: nameFor(draft, path), path}));
+  // A customer's page opens with the first field, where another amount's currency would mislead.
+  ranked([...paths], path => !sheet.currencies.some(one => one !== currency && one.path === path)).filter(path => path !== draft.key && path !== amount?.path).slice(0, MAX_FIELDS).forEach(path => draft.fields.push({name: nameFor(draft, path), path}));
   return jsonOf(draft);
 }

@@ -6,11 +6,12 @@ import {isBlank} from '../../../statement/path.js';
 import {scalarText} from '../draft.js';
 import {quoted} from '../formulas.js';
 import {jsonIn, leavesOf} from '../sample.js';
+import {DURATION, FORMS, durationOf} from './durations.js';
 
 /** @import {Decimal} from '../../../statement/decimal.js' */
 /** @typedef {{name: string, term: string, path?: string}} Source `term` is its formula, and only a plain column has a path */
 /** @typedef {Source & {texts: string[], values: string[]}} Column a text for each row, empty if absent, and the distinct ones, most frequent first */
-/** @typedef {Source & {numbers: (Decimal | null | undefined)[], values?: string[]}} Amount null is absent, and undefined is unreadable */
+/** @typedef {Source & {numbers: (Decimal | null | undefined)[], values?: string[], isDuration?: boolean}} Amount null is absent, and undefined is unreadable */
 /** @typedef {Awaited<ReturnType<typeof readColumns>>} Sheet */
 
 /** Each answer adds up all columns again, which must not keep the user waiting. */
@@ -78,6 +79,13 @@ function textOf(value) {
   return number ? withoutZeros(plain(number)) : isBlank(value) ? '' : (scalarText(value) ?? '');
 }
 
+/** @type {(amounts: Amount[]) => Amount[]} those that are the sum of the others, apart from the file's rounding */
+function totalsAmong(amounts) {
+  const sums = amounts.map(({numbers}) => numbers.reduce((all, one) => all + (one ? Number(one.units) / 10 ** one.scale : 0), 0));
+  const half = sums.reduce((all, one) => all + one, 0) / 2;
+  return amounts.filter((_, i) => Math.abs(sums[i] / half - 1) < 0.001);
+}
+
 /** @param {Parameters<typeof readRows>} request */
 export async function readColumns(...request) {
   const {rows, isSample} = await readRows(...request);
@@ -95,14 +103,20 @@ export async function readColumns(...request) {
     return {...column, isScalar, numbers: mostly(column, text => asDecimal(text) || /^[-(\p{Sc} ]*\d[\d.]*,[\d.,]+[-)\p{Sc} ]*$|^-?\p{Sc}-?\d/u.test(text)) ? cells.map(numberOf) : []};
   });
   const columns = ranked(all.filter(one => one.isScalar && one.values.length > 0), one => 2 * Number(one.values.length > 1) + Number(one.numbers.length === 0));
-  const hasFractions = (/** @type {(typeof all)[0]} */ one) => one.numbers.some(number => number?.scale && number.units);
+  const hasFractions = (/** @type {Amount} */ one) => one.numbers.some(number => number?.scale && number.units);
   const states = columns.map(one => (one.values.length > MAX_STATES || hasFractions(one) || one.values.some(text => /^\d{4}-\d\d|.{100}|[\r\n]/.test(text)) ? columnOf(one, one.texts.map(text => text && FILLED)) : one));
+  /** @type {(Column & Amount)[]} */
+  const numeric = all.filter(one => one.numbers.length > 0);
+  const totals = [numeric, numeric.filter(hasFractions)].flatMap(totalsAmong);
+  const durations = columns.flatMap(one => FORMS.filter(form => mostly(one, text => form.pattern.test(text.trim()))).map(form => durationOf(one, form)));
+  /** @param {Column & Amount} one */
+  const rankOf = one => (one.isDuration ? (DURATION.test(one.name) ? 2 : -1) : 3 * Number(totals.includes(one)) + Number(hasFractions(one)) + Number(one.values.length > 1) + Number(/total/i.test(one.name)) / 2);
   return {
     isSample,
     columns,
     members: all.map(one => one.path?.split('/')[1]),
     keys: columnOf({name: 'The entry’s own key', term: ''}, rows.map(row => row.key ?? '')),
-    amounts: ranked(all.filter(one => one.numbers.length > 0), one => Number(hasFractions(one)) + Number(one.values.length > 1)),
+    amounts: ranked([...durations, ...numeric], rankOf),
     currencies: columns
       .filter(one => mostly(one, text => CURRENCIES.has(text.trim()) || /^[A-Z]{0,2}\p{Sc}$/u.test(text) || (/currency|währung|devise|moneda/i.test(one.name) && /^(\p{L}[\p{L} ]*|\d{3})$/u.test(text))))
       .map(one => columnOf(one, one.texts.map(text => text.trim().toUpperCase() || 'NONE'))),

@@ -1,18 +1,22 @@
 /** Asks what a stream's columns mean, shows what each answer would give, and defines the view. */
 
+import {path, send} from '../../../client.js';
 import {el} from '../../../dom.js';
 import {zoneOf} from '../../../statement/time.js';
 import {count, number} from '../../../text.js';
 import {badge, button, checkbox, empty, field, filter, footer, heading, hint, input, keyed, notice, panel, select, toolbar} from '../../../ui.js';
 import {messageOf} from '../../../view.js';
+import {draftOf, nameFor} from '../draft.js';
 import {saveView} from '../editor.js';
 import {ALL_TIME, addressOf} from '../query.js';
 import {addDays, rangeName} from '../times.js';
-import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, signsOf, tickedRows} from './answers.js';
+import {COMBINATIONS, adder, amountOf, daysOf, definitionOf, signsOf, tickedRows, windowFor} from './answers.js';
 import {mostly, ranked, readColumns} from './columns.js';
+import {hoursFormula} from './durations.js';
 import {timesAmong} from './times.js';
 
 /** @import {View} from '../../../view.js' */
+/** @import {Draft} from '../draft.js' */
 /** @import {Answers} from './answers.js' */
 /** @import {Amount, Column, Sheet} from './columns.js' */
 /** @import {Time} from './times.js' */
@@ -20,13 +24,17 @@ import {timesAmong} from './times.js';
 const SHOWN = 6;
 
 /** Such columns are listed first, but never chosen for the user. */
-const PERSON = /customer|client|account|tenant|user|mail|kunde/i;
+const PERSON = /customer|client|account|tenant|user|\bactor|mail|kunde/i;
+const TIME_OR_MONEY = /^(\d{4}-\d\d(-\d\d|$)|\d+([-/.])\d\d?\3\d+( |$)|\d+:\d\d|-?\d*[.,]\d+$)/;
+
+/** @type {(one: string, other: string) => number} how well the first name fits the second, as Presentment Currency fits Presentment Amount */
+const likeness = (one, other) => (one.match(/\p{Lu}?\p{Ll}+|\p{Lu}+/gu) ?? []).reduce((all, word) => all + (other.toLowerCase().includes(word.toLowerCase()) ? 3 : -1), 0);
 
 /** @param {string[]} values */
 const examples = values => values.slice(0, 3).map(text => (text.length > 40 ? `${text.slice(0, 40)}…` : text)).join(' · ');
 
 /** @param {ReturnType<ReturnType<typeof adder>>} outcome */
-const figures = ({total, rejected, empty}) => [el('strong', {}, total), empty > 0 && el('small', {}, `${count(empty, 'row')} without an amount`), rejected > 0 && badge('warning', `Rejects ${count(rejected, 'row')}`)];
+const figures = ({total, rejected, empty, mayMix}) => [el('strong', {}, total), mayMix && el('small', {}, 'May mix currencies'), empty > 0 && el('small', {}, `${count(empty, 'row')} without an amount`), rejected > 0 && badge('warning', `Rejects ${count(rejected, 'row')}`)];
 
 /** @type {(control: object, label: string, note: string, result: unknown) => HTMLElement} */
 const option = (control, label, note, result) => el('label', {class: 'candidate', 'data-key': label}, el('input', control), el('span', {}, label, el('small', {}, note)), el('span', {}, result));
@@ -48,10 +56,13 @@ export async function proposal(tab, stream) {
 function ask(tab, head, stream, sheet) {
   const {amounts, currencies, columns, keys, states} = sheet;
   const times = timesAmong(columns);
+  const numeric = amounts.filter(one => !one.isDuration);
+  const isNobody = (/** @type {Column} */ one) => mostly(one, text => TIME_OR_MONEY.test(text)) || [...times, ...currencies].some(other => other.path === one.path);
+  const customers = [keys, ...ranked(columns, one => Number(PERSON.test(one.name)) - 2 * Number(isNobody(one)))].filter(one => one.values.length > 0);
   const signs = states.filter(one => one.values.length <= SHOWN).flatMap(signsOf);
   const withTime = (/** @type {Time} */ time) => ({time, isUtc: time.saysUtc || undefined});
   // These answers hold for one amount only, so another amount opens them again.
-  const aboutAmount = {operands: [], inCents: false, currency: new Set(currencies.flatMap(one => one.values)).size > 1 ? undefined : (currencies[0] ?? null)};
+  const aboutAmount = {operands: [], inCents: false, unit: '', currency: new Set(currencies.flatMap(one => one.values)).size > 1 ? undefined : (currencies[0] ?? null)};
 
   /** @type {Answers} Even a single column of numbers is no clear amount, because it may be a version or an id. */
   const answers = {
@@ -109,7 +120,7 @@ function ask(tab, head, stream, sheet) {
     const all = [...new Set(dates.map(date => date.slice(0, 7)))];
     const some = all.length > 3 ? [all[0], all[all.length - 1]] : all;
     return [
-      figures({...add(rows), empty: 0, total: all.length > 0 ? `${rangeName(dates[0], addDays(dates[dates.length - 1], 1), {})}, ${count(all.length, 'month')}` : 'No dates'}),
+      figures({...add(rows), empty: 0, mayMix: false, total: all.length > 0 ? `${rangeName(dates[0], addDays(dates[dates.length - 1], 1), {})}, ${count(all.length, 'month')}` : 'No dates'}),
       some.map(month => el('small', {}, `${month}: ${add(rows.filter(row => days[row].startsWith(month))).total}`)),
     ];
   }
@@ -128,7 +139,7 @@ function ask(tab, head, stream, sheet) {
     /** @param {string[]} toggled */
     function toggle(toggled) {
       const unticked = new Map([...answers.unticked.set(column, column.values.filter(value => off.includes(value) !== toggled.includes(value)))].filter(([, values]) => values.length > 0));
-      change(answers, {unticked, rows: unticked.size === 0 || answers.rows === 'all' ? undefined : answers.rows});
+      change(answers, {unticked, rows: unticked.size === 0 ? 'all' : answers.rows === 'ticked' ? 'ticked' : 'others'});
     }
     const boxes = column.values.map(value => {
       const own = rows.filter(row => column.texts[row] === value);
@@ -138,10 +149,15 @@ function ask(tab, head, stream, sheet) {
   }
 
   async function save() {
-    const days = [...new Set(daysOf(answers))].filter(Boolean);
-    const window = days.length > 1 && days.every(day => day.startsWith(days[0].slice(0, 7))) ? 'day' : 'month';
-    await saveView(tab, name.trim(), definitionOf(stream, sheet, answers));
-    location.hash = addressOf({view: name.trim(), window, ...(!answers.amount && answers.customer && {window: ALL_TIME, by: 'key'})});
+    const [view, json] = [name.trim(), definitionOf(stream, sheet, answers)];
+    const draft = /** @type {Draft} */ (draftOf(json));
+    const chart = amountOf(answers)?.isDuration && nameFor(draft, 'hours');
+    await saveView(tab, view, json);
+    if (chart) {
+      await send('PUT', path('views', view, 'formulas', chart), {formula: hoursFormula(draft.values[0].name)});
+    }
+    // The time of loading would give a single bar.
+    location.hash = addressOf({view, window: windowFor(sheet, answers), ...(chart && {chart}), ...(!answers.time && answers.customer && {window: ALL_TIME, by: 'key'})});
   }
 
   function draw() {
@@ -153,29 +169,32 @@ function ask(tab, head, stream, sheet) {
     const scope = sheet.isSample ? `only the latest ${count(keys.texts.length, 'row')}` : `all ${count(keys.texts.length, 'row')}`;
     const form = (/** @type {string} */ key, /** @type {unknown} */ content) => keyed(key, el('div', {class: 'form fields editor'}, content));
     const zoneInput = input('zone', {value: zone, list: 'zones', onchange: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {zone: event.target.value.trim()})});
+    const isNumber = amount && !given.amount?.isDuration;
+    const unitInput = input('unit', {value: answers.unit, required: false, maxlength: 16, oninput: (/** @type {{target: HTMLInputElement}} */ event) => change(answers, {unit: event.target.value})});
     const edit = () => (location.hash = addressOf({show: 'editor', name, definition: JSON.stringify(JSON.parse(definitionOf(stream, sheet, answers)))}));
     tab.show(
       head(),
       sheet.isSample && notice('warning', `These totals and values come from a sample: ${scope}. The view will count the whole stream.`),
-      question('Amount', 'Which column do you want to add up?', amounts, one => choice({amount: one, ...aboutAmount}, one.name, examples(one.values)), [
-        COMBINATIONS.filter(one => (one.takesSign ? amounts.length > 0 && signs.length > 0 : amounts.length > 1)).map(one => [
+      question('Amount', 'Which column do you want to add up?', amounts, one => choice({amount: one, ...aboutAmount, ...(one.isDuration && {currency: null})}, one.name, examples(one.values)), [
+        COMBINATIONS.filter(one => (one.takesSign ? numeric.length > 0 && signs.length > 0 : numeric.length > 1)).map(one => [
           choice({amount: one, ...aboutAmount}, one.name, '', it => one === amount && given.amount && figures(total(it))),
-          one === amount && form(`/${one.name}`, one.labels.map((label, i) => operand(label, i, one.takesSign && i > 0 ? signs : amounts))),
+          one === amount && form(`/${one.name}`, one.labels.map((label, i) => operand(label, i, one.takesSign && i > 0 ? signs : numeric))),
         ]),
         choice({amount: null, ...aboutAmount}, 'Only count the rows'),
-        (inCents || given.amount?.numbers.every(one => !one?.scale)) && form('/cents', checkbox('The amounts are in cents, so divide them by 100', {checked: inCents, onchange: () => change(answers, {inCents: !inCents})})),
+        isNumber && (inCents || given.amount?.numbers.every(one => !one?.scale)) && form('/cents', checkbox('The amounts are in cents, so divide them by 100', {checked: inCents, onchange: () => change(answers, {inCents: !inCents})})),
       ]),
-      amount && currencies.length > 0 && question('Currency', 'Which column has the currency of this amount? Each currency gets its own total, and a new one is rejected until you add it to the view.', currencies, one => choice({currency: one}, one.name, examples(one.values)), [
+      isNumber && currencies.length > 0 && question('Currency', 'Which column has the currency of this amount? Each currency gets its own total, and a new one is rejected until you add it to the view.', ranked(currencies, one => likeness(one.name, [amount, ...answers.operands].map(part => part?.name).join(' '))), one => choice({currency: one}, one.name, examples(one.values)), [
         choice({currency: null}, 'None: add up all rows', 'Only if the amount is in one currency already, or is no money'),
       ]),
+      isNumber && currency === null && panel({title: 'Unit'}, form('/unit', field('Unit (optional)', unitInput, 'Such as USD or kWh. You and your customers see it beside the totals'))),
       question('Time', 'Which time decides the month of a row?', times, one => choice(withTime(one), one.name, examples(one.values), months), [
         choice({time: null}, 'The time of loading', 'If your date column is missing here, undo the load, and load the file with its date format', () => ''),
         form('/zone', [field('Time zone', zoneInput, 'Days and months begin in this zone, such as Europe/Berlin'), el('datalist', {id: 'zones'}, ['UTC', ...Intl.supportedValuesOf('timeZone')].map(value => el('option', {value})))]),
       ]),
       asksZone && question('Time zone', `In which zone is ${time?.name} written? If in neither, enter its zone above.`, [], String, choice({isUtc: false}, zone, '', months), choice({isUtc: true}, 'UTC', '', months)),
-      question('Customer', 'Whom is a row about? A statement has a line for each customer or user.', [keys, ...ranked(columns, one => PERSON.test(one.name))].filter(one => one.values.length > 0), one => customerChoice(one, add), keys.values.length === 0 && choice({customer: null}, 'No customer')),
+      question('Customer', 'Whom is a row about? A statement has a line for each customer or user.', customers, one => customerChoice(one, add), keys.values.length === 0 && choice({customer: null}, 'No customer')),
       question('Rows', 'Which rows count? Untick those that do not, such as voided payments.', states, one => ticks(one, add), [
-        choice({rows: 'all', unticked: new Map()}, 'All rows'),
+        unticked.size === 0 && choice({rows: 'all'}, 'All rows'),
         unticked.size > 0 && [choice({rows: 'ticked'}, 'Only the ticked values', 'A new value in a later file is left out'), choice({rows: 'others'}, 'All but the unticked values', 'A new value in a later file counts')],
       ]),
       panel({title: 'View', tools: button('Edit the definition first', edit, {disabled: open.length > 0})}, form('/name', field('Name', input('name', {value: name, oninput: (/** @type {{target: HTMLInputElement}} */ event) => (name = event.target.value)})))),
@@ -186,6 +205,7 @@ function ask(tab, head, stream, sheet) {
         button('Save view', tab.action(save), {class: 'primary', disabled: open.length > 0}),
       ),
     );
+    /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('.editor [name=unit]')).forEach(box => (box.value = answers.unit));
     // A box that the user has touched no longer follows its attribute.
     /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('.candidate input')).forEach(box => (box.checked = box.defaultChecked));
   }

@@ -3,12 +3,17 @@
 import {parseEventTime, zoneOf} from '../../../statement/time.js';
 import {dateOf} from '../times.js';
 import {columnOf, mostly, ranked} from './columns.js';
+import {DURATION} from './durations.js';
 
 /** @import {Zone} from '../../../statement/time.js' */
 /** @import {Column} from './columns.js' */
 /** @typedef {ReturnType<typeof timeOf>} Time */
 
 const DAY = 86_400_000;
+
+/** A long number is offered as a Unix time only if it is near the present, and its column has no such name. */
+const IDENTIFIER = /phone|telefon|fax|number|identifier|(\b|_)(id|tel|mobile)$/i;
+const isNear = (/** @type {number} */ millis) => millis > Date.UTC(1990) && millis < Date.now() + 5 * 365 * DAY;
 
 /** @type {<K, V>(compute: (key: K) => V) => (key: K) => V} */
 function memoized(compute) {
@@ -44,12 +49,12 @@ function timeOf(column) {
 /** @param {Column[]} columns */
 export function timesAmong(columns) {
   const like = (/** @type {RegExp} */ form) => columns.filter(one => mostly(one, text => form.test(text)));
-  const clocks = like(/^\d\d?:\d\d(:[\d.]+)? ?(Z|UTC|[+-][\d:]+)?$/);
+  const clocks = like(/^\d\d?:\d\d(:[\d.]+)? ?(Z|UTC|[+-][\d:]+)?$/).filter(one => !DURATION.test(one.name));
   const pairs = like(/^\d{4}[-/]\d\d?[-/]\d\d?$/).flatMap(date =>
     clocks.map(clock => columnOf({name: `${date.name} and ${clock.name}`, term: `${date.term} || ' ' || ${clock.term}`}, date.texts.map((day, row) => day && clock.texts[row] && `${day} ${clock.texts[row]}`))),
   );
   const months = like(/^\d{4}-(0\d|1[0-2])$/).map(({name, term, texts}) => columnOf({name, term: `${term} || '-01'`}, texts.map(text => text && `${text}-01`)));
-  const whole = columns.filter(one => mostly(one, text => instantOf(text, () => 0)));
+  const whole = columns.filter(one => mostly(one, text => (Number(text) ? !IDENTIFIER.test(one.name) && isNear(instantOf(text, () => 0)) : instantOf(text, () => 0))));
   // A long number may be a Unix time, but is more often an id.
   return ranked([...whole, ...pairs, ...months], one => !mostly(one, Number)).map(timeOf);
 }

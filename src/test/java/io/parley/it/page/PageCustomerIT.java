@@ -137,6 +137,7 @@ class PageCustomerIT extends ApiTest {
     page.seeMatch(FIGURES, "Net amount\\s+75.00 EUR");
     page.find("figure canvas");
     page.seeMatch(keyed("Breakdown") + " tbody", "Coffee\\s+45.00\\s+Tea\\s+30.00\\s*");
+    assertFalse(page.text(keyed("Breakdown")).contains("By site"));
     page.find("[name=words]").sendKeys("COF\n");
     page.seeMatch(ENTRIES + " tbody", "\\s*6 Jan 2020, 10:00\\s+Coffee\\s+45.00\\s*");
     assertEquals(List.of(), page.accessibilityViolations());

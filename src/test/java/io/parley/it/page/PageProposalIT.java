@@ -53,6 +53,8 @@ class PageProposalIT extends ApiTest {
       String[] parts = answer.split("[:=]", 2);
       if (answer.contains("=")) {
         page.choose(parts[0], parts[1]);
+      } else if (parts[0].equals("Unit")) {
+        page.find("[name=unit]").sendKeys(parts[1]);
       } else {
         page.find(keyed(parts[0]) + keyed(parts[1]) + " input").sendKeys(" ");
       }
@@ -63,7 +65,7 @@ class PageProposalIT extends ApiTest {
     page.press("Save view");
     page.seeMatch(keyed("/answer"), pattern(charted));
     page.find(keyed("/answer") + " figure");
-    if (answers.contains("Currency:Currency")) {
+    if (answers.endsWith("Currency:Currency")) {
       String row = "{'Created date (UTC)':'2026-04-03 10:00','Amount':5,'Currency':'gbp'}";
       api.call(
               "POST",
