@@ -156,8 +156,9 @@ function ask(tab, head, stream, sheet) {
     if (chart) {
       await send('PUT', path('views', view, 'formulas', chart), {formula: hoursFormula(draft.values[0].name)});
     }
-    // The time of loading would give a single bar.
-    location.hash = addressOf({view, window: windowFor(sheet, answers), ...(chart && {chart}), ...(!answers.time && answers.customer && {window: ALL_TIME, by: 'key'})});
+    // The time of loading would give a single bar, and a log without amounts is about who did something.
+    const grouping = answers.customer && (answers.time ? !answers.amount && {by: 'key'} : {window: ALL_TIME, by: 'key'});
+    location.hash = addressOf({view, window: windowFor(sheet, answers), ...(chart && {chart}), ...grouping});
   }
 
   function draw() {
