@@ -61,6 +61,15 @@ public final class Committer {
    * @throws StoreException if the store fails; nothing of the batch is visible, nothing was sent
    */
   public void commit(WriteBatch batch) {
+    commit(batch, () -> {});
+  }
+
+  /**
+   * As {@link #commit(WriteBatch)}.
+   *
+   * @param publish makes the commit visible to readers, before any peer gets an acknowledgement
+   */
+  public void commit(WriteBatch batch, Runnable publish) {
     ReplicaState before = replica.state();
     if (!batch.isEmpty()) {
       try {
@@ -75,6 +84,7 @@ public final class Committer {
         replica.skipTimestamp();
       }
     }
+    publish.run();
     gossip.committed(before, batch);
   }
 

@@ -175,22 +175,25 @@ public final class GroupCommit {
     }
     long before = System.nanoTime();
 
-    committer.commit(batch);
+    Changes changes = batch.changes();
+    committer.commit(batch, () -> publish(batch, changes, writes.size(), before));
     if (again) {
       maintenance.set(work);
     }
+    return changes;
+  }
+
+  private void publish(WriteBatch batch, Changes changes, int writes, long started) {
     // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
     state = gossip.state();
 
-    Changes changes = batch.changes();
     if (!batch.isEmpty()) {
       try {
-        observer.committed(changes, state, writes.size(), System.nanoTime() - before);
+        observer.committed(changes, state, writes, System.nanoTime() - started);
       } catch (RuntimeException e) {
         LOG.log(System.Logger.Level.WARNING, "A commit was not observed", e);
       }
     }
-    return changes;
   }
 
   /** Stages one write and returns its outcome. A refusal does not affect the other writes. */

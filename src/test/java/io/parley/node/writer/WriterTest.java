@@ -60,6 +60,7 @@ class WriterTest {
   private final ArrayDeque<Message> inbox = new ArrayDeque<>();
   private final List<PushMessage> pushed = new ArrayList<>();
   private final List<Changes> committed = new ArrayList<>();
+  private final List<Integer> observedAtPush = new ArrayList<>();
   private final AtomicLong wall = new AtomicLong(1_700_000_000_000_000L);
   private final AtomicLong elapsed = new AtomicLong();
   private ProtocolVersions others = ProtocolVersions.ALL;
@@ -92,6 +93,7 @@ class WriterTest {
           @Override
           public void broadcast(PushMessage message) {
             pushed.add(message);
+            observedAtPush.add(committed.size());
           }
 
           @Override
@@ -141,6 +143,15 @@ class WriterTest {
 
   private static Throwable failure(CompletableFuture<?> future) {
     return assertThrows(CompletionException.class, future::join).getCause();
+  }
+
+  /** An acknowledgement leaves together with the push, and its caller may read here at once. */
+  @Test
+  void cachesLearnOfACommitBeforeAnyPeerDoes() {
+    var unused = append("a");
+    runTasks();
+
+    assertEquals(List.of(committed.size()), observedAtPush);
   }
 
   @Test
