@@ -19,6 +19,8 @@ import io.parley.tlog.TreeHead;
 import io.parley.tlog.VerificationException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,6 +74,12 @@ final class RecomputeCommand implements Callable<Integer> {
   @Mixin SiteOptions sites = new SiteOptions();
 
   @Option(
+      names = "--require-complete",
+      description =
+          "Fail unless the period counts every entry that the policy's sites have listed in their manifests.")
+  boolean complete;
+
+  @Option(
       names = "--progress",
       negatable = true,
       description = "Show a progress bar (default: on a terminal).")
@@ -94,6 +102,10 @@ final class RecomputeCommand implements Callable<Integer> {
     checkArguments(periods);
     Policy policy = trust.policy();
     SiteProofs proofs = sites.proofs(policy);
+    if (complete && !proofs.hasKeys()) {
+      throw CommandException.usage(
+          "--require-complete needs a policy with the keys of sites; fetch one with parley policy --sites");
+    }
     boolean visible = Objects.requireNonNullElse(progress, terminal.interactive());
     try (Workspace workspace = new Workspace(temporary, SORT_BYTES, terminal, visible);
         S3Store store = bucket.open(url, connection, terminal)) {
@@ -101,9 +113,12 @@ final class RecomputeCommand implements Callable<Integer> {
           store == null
               ? AuditTarget.of(url, () -> connection.connect(terminal, url))
               : AuditTarget.of(store);
-      return new Recomputation(logs(target, policy, workspace), view, proofs, workspace, terminal)
-          .run(periods, number)
-          .code;
+      var recomputation =
+          new Recomputation(logs(target, policy, workspace), view, proofs, workspace, terminal);
+      if (complete) {
+        recomputation.requireComplete(ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+      }
+      return recomputation.run(periods, number).code;
     } catch (Http.ForbiddenException e) {
       throw new CommandException(
           Exit.UNAVAILABLE,
@@ -128,6 +143,10 @@ final class RecomputeCommand implements Callable<Integer> {
     }
     if (number != null && periods.size() != 1) {
       throw CommandException.usage("NUMBER needs exactly one PERIOD");
+    }
+    if (number != null && complete) {
+      throw CommandException.usage(
+          "--require-complete checks all statements of a period, so leave NUMBER out");
     }
     if (number != null && number < 1) {
       throw CommandException.usage("NUMBER: got %s, want 1 or more".formatted(number));

@@ -9,6 +9,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
 import io.parley.tlog.NoteSignature;
 import io.parley.tlog.Receipt;
@@ -119,7 +120,10 @@ public final class Original {
         new EntryAttributes(
             its.key(),
             Originals.identity(site, Originals.subject(entry)),
-            writer(site),
+            // The views of earlier releases skip a manifest only if it keeps its writer.
+            entry.stream().equals(StatementStreams.MANIFESTS)
+                ? StatementStreams.WRITER
+                : writer(site),
             its.fingerprint(),
             null,
             new Provenance(

@@ -145,10 +145,9 @@ final class FeedReader {
   }
 
   /** A consumer would take such an entry for a part of a statement. */
-  private boolean isForged(Entry entry) {
+  private boolean isHidden(Entry entry) {
     return filtered
-        && entry.hasBody()
-        && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
+        && StatementStreams.isHidden(entry.stream(), entry.hasBody(), entry.attributes().writer());
   }
 
   /** A consumer that has not asked for corrections would take one for a new event. */
@@ -159,7 +158,7 @@ final class FeedReader {
       options.skippedCorrection();
       return true;
     }
-    return isForged(entry);
+    return isHidden(entry);
   }
 
   /** The cursor that has yet to pass an entry; null if the consumer has none. */

@@ -118,7 +118,7 @@ public final class EntryReader {
     boolean ofStatement = StatementStreams.WRITER.equals(entry.attributes().writer());
     boolean named = StatementStreams.holdsNotices(entry.stream()) ? readsNotices : readsStatements;
     if (named
-        ? StatementStreams.isForged(entry.stream(), entry.attributes().writer())
+        ? StatementStreams.isHidden(entry.stream(), true, entry.attributes().writer())
         : ofStatement) {
       return Optional.empty();
     }

@@ -14,6 +14,7 @@ import io.parley.tlog.VerificationException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Checks the proof in each copy with the keys of the site that the copy names. For one thread. */
 public final class SiteProofs {
@@ -32,6 +33,10 @@ public final class SiteProofs {
   public SiteProofs(Map<String, Policy> sites, boolean required) {
     this.sites = sites;
     this.required = required;
+  }
+
+  public Set<String> sites() {
+    return sites.keySet();
   }
 
   public boolean hasKeys() {

@@ -30,6 +30,8 @@ final class Findings {
   private final List<Differences> differences = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> leftOut = new ArrayList<>();
+  private final List<String> unproved = new ArrayList<>();
   private boolean lags;
   private boolean unsigned;
 
@@ -69,6 +71,18 @@ final class Findings {
     unsigned = true;
   }
 
+  /** Adds what the manifests of sites show. */
+  void add(Discrepancy.Level level, String sentence) {
+    List<String> sentences =
+        switch (level) {
+          case FAILED -> leftOut;
+          case UNPROVED -> unproved;
+          case PARTLY -> unchecked;
+          case NOTE -> notes;
+        };
+    sentences.add(sentence);
+  }
+
   void note(String sentence) {
     notes.add(sentence);
   }
@@ -83,13 +97,24 @@ final class Findings {
    * @param extent how much was recomputed
    */
   Exit print(Terminal terminal, String statement, String extent) {
-    Exit exit = (hasDifferences() || unsigned) ? Exit.FAILED : lags ? Exit.BEHIND : Exit.OK;
+    boolean doubtful = !unproved.isEmpty() && !lags;
+    Exit exit =
+        (hasDifferences() || unsigned || !leftOut.isEmpty() || doubtful)
+            ? Exit.FAILED
+            : lags ? Exit.BEHIND : Exit.OK;
     if (hasDifferences()) {
       terminal.print("FAILED %s: it differs from the log".formatted(statement));
+    } else if (!leftOut.isEmpty()) {
+      terminal.print(
+          "FAILED %s: the period leaves out what a site has signed".formatted(statement));
     } else if (unsigned) {
       terminal.print(
           "FAILED %s: a site's signature is required, but is not proved for all entries"
               .formatted(statement));
+    } else if (doubtful) {
+      terminal.print(
+          "NOT PROVED %s: %s, but it is not proved that nothing was left out"
+              .formatted(statement, extent));
     } else if (unchecked.isEmpty()) {
       terminal.print("ok %s: %s; every line and the summary match".formatted(statement, extent));
     } else {
@@ -100,7 +125,7 @@ final class Findings {
     for (Differences some : differences) {
       some.sentences.forEachGroup("", all -> all.forEach(in -> terminal.print("  " + in.name())));
     }
-    Stream.of(unchecked, notes)
+    Stream.of(leftOut, unproved, unchecked, notes)
         .flatMap(List::stream)
         .forEach(sentence -> terminal.print("  " + sentence));
     return exit;

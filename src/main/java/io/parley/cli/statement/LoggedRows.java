@@ -4,6 +4,7 @@ import io.parley.app.statement.IdentitySet;
 import io.parley.app.view.Correction;
 import io.parley.app.view.EntryReader;
 import io.parley.app.view.Reading;
+import io.parley.app.view.Remarks;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
@@ -27,6 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.apache.lucene.util.FixedBitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a view makes of some signed logs. Rows are sorted by event, and only one event at a time is
@@ -146,19 +148,32 @@ final class LoggedRows {
   }
 
   /** Reads the bodies, and keeps the rows that can matter for the wanted times. */
-  void read(LongPredicate wanted, SiteProofs proofs) {
+  void read(LongPredicate wanted, SiteProofs proofs, @Nullable CompletenessCheck check) {
     for (SignedLog log : logs) {
-      noteCut(log, log.read(view.streams(), 0, log.size(), item -> add(item, wanted, proofs)));
+      noteCut(
+          log, log.read(view.streams(), 0, log.size(), item -> add(item, wanted, proofs, check)));
     }
   }
 
-  private void add(SignedLog.Item item, LongPredicate wanted, SiteProofs proofs) {
+  private void add(
+      SignedLog.Item item,
+      LongPredicate wanted,
+      SiteProofs proofs,
+      @Nullable CompletenessCheck check) {
     Entry entry = item.entry();
     Gap gap = item.gap();
-    Reading reading = gap == null ? reader.read(entry).orElse(null) : null;
+    Remarks remarks = new Remarks();
+    Reading reading = gap == null ? reader.read(entry, remarks).orElse(null) : null;
     boolean needed =
         Correction.in(entry).isPresent() || (reading != null && wanted.test(reading.time()));
     long hash = IdentitySet.hash(ViewRow.eventOf(entry));
+    Signer signer =
+        gap == null && (needed || check != null)
+            ? proofs.signerOf(entry)
+            : new Signer.Headquarters();
+    if (check != null) {
+      check.add(item, reading, remarks, signer);
+    }
     if (gap == null && !needed && !mayRepeat(hash)) {
       return;
     }
@@ -171,7 +186,7 @@ final class LoggedRows {
       ViewRow row =
           reading == null ? ViewRow.ofCorrection(entry) : ViewRow.of(view, entry, reading);
       row.write(out.natural(PRESENT)).natural(events.size());
-      (needed ? proofs.signerOf(entry) : new Signer.Headquarters()).write(out);
+      (needed ? signer : new Signer.Headquarters()).write(out);
     }
     events.add(groupOf(hash), events.size(), out);
   }

@@ -10,6 +10,7 @@ import io.parley.app.view.Fates;
 import io.parley.app.view.Measure;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.ViewRow;
+import io.parley.cli.signer.Signer;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -35,7 +36,8 @@ final class PeriodRecount {
       ViewDefinition view,
       SiteProofs proofs,
       ListedIdentities listed,
-      ExternalSort byKey) {}
+      ExternalSort byKey,
+      @Nullable CompletenessCheck completeness) {}
 
   final Heading heading;
   final List<Recount> recounts = new ArrayList<>();
@@ -46,6 +48,7 @@ final class PeriodRecount {
   private final Billing next;
   private final Billing nextForRepeats;
   private final boolean needsEarlier;
+  private final @Nullable CompletenessReport completeness;
   private long unbilled;
   private long uncredited;
 
@@ -55,6 +58,10 @@ final class PeriodRecount {
     this.number = number;
     this.lists = pass.listed().new Lookup();
     this.originals = pass.byKey().new Section();
+    this.completeness =
+        pass.completeness() == null
+            ? null
+            : pass.completeness().reportOf(closed.get(closed.size() - 1));
     for (int i = 0; i < (number == null ? closed.size() : number); i++) {
       recounts.add(recount(pass, closed.get(i), closed.subList(0, i)));
     }
@@ -108,11 +115,51 @@ final class PeriodRecount {
       for (Recount recount : recounts) {
         verdict = recount.add(row, copies, rows, verdict);
       }
+      long pending = unbilled + uncredited;
       countPending(row, copies, copies.lacksOriginal() ? nextForRepeats : next);
+      if (completeness != null && rows.signerOf(row) instanceof Signer.Site site) {
+        Discrepancy kind =
+            unbilled + uncredited > pending
+                ? Discrepancy.PENDING
+                : discrepancy(row, copies, verdict);
+        if (kind != null) {
+          completeness.add(
+              site.name(),
+              kind,
+              SiteEvent.name(
+                      row.stream(), row.stamp().origin(), row.sequence(), row.stamp().timestamp())
+                  + " at headquarters");
+        }
+      }
       if (needsEarlier) {
         addEarlier(row, copies, rows);
       }
     }
+  }
+
+  /**
+   * Null if the statements bill a row, or if a correction, the view or an equal copy explains why
+   * not.
+   */
+  private static @Nullable Discrepancy discrepancy(
+      ViewRow row, Copies copies, Recount.Verdict verdict) {
+    if (verdict == Recount.Verdict.BILLED
+        || !row.voidedBy().isEmpty()
+        || row.reading().rejection() != null) {
+      return null;
+    }
+    if (verdict != Recount.Verdict.NOT_BILLED
+        || row.identity() == null
+        || copies.present().size() < 2) {
+      return Discrepancy.UNCHECKED;
+    }
+    return copies.present().stream()
+            .anyMatch(
+                other ->
+                    other.stamp().timestamp() < row.stamp().timestamp()
+                        && other.sighting().content() == row.sighting().content())
+        ? null
+        : Discrepancy.CONFLICT;
   }
 
   private void countPending(ViewRow row, Copies copies, Billing next) {
@@ -145,7 +192,11 @@ final class PeriodRecount {
     Exit exit = Exit.OK;
     for (Recount recount : recounts.subList(number == null ? 0 : number - 1, recounts.size())) {
       try (ExternalSort sentences = new ExternalSort(workspace)) {
-        exit = exit.worst(report(recount, rows, new Findings(sentences), terminal));
+        Findings findings = new Findings(sentences);
+        if (completeness != null && recount.equals(recounts.get(recounts.size() - 1))) {
+          completeness.print(findings);
+        }
+        exit = exit.worst(report(recount, rows, findings, terminal));
       }
     }
     if (recounts.size() < closed.size()) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,6 +50,7 @@ public final class Recomputation {
   private final LoggedStatements statements;
   private Exit exit = Exit.OK;
   private boolean several;
+  private OptionalLong completeAt = OptionalLong.empty();
 
   /** Finds the statements of a view. */
   public Recomputation(
@@ -63,6 +65,15 @@ public final class Recomputation {
     this.view = view;
     this.proofs = proofs;
     this.statements = new LoggedStatements(this.logs, view);
+  }
+
+  /**
+   * Also demands what the manifests of sites list.
+   *
+   * @param now in microseconds since the epoch. It tells whether a period has ended
+   */
+  public void requireComplete(long now) {
+    completeAt = OptionalLong.of(now);
   }
 
   /**
@@ -113,10 +124,16 @@ public final class Recomputation {
     try (ExternalSort byKey = new ExternalSort(workspace)) {
       List<PeriodRecount> periods = new ArrayList<>();
       LoggedRows rows;
-      try (ExternalSort byEvent = new ExternalSort(workspace)) {
+      try (ExternalSort byEvent = new ExternalSort(workspace);
+          ExternalSort ofSites = new ExternalSort(workspace)) {
         ExternalSort.Section events = byEvent.new Section();
         ListedIdentities listed = new ListedIdentities(statements, events);
-        var pass = new PeriodRecount.Pass(logs, statements, definition, proofs, listed, byKey);
+        CompletenessCheck check =
+            completeAt.isEmpty()
+                ? null
+                : new CompletenessCheck(proofs, definition, ofSites, completeAt.getAsLong());
+        var pass =
+            new PeriodRecount.Pass(logs, statements, definition, proofs, listed, byKey, check);
         closed.forEach(some -> attempt(() -> periods.add(new PeriodRecount(pass, some, number))));
         if (periods.isEmpty()) {
           return;
@@ -135,7 +152,11 @@ public final class Recomputation {
     var rows =
         new LoggedRows(logs.values(), pass.view(), events, workspace.bufferBytes / 2, observer);
     pass.listed().readOthers(wanted, rows::mayRepeat);
-    rows.read(time -> wanted.stream().anyMatch(period -> period.has(time)), proofs);
+    rows.read(
+        time -> wanted.stream().anyMatch(period -> period.has(time)), proofs, pass.completeness());
+    if (pass.completeness() != null) {
+      pass.completeness().run(logs, rows, statements.chain().last().orElseThrow().summary());
+    }
     rows.forEach(
         pass.listed(),
         (row, copies) -> periods.forEach(period -> period.add(row, copies, rows)),

@@ -390,11 +390,10 @@ public final class PollService {
       throw new InvalidInputException(
           "replay: got " + ref + ", want an entry of a partition in cursors");
     }
-    return found.filter(item -> !isForged(item.entry()));
+    return found.filter(item -> !isHidden(item.entry()));
   }
 
-  private static boolean isForged(Entry entry) {
-    return entry.hasBody()
-        && StatementStreams.isForged(entry.stream(), entry.attributes().writer());
+  private static boolean isHidden(Entry entry) {
+    return StatementStreams.isHidden(entry.stream(), entry.hasBody(), entry.attributes().writer());
   }
 }

@@ -14,6 +14,12 @@ public final class StatementStreams {
   /** As {@link #PREFIX}, for notices. It is as long, so the same names of views fit. */
   public static final String NOTICES = "_thresholds.";
 
+  /**
+   * Has the manifests of sites. No view can have its name, and earlier releases already keep users,
+   * views and links away from it.
+   */
+  public static final String MANIFESTS = PREFIX + "_manifests";
+
   /** Marks a node's own entries in these streams. No user or token can have this name. */
   public static final String WRITER = "parley:statements";
 
@@ -57,8 +63,11 @@ public final class StatementStreams {
         && patterns.stream().noneMatch(one -> includes(one) && Patterns.covers(one, stream));
   }
 
-  /** Whether a user wrote an entry with a body into these streams, as earlier releases allowed. */
-  public static boolean isForged(String stream, @Nullable String writer) {
-    return includes(stream) && !WRITER.equals(writer);
+  /**
+   * Whether consumers must not get an entry: a manifest, or what a user wrote into these streams,
+   * as earlier releases allowed.
+   */
+  public static boolean isHidden(String stream, boolean hasBody, @Nullable String writer) {
+    return stream.equals(MANIFESTS) || (hasBody && includes(stream) && !WRITER.equals(writer));
   }
 }

@@ -9,6 +9,7 @@ import io.parley.cli.statement.Recomputation;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Workspace;
 import io.parley.replica.EntryFilter;
+import io.parley.tlog.Policy;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.ByteArrayInputStream;
@@ -16,9 +17,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
@@ -145,20 +148,39 @@ record Answers(Server node) {
 
   /** What {@code recompute} prints for some periods. */
   String recompute(List<String> periods) {
+    return recompute(periods, Map.of(), any -> {});
+  }
+
+  /** The same with {@code --require-complete}. */
+  String recomputeComplete(List<String> periods, Company company) {
+    Map<String, Policy> keys = new HashMap<>();
+    node.transfers
+        .sites()
+        .keysOf(company.shops.stream().map(shop -> shop.name).toList())
+        .forEach(
+            (site, its) ->
+                keys.put(
+                    site, Policy.parse("log " + String.join("\nlog ", its) + "\nquorum none\n")));
+    return recompute(periods, keys, run -> run.requireComplete(company.clock.now()));
+  }
+
+  private String recompute(
+      List<String> periods, Map<String, Policy> sites, Consumer<Recomputation> options) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Terminal terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false);
     // Without a buffer, every record goes through a file.
     try (Workspace files =
         new Workspace(FileUtils.getTempDirectory().toPath(), 0, terminal, false)) {
-      var unused =
+      var run =
           new Recomputation(
-                  List.copyOf(NodeLog.all(node)),
-                  Company.VIEW,
-                  new SiteProofs(Map.of(), false),
-                  files,
-                  terminal)
-              .run(periods, null);
+              List.copyOf(NodeLog.all(node)),
+              Company.VIEW,
+              new SiteProofs(sites, false),
+              files,
+              terminal);
+      options.accept(run);
+      out.println("exit " + run.run(periods, null).code);
     }
     return bytes.toString(UTF_8);
   }

@@ -2,6 +2,8 @@ package io.parley.app.product;
 
 import io.parley.app.sink.service.SinkStatus;
 import io.parley.app.site.LinkException;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.service.hub.SiteStatus;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.LinkStatus;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -48,6 +51,9 @@ final class Company implements AutoCloseable {
   boolean losesResponses;
   boolean tableIsDown;
 
+  /** What a dishonest headquarters makes of a shop's request. */
+  BiFunction<String, UpRequest, UpRequest> tamper = (shop, request) -> request;
+
   /** The closings that have not ended, with the node that was asked. */
   final Map<CompletableFuture<?>, Server> closings = new LinkedHashMap<>();
 
@@ -62,6 +68,10 @@ final class Company implements AutoCloseable {
   private long activity;
 
   Company(Setup setup, Consumer<Entry> storedAtHq) throws SQLException {
+    this(setup, 1, storedAtHq);
+  }
+
+  Company(Setup setup, int shopNodes, Consumer<Entry> storedAtHq) throws SQLException {
     connection = database.getConnection();
     this.setup = setup;
     hq = new Cluster(HQ, setup.nodes(), clock, setup.seed());
@@ -86,7 +96,7 @@ final class Company implements AutoCloseable {
                 .putting(
                     SINK,
                     json("{'view':'sales','sql':{'dataSource':'jdbc/dwh','table':'SALES'}}")));
-    List.of("berlin", "paris").subList(0, setup.shops()).forEach(name -> open(name, setup));
+    List.of("berlin", "paris").subList(0, setup.shops()).forEach(name -> open(name, shopNodes));
     run(3);
   }
 
@@ -120,8 +130,8 @@ final class Company implements AutoCloseable {
     return cell instanceof ErasureCell || cell instanceof ExpiryCell || cell instanceof ArchiveCell;
   }
 
-  private void open(String name, Setup setup) {
-    Cluster shop = new Cluster(name, 1, clock, setup.seed() + name.hashCode());
+  private void open(String name, int nodes) {
+    Cluster shop = new Cluster(name, nodes, clock, setup.seed() + name.hashCode());
     Sites sites = hq.first().transfers.sites();
     shop.token = sites.newToken(name);
     hq.first()
@@ -137,7 +147,14 @@ final class Company implements AutoCloseable {
           if (offline.contains(name)) {
             throw new LinkException(LinkException.UNREACHABLE, "The line is down");
           }
-          byte[] response = hq.nodes().get(shop.random.nextInt(hq.size)).serve(route, secret, body);
+          byte[] taken =
+              route.equals("up")
+                  ? tamper
+                      .apply(name, Wire.decode(UpRequest.parser(), body, Wire.MAX_BYTES))
+                      .toByteArray()
+                  : body;
+          byte[] response =
+              hq.nodes().get(shop.random.nextInt(hq.size)).serve(route, secret, taken);
           if (losesResponses && shop.random.nextInt(3) == 0) {
             throw new LinkException(LinkException.UNREACHABLE, "The response is lost");
           }
@@ -222,7 +239,7 @@ final class Company implements AutoCloseable {
     offline.clear();
     losesResponses = false;
     tableIsDown = false;
-    hq.isolate(null);
+    clusters().forEach(cluster -> cluster.isolate(null));
     String busy = null;
     for (int ticks = 0, quiet = 0; quiet < 4; ticks++) {
       if (ticks == 80) {

@@ -566,6 +566,12 @@ final class Comparison {
           "recompute proves a whole log",
           output);
       unless(!output.contains("no statement here has"), "recompute finds nothing unbilled", output);
+      if (!company.shops.isEmpty()) {
+        ManifestCheck.require(
+            model,
+            new Answers(company.hq.first()).recomputeComplete(days(), company),
+            hasAll && isWhole);
+      }
     }
   }
 }

@@ -123,6 +123,8 @@ final class Model {
   /** Whether a step has let entries expire that no statement has billed. */
   boolean allowsLoss;
 
+  boolean hqHasErased;
+
   /** The sales whose only tie to an event was the time in a body that is gone. */
   final Set<Sale> unrelated = new HashSet<>();
 

@@ -22,6 +22,7 @@ import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
 import java.sql.SQLException;
@@ -293,6 +294,7 @@ final class World implements AutoCloseable {
   private void eraseKey(Cluster cluster, Server node) {
     String key = "k" + random.nextInt(3);
     say("erase the key %s at %s of %s", key, node.id, cluster.name);
+    model.hqHasErased |= cluster.equals(hq);
     Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
     Predicate<Sale> covered =
         sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name));
@@ -329,6 +331,7 @@ final class World implements AutoCloseable {
   }
 
   private void eraseEntry(Cluster cluster, Server node, Origin origin, long sequence, int number) {
+    model.hqHasErased |= cluster.equals(hq);
     Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
     erase(
         node,
@@ -381,6 +384,14 @@ final class World implements AutoCloseable {
                   .write(batch);
               new StreamPolicy("_statements." + Company.VIEW, none, none, true, soon).write(batch);
               new StreamPolicy(FILLER, soon, none, true).write(batch);
+              RetentionLimits sent = new RetentionLimits(HOUR / 30, 0, 0);
+              new StreamPolicy(
+                      StatementStreams.MANIFESTS,
+                      cluster.equals(hq) ? none : sent,
+                      none,
+                      true,
+                      cluster.equals(hq) ? soon : none)
+                  .write(batch);
             });
     NewEntry filler = new NewEntry(FILLER, "text/plain", new byte[1], EntryAttributes.NONE);
     for (Server node : cluster.nodes()) {

@@ -201,6 +201,7 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   private long lastStatement(String stream, List<? extends NamedCell> definitions) {
     return whole.local().streams().entrySet().stream()
         .filter(one -> StatementStreams.holdsStatements(one.getKey()))
+        .filter(one -> !one.getKey().equals(StatementStreams.MANIFESTS))
         .filter(one -> definitions.stream().noneMatch(cell -> skips(cell, one.getKey(), stream)))
         .mapToLong(one -> one.getValue().entries() == 0 ? Long.MAX_VALUE : one.getValue().last())
         .max()

@@ -200,6 +200,7 @@ public record AssessedErasures(
         .filter(one -> StatementStreams.holdsStatements(one.stream()))
         .forEach(mentions::foundLine);
     Set<String> unsearched = new HashSet<>(log.counts().streams());
+    unsearched.remove(StatementStreams.MANIFESTS);
     for (View view : billing) {
       search.attempt(view, () -> mentions.findIn(view, statements.books(view)));
       search.attempt(view, () -> mentions.findNotices(view));

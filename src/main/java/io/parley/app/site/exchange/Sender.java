@@ -266,6 +266,7 @@ public final class Sender {
       Origin origin = expiry.upTo().origin();
       if (to.get(origin) <= from.get(origin)
           || expiry.timestamp() <= order.since()
+          || expiry.name().equals(StatementStreams.MANIFESTS)
           || !Patterns.anyCovers(order.patterns(), expiry.name())) {
         return false;
       }

@@ -52,7 +52,10 @@ public final class Transfers {
     this.senders = new Senders(host);
     this.sites = new Sites(host, erasures, senders, ports.random());
     this.hub = new Hub(sites, registers, ports.workers());
-    this.link = parts == null ? null : new Link(host, erasures, registers, parts);
+    this.link =
+        parts == null
+            ? null
+            : new Link(host, erasures, registers, parts, () -> node.storage().restored());
     host.data()
         .retention()
         .describeWith(
@@ -62,10 +65,8 @@ public final class Transfers {
                     : erasures.describing(entry, isSent(entry.stream())));
     if (link != null) {
       host.data().registers().guardWith(link::requireOwn);
-      Link own = link;
-      corrections.guardWith(
-          link::requireCorrectable,
-          stream -> own.forgottenUntil(stream, node.storage().restored()));
+
+      corrections.guardWith(link::requireCorrectable, link::forgottenUntil);
     }
   }
 

@@ -85,6 +85,7 @@ final class Closer {
       if (barrier == null
           && !reports.hasLivePeer()
           && ledger.sites().stream().noneMatch(SiteReports.Sent::connected)
+          && !ledger.awaitsManifest(now)
           && isClosed(ledger, chain, now)) {
         return unchanged(chain);
       }
@@ -162,7 +163,7 @@ final class Closer {
       boolean reporting =
           sent.stream()
               .anyMatch(one -> one.connected() && (one.complete() < due || one.answered() < asked));
-      if (now < deadline && (unstable || reporting)) {
+      if (now < deadline && (unstable || reporting || ledger.awaitsManifest(asked))) {
         return null;
       }
       nodes = unstable ? reports.lacking(barrier) : nodes;

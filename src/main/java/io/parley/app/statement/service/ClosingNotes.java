@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * its periods. If those have no end, it is named only for the first of them that is closed.
  */
 public final class ClosingNotes {
+  private static final int SHOWN = 10;
+
   private final Ledger ledger;
   private final Chain chain;
   private final List<DroppedVersion> dropped;
@@ -124,13 +126,27 @@ public final class ClosingNotes {
   }
 
   private List<String> warnings(Period period, long opened) {
-    return Stream.concat(
+    return Stream.of(
             dropped.stream()
                 .filter(one -> isDue(one, period.name(), opened))
                 .flatMap(one -> one.warning(ledger.definition()).stream()),
-            skipped(period).stream().map(ClosingNotes::warning))
+            skipped(period).stream().map(ClosingNotes::warning),
+            omissions(period, opened))
+        .flatMap(some -> some)
         .distinct()
         .toList();
+  }
+
+  /** With a time of its own, an entry that was recorded later may belong to the period too. */
+  private Stream<String> omissions(Period period, long opened) {
+    List<String> all =
+        ledger.omissions(
+            period.start(), ledger.definition().time() == null ? period.end() : opened);
+    return Stream.concat(
+        all.stream().limit(SHOWN),
+        Stream.of(
+                "the manifests list further entries that headquarters lacks; parley recompute --require-complete counts them")
+            .filter(more -> all.size() > SHOWN));
   }
 
   /** Only for the closing that has made a statement, because the next restore would change it. */

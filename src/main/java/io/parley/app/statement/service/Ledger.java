@@ -200,6 +200,14 @@ final class Ledger {
     return sites.get().shortfalls(definition());
   }
 
+  boolean awaitsManifest(long asked) {
+    return sites.get().awaitsManifest(definition(), asked);
+  }
+
+  List<String> omissions(long from, long to) {
+    return sites.get().omissions(definition(), from, to);
+  }
+
   /**
    * The greatest timestamp of an expired entry in those of the view's streams that are selected.
    */

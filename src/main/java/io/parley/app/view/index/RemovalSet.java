@@ -78,6 +78,16 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
       return covering(entry).isPresent();
     }
 
+    /** Those that cover an entry, or have taken its body. */
+    public List<ErasureCell> allCovering(Entry entry) {
+      return candidates(entry).stream().filter(one -> one.covers(entry)).toList();
+    }
+
+    /** Those that may cover a header, which has only the partition of its key. */
+    public Stream<ErasureCell> possiblyCovering(Entry header) {
+      return candidates(header).stream().filter(one -> one.coversHeader(header));
+    }
+
     Optional<ErasureCell> covering(Entry entry) {
       return candidates(entry).stream().filter(one -> one.covers(entry)).findFirst();
     }
@@ -202,6 +212,6 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
   /** The same for a header, which has only the partition of its key. */
   public boolean mayCover(Entry header) {
     return expiries.covers(EntryRef.of(header), header.stream())
-        || erasures.candidates(header).stream().anyMatch(one -> one.coversHeader(header));
+        || erasures.possiblyCovering(header).findAny().isPresent();
   }
 }

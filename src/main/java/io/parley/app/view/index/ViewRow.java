@@ -252,9 +252,17 @@ public record ViewRow(
 
   /** The {@link #event} of an entry's row. The entry needs no body. */
   public static Key eventOf(Entry entry) {
-    Hash subject =
-        Correction.in(entry).map(Correction::subject).orElseGet(() -> Originals.subject(entry));
-    return Revision.eventOf(subject, entry.stream());
+    return Revision.eventOf(subjectOf(entry), entry.stream());
+  }
+
+  /** The event that the copy of a site's entry has at headquarters. It needs no body. */
+  public static Key eventOfCopy(Entry entry, String site) {
+    return Revision.eventOf(
+        Originals.identity(site, subjectOf(entry)).hash(entry.stream()), entry.stream());
+  }
+
+  private static Hash subjectOf(Entry entry) {
+    return Correction.in(entry).map(Correction::subject).orElseGet(() -> Originals.subject(entry));
   }
 
   /** See {@link Revision#event}. */

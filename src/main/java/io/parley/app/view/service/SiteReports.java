@@ -45,4 +45,17 @@ public interface SiteReports {
   default List<Shortfall> shortfalls(ViewDefinition view) {
     return List.of();
   }
+
+  /**
+   * Whether a connected site has yet to answer a {@link #BARRIER} with a manifest. A closing waits
+   * for that, but goes on without it.
+   */
+  default boolean awaitsManifest(ViewDefinition view, long asked) {
+    return false;
+  }
+
+  /** Describes the entries that sites have recorded between two times, and this cluster lacks. */
+  default List<String> omissions(ViewDefinition view, long from, long to) {
+    return List.of();
+  }
 }

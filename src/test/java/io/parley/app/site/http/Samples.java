@@ -106,6 +106,7 @@ final class Samples {
         FAILURE,
         UP,
         Progress.newBuilder().setEntries(5).build(),
-        Gap.getDefaultInstance());
+        Gap.getDefaultInstance(),
+        List.of());
   }
 }

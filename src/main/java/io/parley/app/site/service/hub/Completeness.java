@@ -1,5 +1,6 @@
 package io.parley.app.site.service.hub;
 
+import io.parley.app.site.OmittedRanges;
 import io.parley.app.site.exchange.Received;
 import io.parley.app.site.exchange.Senders;
 import io.parley.app.site.exchange.Shortfalls;
@@ -10,6 +11,7 @@ import io.parley.app.site.service.transfer.Host;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.SiteReports;
 import io.parley.app.view.service.View;
+import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import java.util.ArrayList;
@@ -32,12 +34,7 @@ record Completeness(
    * of a view that it feeds; or 0. A site waits for its own clock, so a slow one is allowed for.
    */
   long wanted(Site site) {
-    List<ViewDefinition> views =
-        host.views().all().stream()
-            .filter(View::hasPeriods)
-            .map(View::definition)
-            .filter(view -> site.feeds(view.streams()))
-            .toList();
+    List<ViewDefinition> views = billing(site);
     if (views.isEmpty()) {
       return 0;
     }
@@ -46,6 +43,72 @@ record Completeness(
     return views.stream()
         .mapToLong(view -> view.periodAt(now).start())
         .reduce(Math.max(0, directory.asked() - behind), Math::max);
+  }
+
+  /** The patterns whose entries a site is to list in its manifests. */
+  List<String> listed(Site site) {
+    return host.hasManifests()
+        ? billing(site).stream()
+            .flatMap(view -> view.streams().stream())
+            .map(StreamPattern::text)
+            .distinct()
+            .toList()
+        : List.of();
+  }
+
+  /** Rules may have been narrowed by mistake, which only a further manifest shows. */
+  private boolean isBilledBy(Site site, ViewDefinition view) {
+    return site.feeds(view.streams()) || hasSent(site.name(), view.streams());
+  }
+
+  private List<ViewDefinition> billing(Site site) {
+    return host.views().all().stream()
+        .filter(View::hasPeriods)
+        .map(View::definition)
+        .filter(view -> isBilledBy(site, view))
+        .toList();
+  }
+
+  /** Whether any of these streams has ever gone up. */
+  boolean hasSent(String site, List<StreamPattern> streams) {
+    return Received.from(host.records(), site).progress().getLanesList().stream()
+        .anyMatch(lane -> Site.overlap(streams, lane.getPatternsList()));
+  }
+
+  /** See {@link SiteReports#awaitsManifest}. */
+  boolean awaitsManifest(ViewDefinition view, long asked) {
+    return host.hasManifests()
+        && directory.all().stream()
+            .filter(site -> isBilledBy(site, view))
+            .filter(
+                site ->
+                    new ManifestReceiver(host).of(site.name()).getUntil()
+                            + contacts.behind(site.name())
+                        < asked)
+            .anyMatch(
+                site ->
+                    contacts.last(site.name()).contact().getReport().getHasManifests()
+                        && sent(site, credentials.of(site.name())).connected());
+  }
+
+  /** See {@link SiteReports#omissions}. */
+  List<String> omissions(ViewDefinition view, long from, long to) {
+    return senders.names().stream()
+        .sorted()
+        .flatMap(
+            site ->
+                new ManifestReceiver(host)
+                    .omissions(site).stream()
+                        .filter(
+                            one ->
+                                view.reads(one.getStream())
+                                    && one.getTo() >= from
+                                    && one.getFrom() < to)
+                        .map(
+                            one ->
+                                "the manifests of site %s list %s"
+                                    .formatted(site, OmittedRanges.describe(one))))
+        .toList();
   }
 
   /**

@@ -64,6 +64,7 @@ public final class Hub {
   private final Receiver receiver;
   private final RegisterSender registers;
   private final Locks locks;
+  private final ManifestReceiver manifests;
   private final Polls polls;
   private final Semaphore queued = new Semaphore(MAX_QUEUED_BYTES);
   private final Semaphore writing = new Semaphore(WRITING_BYTES, true);
@@ -78,6 +79,7 @@ public final class Hub {
     this.sender = new Sender(host);
     this.receiver = new Receiver(host, sites.senders::of, sites.contents::covering);
     this.locks = new Locks(host);
+    this.manifests = new ManifestReceiver(host);
     this.registers = new RegisterSender(host, index);
     this.polls = new Polls(workers, host.time());
   }
@@ -203,6 +205,7 @@ public final class Hub {
             ? store(credential, source, request.getPage())
             : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
     long wanted = sites.completeness.wanted(site);
+    List<String> listed = sites.completeness.listed(site);
     List<String> locked = locks(rules, request.getReport());
     List<String> uncorrectable =
         rules.getCorrections()
@@ -217,6 +220,8 @@ public final class Hub {
                 .addAllAt(Wire.refs(received.writes()))
                 .addAllStable(Wire.refs(host.reports().stable()))
                 .setWanted(wanted)
+                .addAllListed(listed)
+                .setManifest(listed.isEmpty() ? 0 : manifests.of(site.name()).getLast())
                 .addAllLocks(locked)
                 .addAllCorrectionLocks(uncorrectable)
                 .build());
@@ -235,7 +240,13 @@ public final class Hub {
   private CompletableFuture<Received> store(Secret credential, Source source, Page page) {
     Consumer<WriteBatch> pin;
     try {
-      pin = sites.keys.check(source.name(), page, sites.credentials.of(source.name()).getIssued());
+      long issued = sites.credentials.of(source.name()).getIssued();
+      pin = sites.keys.check(source.name(), page, issued);
+      if (page.hasManifests() && host.hasManifests()) {
+        pin =
+            pin.andThen(sites.keys.check(source.name(), page.getManifests(), issued))
+                .andThen(manifests.receiving(source, page.getManifests()));
+      }
     } catch (IllegalArgumentException e) {
       throw new LinkException(LinkException.INVALID, "page: " + e.getMessage(), e);
     }

@@ -237,14 +237,9 @@ public final class Sites implements SiteReports {
   public List<String> sendingTo(List<StreamPattern> streams) {
     return Stream.concat(
             directory.all().stream().filter(site -> site.feeds(streams)).map(Site::name),
-            senders.names().stream().filter(name -> hasSent(name, streams)))
+            senders.names().stream().filter(name -> completeness.hasSent(name, streams)))
         .distinct()
         .toList();
-  }
-
-  private boolean hasSent(String name, List<StreamPattern> streams) {
-    return Received.from(host.records(), name).progress().getLanesList().stream()
-        .anyMatch(lane -> Site.overlap(streams, lane.getPatternsList()));
   }
 
   /** By name. */
@@ -357,5 +352,15 @@ public final class Sites implements SiteReports {
   @Override
   public List<Shortfall> shortfalls(ViewDefinition view) {
     return completeness.shortfalls(view);
+  }
+
+  @Override
+  public boolean awaitsManifest(ViewDefinition view, long asked) {
+    return completeness.awaitsManifest(view, asked);
+  }
+
+  @Override
+  public List<String> omissions(ViewDefinition view, long from, long to) {
+    return completeness.omissions(view, from, to);
   }
 }

@@ -57,6 +57,10 @@ final class Downlink {
       return Direction.Step.DONE;
     }
     link.wanted = response.getWanted();
+    if (link.wanted != request.getWanted()) {
+      // A closing is waiting.
+      link.up.tick();
+    }
     if (!response.getRules().equals(rules)) {
       link.records.adopt(response.getRules());
       return Direction.Step.PREPARED;

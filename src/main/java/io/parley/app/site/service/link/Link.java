@@ -34,10 +34,13 @@ import io.parley.replica.internal.Provenance;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.random.RandomGenerator;
@@ -94,10 +97,12 @@ public final class Link {
 
   private final Parts parts;
   private final Uplink uplink;
+  private final OmissionScan omissions;
+  private final LongSupplier restored;
   private volatile boolean sending;
   private volatile boolean paused;
   private volatile boolean stopped;
-  private volatile @Nullable String warning;
+  private volatile List<String> warnings = List.of();
 
   // For supervise alone.
   private final SoleLease lease;
@@ -106,7 +111,12 @@ public final class Link {
   private long resting;
   private String logged = "";
 
-  public Link(Host host, ErasureSender erasures, RegisterIndex index, Parts parts) {
+  /**
+   * @param restored gives the time of the last restore, or 0
+   */
+  public Link(
+      Host host, ErasureSender erasures, RegisterIndex index, Parts parts, LongSupplier restored) {
+    this.restored = restored;
     this.host = host;
     this.parts = parts;
     this.records = new LinkRecords(host);
@@ -115,6 +125,7 @@ public final class Link {
     this.erasures = erasures;
     this.registers = new RegisterReceiver(host, index);
     this.uplink = new Uplink(this);
+    this.omissions = new OmissionScan(this);
     this.up = new Direction(host.time(), this::isSending, uplink::step, parts.threads());
     this.down =
         new Direction(host.time(), this::isReceiving, new Downlink(this)::step, parts.threads());
@@ -176,7 +187,11 @@ public final class Link {
     up.tick();
     down.tick();
     Optional<Failure> failure = paused ? Optional.empty() : failure(state());
-    warning = failure.map(one -> "link: " + one.getMessage()).orElse(null);
+    warnings =
+        Stream.concat(
+                failure.map(one -> "link: " + one.getMessage()).stream(),
+                omissions.warning().stream())
+            .toList();
     String type = failure.map(Failure::getType).orElse("");
     if (sending && !paused && !type.equals(logged)) {
       logged = type;
@@ -191,6 +206,7 @@ public final class Link {
     if (sending) {
       erasures.contents().forget(this::peers);
     }
+    rules.ifPresent(omissions::step);
   }
 
   private List<ErasedContents.Peer> peers() {
@@ -259,6 +275,18 @@ public final class Link {
     return uplink.state().getSkew();
   }
 
+  /** When this site was last restored, or found that it has lost entries; or 0. */
+  long restored() {
+    return Math.max(restored.getAsLong(), records.lost().getTime());
+  }
+
+  /** Those that go up, or once did. */
+  Set<String> patterns() {
+    Set<String> all = new TreeSet<>(Position.of(lanes()).patterns());
+    records.rules().ifPresent(rules -> all.addAll(rules.getUpList()));
+    return all;
+  }
+
   List<Lane> lanes() {
     return state().getProgress().getLanesList();
   }
@@ -294,7 +322,10 @@ public final class Link {
   Report.Builder report() {
     Progress received = Received.from(host.records(), Provenance.HQ).progress();
     Report.Builder report =
-        Report.newBuilder().setPaused(records.isPaused()).setSpared(received.getSpared());
+        Report.newBuilder()
+            .setPaused(records.isPaused())
+            .setSpared(received.getSpared())
+            .setHasManifests(host.hasManifests());
     if (records.lost().getLatest() > 0) {
       report.setLost(records.lost());
     }
@@ -333,7 +364,8 @@ public final class Link {
         failure,
         state.getProgress(),
         Received.from(host.records(), Provenance.HQ).progress(),
-        records.lost());
+        records.lost(),
+        omissions.result());
   }
 
   private LinkStatus.State stateOf(LinkState state, @Nullable Failure failure) {
@@ -397,9 +429,9 @@ public final class Link {
   }
 
   /** Until when this site may have corrected a stream at headquarters and forgotten it; or 0. */
-  public long forgottenUntil(String stream, long restored) {
+  public long forgottenUntil(String stream) {
     boolean corrects = records.rules().filter(Rules::getCorrections).isPresent();
-    return corrects && sends(host, stream) ? Math.max(restored, records.lost().getTime()) : 0;
+    return corrects && sends(host, stream) ? restored() : 0;
   }
 
   /** Whether this cluster has ever been a site, whatever this node's settings are. */
@@ -417,7 +449,7 @@ public final class Link {
 
   /** As of the last {@link #supervise}. */
   public List<String> warnings() {
-    return Stream.ofNullable(warning).toList();
+    return warnings;
   }
 
   /** Begins no further request. */

@@ -1,9 +1,12 @@
 package io.parley.app.site.service.link;
 
 import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.EntryName;
+import io.parley.app.site.proto.EntryNames;
 import io.parley.app.site.proto.Flag;
 import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.LinkState;
+import io.parley.app.site.proto.ManifestState;
 import io.parley.app.site.proto.Prefixes;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.transfer.Host;
@@ -12,6 +15,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the nodes of a site share about its link. Thread-safe. */
 record LinkRecords(Host host) {
@@ -21,6 +25,9 @@ record LinkRecords(Host host) {
   private static final String CORRECTION_LOCKS = "link/correction-locks";
   private static final String LOST = "link/lost";
   private static final String BARRIER = "link/barrier";
+  private static final String MANIFESTS = "link/manifests";
+  private static final String ASIDE = "link/aside";
+  private static final int MAX_ASIDE = 1000;
 
   /** Empty until headquarters has given any. */
   Optional<Rules> rules() {
@@ -74,6 +81,39 @@ record LinkRecords(Host host) {
     if (latest > lost().getLatest()) {
       Gap lost = Gap.newBuilder().setTime(host.now()).setLatest(latest).build();
       host.commit(batch -> SharedRecords.write(batch, LOST, lost));
+    }
+  }
+
+  SharedRecords.Values<ManifestState> manifests() {
+    return host.records().get(MANIFESTS, ManifestState.parser());
+  }
+
+  ManifestState manifestState() {
+    return manifests().latest().orElse(ManifestState.getDefaultInstance());
+  }
+
+  static Stamp store(WriteBatch batch, ManifestState state) {
+    return SharedRecords.write(batch, MANIFESTS, state);
+  }
+
+  /**
+   * The latest entries that headquarters has set aside. It names them only until they are passed.
+   */
+  List<EntryName> aside() {
+    return host.records()
+        .get(ASIDE, EntryNames.parser())
+        .latest()
+        .map(EntryNames::getAllList)
+        .orElse(List.of());
+  }
+
+  void noteAside(List<EntryName> named) {
+    if (!named.isEmpty() && !aside().containsAll(named)) {
+      List<EntryName> all =
+          Stream.concat(named.stream(), aside().stream()).distinct().limit(MAX_ASIDE).toList();
+      host.commit(
+          batch ->
+              SharedRecords.write(batch, ASIDE, EntryNames.newBuilder().addAllAll(all).build()));
     }
   }
 

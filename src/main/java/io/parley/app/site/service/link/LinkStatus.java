@@ -2,9 +2,11 @@ package io.parley.app.site.service.link;
 
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Gap;
+import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Rules;
 import java.net.URI;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param sent what headquarters has of this site
  * @param received what this site has of headquarters
  * @param lost the entries that this site has sent and no longer has
+ * @param omissions the entries that headquarters has not taken, has set aside or has erased
  */
 public record LinkStatus(
     URI url,
@@ -31,7 +34,8 @@ public record LinkStatus(
     @Nullable Failure failure,
     Progress sent,
     Progress received,
-    Gap lost) {
+    Gap lost,
+    List<Omission> omissions) {
 
   /** The type of a failure whose cause is at the site. */
   public static final String LOCAL = "local";

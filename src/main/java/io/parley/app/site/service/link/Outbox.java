@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,11 @@ record Outbox(Host host) {
     return rules
         .<List<String>>map(one -> one.getUpCount() == 0 ? List.of("_link.none") : one.getUpList())
         .orElse(List.of("**"));
+  }
+
+  /** In microseconds. */
+  long margin() {
+    return TimeUnit.MICROSECONDS.convert(host.data().settings().get(LinkSettings.MARGIN));
   }
 
   /** The group, if it fits the rules. */
@@ -75,8 +81,9 @@ record Outbox(Host host) {
    * Notes what headquarters has now, and releases what it has had on all its nodes for the margin.
    *
    * @param cursor covers only what the response's position has
+   * @param limit takes out of a cursor what must stay for another reason
    */
-  void release(UpResponse response, VersionVector cursor) {
+  void release(UpResponse response, VersionVector cursor, UnaryOperator<VersionVector> limit) {
     Rules rules = response.getRules();
     Group group = group(Optional.of(rules)).orElse(null);
     if (group == null) {
@@ -90,7 +97,7 @@ record Outbox(Host host) {
             .orElse(Deliveries.getDefaultInstance());
     List<Delivered> all = new ArrayList<>(stored.getAllList());
     long now = host.now();
-    long margin = TimeUnit.MICROSECONDS.convert(host.data().settings().get(LinkSettings.MARGIN));
+    long margin = margin();
     VersionVector stable = Wire.vector(response.getStableList());
     // After a restore of headquarters, what is sent again gets a margin of its own.
     all.removeIf(one -> one.getTime() > now || !cursor.covers(Wire.vector(one.getCursorList())));
@@ -101,7 +108,7 @@ record Outbox(Host host) {
       due--;
     }
     VersionVector released =
-        due < 0 ? VersionVector.EMPTY : Wire.vector(all.get(due).getCursorList());
+        due < 0 ? VersionVector.EMPTY : limit.apply(Wire.vector(all.get(due).getCursorList()));
     // The last one stays, to tell whether the position has moved.
     all.subList(0, Math.max(0, due)).clear();
     Delivered last = all.isEmpty() ? Delivered.getDefaultInstance() : all.get(all.size() - 1);

@@ -16,7 +16,6 @@ import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.proto.UpResponse;
 import io.parley.app.site.service.transfer.Host;
-import io.parley.replica.Stamp;
 import io.parley.replica.internal.Provenance;
 import java.util.Comparator;
 import java.util.List;
@@ -47,6 +46,8 @@ final class Uplink {
   private final Host host;
   private final Sender sender;
   private final Locks locks;
+  private final Barrier barrier;
+  private final ManifestSender manifests;
 
   /** Null if the position must be asked for. */
   private volatile @Nullable UpResponse last;
@@ -58,19 +59,15 @@ final class Uplink {
   private Report reported = Report.getDefaultInstance();
   private long erasuresSent;
   private long lossChecked;
-  private @Nullable Stamp barrier;
-
-  /** The time for which the barrier was written. */
-  private long asked;
-
-  /** What this node had when the barrier became stable. Later entries delay no confirmation. */
-  private Sender.@Nullable Complete complete;
+  private long heard;
 
   Uplink(Link link) {
     this.link = link;
     this.host = link.host;
     this.sender = new Sender(host);
     this.locks = new Locks(host);
+    this.barrier = new Barrier(host);
+    this.manifests = new ManifestSender(link);
   }
 
   /** As of the last exchange; its contact is 0 if this node has had none. */
@@ -95,7 +92,9 @@ final class Uplink {
       return Direction.Step.DONE;
     }
     announced = false;
-    if (known == null) {
+    // A new time may come from a new view, whose streams only a response names.
+    if (known == null || link.wanted != heard) {
+      heard = link.wanted;
       exchange(UpRequest.newBuilder());
       return Direction.Step.PREPARED;
     }
@@ -109,6 +108,10 @@ final class Uplink {
           .ifPresent(request::setErasures);
       erasuresSent = request.hasErasures() ? now : erasuresSent;
     }
+    long named = Math.max(known.getWanted(), link.wanted);
+    long wanted = now < named ? 0 : named;
+
+    ManifestSender.Batch listed = manifests.next(known, wanted);
     Sender.Reading reading =
         sender.read(
             progress,
@@ -118,7 +121,7 @@ final class Uplink {
                 0,
                 progress.getResync(),
                 fallback(progress),
-                complete(known),
+                complete(known, wanted),
                 link.up.pageBytes()));
     Page page = reading.page();
     boolean forked = page == null ? progress.getForkedCount() > 0 : page.getForkedCount() > 0;
@@ -127,8 +130,14 @@ final class Uplink {
       lossChecked = now;
     }
     if (!forked && (page == null || !page.getRestarted())) {
-      link.outbox.release(known, reading.cursor());
+      link.outbox.release(known, reading.cursor(), cursor -> manifests.releasable(known, cursor));
       state = state.toBuilder().setProgress(progress).build();
+      if (listed.manifests() != null) {
+        page =
+            (page == null ? emptyPage(progress, patterns) : page.toBuilder())
+                .setManifests(listed.manifests())
+                .build();
+      }
     }
     if (page != null) {
       request.setPage(page);
@@ -139,10 +148,20 @@ final class Uplink {
         && !due
         && !hasNews()
         && link.records.rules().equals(Optional.of(known.getRules()))) {
-      return Direction.Step.DONE;
+      return listed.more() ? Direction.Step.PREPARED : Direction.Step.DONE;
     }
-    exchange(request);
-    return page == null ? Direction.Step.DONE : Direction.Step.MORE;
+    UpResponse response = exchange(request);
+    // Manifests that a node has ignored wait for the next tick.
+    boolean moved =
+        reading.page() != null || (page != null && response.getManifest() != known.getManifest());
+    return moved ? Direction.Step.MORE : Direction.Step.DONE;
+  }
+
+  private static Page.Builder emptyPage(Progress progress, List<String> patterns) {
+    return Page.newBuilder()
+        .setBase(Position.of(progress.getLanesList()).hash())
+        .addAllPatterns(patterns)
+        .addAllLanes(progress.getLanesList());
   }
 
   /** A position that this database has compared with its logs. A backup holds an earlier one. */
@@ -156,29 +175,14 @@ final class Uplink {
   /**
    * The time that headquarters waits for, once this node has all that was written before it asked.
    */
-  private Sender.@Nullable Complete complete(UpResponse known) {
-    long wanted = Math.max(known.getWanted(), link.wanted);
-    List<String> patterns = known.getRules().getUpList();
-    if (wanted <= Position.of(known.getProgress().getLanesList()).complete(patterns)
-        || host.now() < wanted) {
-      barrier = null;
+  private Sender.@Nullable Complete complete(UpResponse known, long wanted) {
+    if (wanted
+        <= Position.of(known.getProgress().getLanesList()).complete(known.getRules().getUpList())) {
+      barrier.reset();
       return null;
     }
-    Stamp written = barrier;
-    if (written == null
-        || asked != wanted
-        || written.version() > host.state().version(written.origin())) {
-      written = link.records.barrier();
-      barrier = written;
-      asked = wanted;
-      complete = null;
-    }
-    if (!host.reports().isStable(written)) {
-      complete = null;
-    } else if (complete == null) {
-      complete = new Sender.Complete(wanted, host.state().version());
-    }
-    return complete;
+    Sender.Complete reached = barrier.await(wanted);
+    return reached == null ? null : new Sender.Complete(wanted, reached.versions());
   }
 
   private boolean hasNews() {
@@ -189,7 +193,7 @@ final class Uplink {
         || !now.getGap().equals(reported.getGap());
   }
 
-  private void exchange(UpRequest.Builder request) {
+  private UpResponse exchange(UpRequest.Builder request) {
     Report.Builder report = link.report().setSkew(state.getSkew());
     // What this page holds counts as sent, unless pages are being refused.
     boolean sent = request.getPage().getLanesCount() > 0 && link.up.failure().isEmpty();
@@ -229,9 +233,11 @@ final class Uplink {
             .setProgress(checked)
             .build();
     link.records.adopt(response.getRules());
+    link.records.noteAside(theirs.getAsideList());
     locks.adopt(response.getLocksList());
     link.records.adoptCorrectionLocks(response.getCorrectionLocksList());
     last = response;
+    return response;
   }
 
   /** Headquarters cannot name the entry if it has not read the body, or knows no corrections. */

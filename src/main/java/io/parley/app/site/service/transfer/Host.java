@@ -3,6 +3,7 @@ package io.parley.app.site.service.transfer;
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.site.exchange.ExchangeHost;
 import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.statement.Manifest;
 import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.Origin;
@@ -85,6 +86,11 @@ public record Host(
   /** The streams and patterns in which this cluster forbids corrections. It reads the store. */
   public List<String> correctionLocks() {
     return CorrectionLocks.read(store::named).names();
+  }
+
+  /** Whether all nodes of this cluster keep manifests from their consumers. */
+  public boolean hasManifests() {
+    return writer.status().protocol() >= Manifest.SINCE;
   }
 
   public Reports reports() {

@@ -83,7 +83,7 @@ public final class Receiver {
     ArrivingCorrections corrections =
         new ArrivingCorrections(host, source, page, arrivals.all, before.position());
     List<Hash> identities = new ArrayList<>();
-    int bytes = 0;
+    int bytes = page.getManifests().getSerializedSize();
     for (Arrival one : arrivals.all) {
       NewEntry copy = one.copy();
       identities.add(Objects.requireNonNull(copy.identity()));
@@ -174,12 +174,11 @@ public final class Receiver {
       return next.addAllForked(page.getForkedList()).build();
     }
     long used = present.bytesOfDay(batch.now());
-    if (used >= source.bytesPerDay() && !arrivals.all.isEmpty()) {
-      throw new LinkException(
-          LinkException.QUOTA,
-          "Site %s has sent %d bytes today, and its quota is %d. Raise quota.bytesPerDay, or wait until 00:00 UTC"
-              .formatted(source.name(), used, source.bytesPerDay()));
+    if (!arrivals.all.isEmpty()) {
+      present.requireQuota(source, batch.now(), 0);
     }
+    used +=
+        page.getManifests().getItemsList().stream().mapToLong(one -> one.getPayload().size()).sum();
     RemovalSet.Erasures erasures = host.views().removals().erasures();
     List<Missed> dropped = new ArrayList<>(arrivals.unverifiedRanges());
     Predicate<Entry> repeatsErased = erased.apply(source);

@@ -1,0 +1,80 @@
+package io.parley.app.site;
+
+import io.parley.app.site.proto.Omission;
+import io.parley.crdt.Origin;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the entries that headquarters lacks into a limited number of ranges. For one thread. */
+public final class OmittedRanges {
+  /** Beyond this many, a range may have other entries between those that it counts. */
+  private static final int EXACT = 50;
+
+  private static final int MAX = 200;
+
+  private final List<Omission> all;
+
+  public OmittedRanges(List<Omission> known) {
+    this.all = new ArrayList<>(known);
+  }
+
+  public List<Omission> all() {
+    return List.copyOf(all);
+  }
+
+  /** An entry within a range counts as known, because manifests can list it again. */
+  public void add(Omission.Cause cause, String stream, Origin origin, long sequence, long time) {
+    String log = origin.toString();
+    int before = -1;
+    for (int i = 0; i < all.size(); i++) {
+      Omission range = all.get(i);
+      if (range.getCause() == cause
+          && range.getFirst() <= sequence
+          && range.getStream().equals(stream)
+          && range.getOrigin().equals(log)
+          && (before < 0 || range.getLast() > all.get(before).getLast())) {
+        before = i;
+      }
+    }
+    if (before < 0 || (sequence > all.get(before).getLast() + 1 && all.size() < EXACT)) {
+      all.add(
+          Omission.newBuilder()
+              .setCause(cause)
+              .setStream(stream)
+              .setOrigin(log)
+              .setFirst(sequence)
+              .setLast(sequence)
+              .setCount(1)
+              .setFrom(time)
+              .setTo(time)
+              .build());
+      all.subList(0, Math.max(0, all.size() - MAX)).clear();
+    } else if (sequence > all.get(before).getLast()) {
+      Omission range = all.get(before);
+      all.set(
+          before,
+          range.toBuilder()
+              .setLast(sequence)
+              .setCount(range.getCount() + 1)
+              .setTo(Math.max(time, range.getTo()))
+              .build());
+    }
+  }
+
+  /** Describes a range, and why headquarters lacks it. */
+  public static String describe(Omission range) {
+    String cause =
+        switch (range.getCause()) {
+          case NOT_TAKEN -> "has not taken, because the stream does not go up by the site's rules";
+          case ERASED -> "has erased";
+          default -> "has set aside, or never got";
+        };
+    String entries =
+        range.getCount() == 1
+            ? "entry %s/%s".formatted(range.getOrigin(), range.getFirst())
+            : "%s entries from %s/%s to %s"
+                .formatted(range.getCount(), range.getOrigin(), range.getFirst(), range.getLast());
+    return "%s in stream \"%s\", which headquarters %s"
+        .formatted(entries, range.getStream(), cause);
+  }
+}

@@ -1,0 +1,126 @@
+package io.parley.app.site.service.hub;
+
+import io.parley.app.site.MissedEntries;
+import io.parley.app.site.OmittedRanges;
+import io.parley.app.site.Position;
+import io.parley.app.site.Proofs;
+import io.parley.app.site.SiteCopy;
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.exchange.Shortfalls;
+import io.parley.app.site.exchange.Source;
+import io.parley.app.site.proto.Omission;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.proto.StoredManifests;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.statement.Manifest;
+import io.parley.crdt.Origin;
+import io.parley.entry.Original;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the manifests of sites, and compares them with the positions and with what never arrived.
+ * That finds mistakes without reading the log. Only {@code recompute} proves anything. Thread-safe.
+ */
+record ManifestReceiver(Host host) {
+  /** A site that has used its quota must still be able to answer a closing. */
+  private static final int BEYOND_QUOTA = 1 << 20;
+
+  private static String record(String site) {
+    return "manifests/" + site;
+  }
+
+  StoredManifests of(String site) {
+    return latest(host.records().get(record(site), StoredManifests.parser()));
+  }
+
+  /** Manifests arrive in order, so the furthest value includes those of the other nodes. */
+  private static StoredManifests latest(SharedRecords.Values<StoredManifests> values) {
+    return values.all().stream()
+        .max(Comparator.comparingLong(StoredManifests::getLast))
+        .orElse(StoredManifests.getDefaultInstance());
+  }
+
+  /** Leaves out the entries that wider rules have brought since. */
+  List<Omission> omissions(String site) {
+    return stillOpen(of(site), Received.from(host.records(), site));
+  }
+
+  private static List<Omission> stillOpen(StoredManifests stored, Received received) {
+    return stored.getOmissionsList().stream()
+        .filter(
+            one ->
+                one.getCause() != Omission.Cause.NOT_TAKEN
+                    || received
+                            .position()
+                            .mark(one.getStream(), Origin.parse(one.getOrigin()))
+                            .getSize()
+                        <= one.getLast())
+        .toList();
+  }
+
+  /**
+   * Verifies manifests, and returns what stores them with the page that has brought them.
+   *
+   * @throws IllegalArgumentException if one is malformed
+   */
+  Consumer<WriteBatch> receiving(Source source, Page page) {
+    Map<Original, Manifest> manifests = new LinkedHashMap<>();
+    Proofs.verify(page).forEach(one -> manifests.put(one, Manifest.in(one.entry())));
+    MissedEntries missed = Shortfalls.of(host.records(), source.name());
+    return batch -> {
+      Received received = Received.from(batch, source.name());
+      received.requireQuota(source, batch.now(), BEYOND_QUOTA);
+      Position position = received.position();
+      StoredManifests before =
+          latest(SharedRecords.read(batch, record(source.name()), StoredManifests.parser()));
+      StoredManifests.Builder next = before.toBuilder().clearOmissions();
+      OmittedRanges omissions = new OmittedRanges(stillOpen(before, received));
+      manifests.forEach(
+          (original, manifest) -> {
+            var unused =
+                host.data()
+                    .log()
+                    .stageOwn(batch, SiteCopy.of(original, source.name(), source.skew()));
+            next.setLast(original.entry().timestamp())
+                .setUntil(manifest.until() == 0 ? next.getUntil() : manifest.until());
+            for (Manifest.Item item : manifest.items()) {
+              Omission.Cause cause = causeOf(item, source, position, missed);
+              if (cause != null) {
+                omissions.add(cause, item.stream(), item.origin(), item.sequence(), item.time());
+              }
+            }
+          });
+      SharedRecords.write(
+          batch, record(source.name()), next.addAllOmissions(omissions.all()).build());
+    };
+  }
+
+  private static Omission.@Nullable Cause causeOf(
+      Manifest.Item item, Source source, Position position, MissedEntries missed) {
+    if (item.state() != Manifest.State.RECORDED) {
+      return item.state() == Manifest.State.ERASED_BY_HQ ? Omission.Cause.ERASED : null;
+    }
+    if (!Patterns.anyCovers(source.patterns(), item.stream())
+        && position.mark(item.stream(), item.origin()).getSize() <= item.sequence()) {
+      return Omission.Cause.NOT_TAKEN;
+    }
+    return missed.all().stream()
+            .anyMatch(
+                one ->
+                    !one.getErased()
+                        && one.getStream().equals(item.stream())
+                        && (one.getFrom() == item.time()
+                            || one.getTo() == item.time()
+                            || one.getTimesList().contains(item.time())))
+        ? Omission.Cause.NOT_STORED
+        : null;
+  }
+}

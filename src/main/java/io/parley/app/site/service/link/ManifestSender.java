@@ -1,0 +1,164 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.Proofs;
+import io.parley.app.site.Wire;
+import io.parley.app.site.proto.ManifestState;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.proto.UpResponse;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.statement.Manifest;
+import io.parley.archive.ArchiveException;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.retention.StreamPolicy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has manifests written while headquarters asks for them, and finds those that it lacks. They have
+ * a position of their own, so that a node of 1.0.0 at either end cannot pass one. For one thread.
+ */
+final class ManifestSender {
+  private static final long MIN_AGE = TimeUnit.HOURS.toMicros(1);
+  private static final int PAGE_MANIFESTS = 32;
+
+  /**
+   * What goes with the next page.
+   *
+   * @param more whether more work is due at once
+   */
+  record Batch(@Nullable Page manifests, boolean more) {}
+
+  private final Link link;
+  private final Host host;
+  private final ManifestWriter writer;
+  private boolean hasPolicy;
+
+  ManifestSender(Link link) {
+    this.link = link;
+    this.host = link.host;
+    this.writer = new ManifestWriter(link);
+  }
+
+  private boolean areWanted(UpResponse known) {
+    return known.getListedCount() > 0 && host.hasManifests();
+  }
+
+  /** The part of a cursor that retention may pass, because its entries are listed. */
+  VersionVector releasable(UpResponse known, VersionVector cursor) {
+    return areWanted(known)
+        ? cursor.minimum(Wire.vector(link.records.manifestState().getCursorList()))
+        : cursor;
+  }
+
+  Batch next(UpResponse known, long wanted) {
+    if (!areWanted(known)) {
+      return new Batch(null, false);
+    }
+    letExpire();
+    ManifestState state = link.records.manifestState();
+    // A time in the future is from before the clock went back.
+    long stored =
+        known.getManifest() > Math.max(state.getLast(), host.now()) ? 0 : known.getManifest();
+    List<Entry> waiting =
+        state.getLast() > stored ? after(Math.max(stored, state.getFirst() - 1)) : List.of();
+    long previous = waiting.isEmpty() ? state.getLast() : Manifest.in(waiting.get(0)).previous();
+    boolean more;
+    try {
+      more = writer.step(known.getListedList(), wanted, previous > stored);
+    } catch (ArchiveException e) {
+      // Sales must still go up. The node's status reports the archive.
+      more = false;
+    }
+    Map<Origin, Head> heads = new HashMap<>();
+    List<Entry> ready =
+        waiting.isEmpty() || previous > stored ? List.of() : ready(waiting, known, heads);
+    Page.Builder page = Page.newBuilder();
+    Proofs.add(page, ready, origin -> Objects.requireNonNull(heads.get(origin)), host.tiles());
+
+    return new Batch(ready.isEmpty() ? null : page.build(), more);
+  }
+
+  private List<Entry> after(long time) {
+    EntryFilter filter =
+        new EntryFilter(
+            List.of(List.of(new StreamPattern(StatementStreams.MANIFESTS))),
+            null,
+            time + 1,
+            Long.MAX_VALUE);
+    ReplicaState logs = host.state();
+    return logs.version().above(logs.cuts()).entrySet().stream()
+        .flatMap(
+            end ->
+                host
+                    .localIndex()
+                    .entries(
+                        filter,
+                        end.getKey(),
+                        logs.cuts().get(end.getKey()),
+                        end.getValue(),
+                        PAGE_MANIFESTS,
+                        Long.MAX_VALUE)
+                    .stream())
+        .sorted(Comparator.comparingLong(Entry::timestamp))
+        .limit(PAGE_MANIFESTS)
+        .takeWhile(entry -> entry.hasBody() && entry.attributes().copyOf() == null)
+        .toList();
+  }
+
+  /** A manifest must not overtake its entries, or a verifier would take them for left out. */
+  private List<Entry> ready(List<Entry> waiting, UpResponse known, Map<Origin, Head> heads) {
+    long unsent = link.lag(known.getProgress().getLanesList()).oldest();
+    HeadsState signed = host.heads().get();
+    List<Entry> ready = new ArrayList<>();
+    long bytes = 0;
+    for (Entry entry : waiting) {
+      Head head =
+          heads.computeIfAbsent(
+              entry.origin(), origin -> signed.log(origin).covering(entry.sequence()).orElse(null));
+      if (head == null
+          || head.size() <= entry.sequence()
+          || (unsent > 0 && unsent < entry.timestamp())
+          || bytes >= link.up.pageBytes() / 2) {
+        break;
+      }
+      ready.add(entry);
+      bytes += entry.weight();
+    }
+    return ready;
+  }
+
+  /** A stream that stays for ever would keep the headers of all later entries in the database. */
+  private void letExpire() {
+    if (hasPolicy
+        || (host.removals().expiries().latest(any -> true) == 0
+            && host.archivedStreams().isEmpty())) {
+      return;
+    }
+    RetentionLimits age = new RetentionLimits(Math.max(MIN_AGE, link.outbox.margin()), 0, 0);
+    hasPolicy =
+        host.commit(
+            batch -> {
+              StreamPolicy present = StreamPolicy.read(batch::named, StatementStreams.MANIFESTS);
+              if (present.retention().equals(RetentionLimits.NONE)) {
+                new StreamPolicy(present.stream(), age, RetentionLimits.NONE, present.erasable())
+                    .write(batch);
+              }
+              return true;
+            });
+  }
+}

@@ -1,0 +1,291 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.Position;
+import io.parley.app.site.Wire;
+import io.parley.app.site.exchange.Sender;
+import io.parley.app.site.exchange.SharedRecords;
+import io.parley.app.site.proto.ManifestState;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.statement.Manifest;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.StatementStreams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a site's {@link Manifest}s (I30). It reads the site's own log, and never what was sent,
+ * because headquarters controls the position and the rules.
+ *
+ * <p>A <b>pass</b> is due when headquarters names a time, after an erasure, after many writes, once
+ * a day, and before the margin lets an entry expire. It waits for a {@link Barrier}, and then lists
+ * the entries between its cursor and that barrier. Each manifest commits together with the cursor,
+ * so a crash skips nothing. Only the last one of a pass says how far the list is complete. After an
+ * erasure, a pass also reads the headers before its cursor, and lists the erased entries again with
+ * who has erased them.
+ *
+ * <p>Each manifest names the one before it, so none can be left out unnoticed. A new <b>chain</b>
+ * begins, and lists everything again, when headquarters asks for further streams, when it lacks a
+ * manifest that has expired here, and when two nodes have written at once. A restored site
+ * continues from its backup's last manifest, and says when it was restored.
+ *
+ * <p>A step reads only a few pages, so sales keep going up during a long pass. For one thread.
+ */
+final class ManifestWriter {
+  private static final long DAY = TimeUnit.DAYS.toMicros(1);
+  private static final int STEP_PAGES = 16;
+
+  /** A closing waits only for seconds, so no more writes than this are left for it to list. */
+  private static final int BACKLOG = 10_000;
+
+  private final Link link;
+  private final Host host;
+  private final Barrier barrier;
+  private @Nullable Pass pass;
+
+  ManifestWriter(Link link) {
+    this.link = link;
+    this.host = link.host;
+    this.barrier = new Barrier(host);
+  }
+
+  /**
+   * Returns whether more is due at once.
+   *
+   * @param wanted the time that headquarters has named, or 0 if it is still to come
+   * @param broken whether the chain must begin again
+   */
+  boolean step(List<String> asked, long wanted, boolean broken) {
+    SharedRecords.Values<ManifestState> stored = link.records.manifests();
+    Pass current = pass;
+    // A step that fails, or another node's write, makes it begin again at the stored cursor.
+    pass = null;
+    if (current == null || !current.record.equals(stored.writes())) {
+      ManifestState state = adapted(stored, asked, broken);
+      if (!isDue(state, wanted)) {
+        barrier.reset();
+        return false;
+      }
+      Sender.Complete end = barrier.await(wanted);
+      if (end == null) {
+        return false;
+      }
+      current = new Pass(state, stored.writes(), wanted, end);
+    }
+    if (current.step()) {
+      barrier.reset();
+    } else {
+      pass = current;
+    }
+    return true;
+  }
+
+  private ManifestState adapted(
+      SharedRecords.Values<ManifestState> stored, List<String> asked, boolean broken) {
+    ManifestState state = stored.latest().orElse(ManifestState.getDefaultInstance());
+    List<String> added =
+        asked.stream().filter(one -> !Patterns.anyCovers(state.getPatternsList(), one)).toList();
+    boolean renamed = !state.getSite().equals(link.session.site());
+    if (added.isEmpty() && !renamed && !broken && stored.all().size() == 1) {
+      return state;
+    }
+    return ManifestState.newBuilder()
+        .setSite(link.session.site())
+        .addAllPatterns(state.getPatternsList())
+        .addAllPatterns(added)
+        .setNumber(state.getNumber())
+        .setStarted(state.getStarted())
+        .addAllRenamed(renamed ? state.getCursorList() : state.getRenamedList())
+        .build();
+  }
+
+  private boolean isAsked(ManifestState state, long wanted) {
+    // The clock may have gone back.
+    return wanted > state.getAsked() || (wanted > 0 && state.getAsked() > host.now());
+  }
+
+  private boolean isDue(ManifestState state, long wanted) {
+    long age = host.now() - state.getSettled();
+    return isAsked(state, wanted)
+        || !Wire.vector(state.getErasuresList()).covers(versionsOf(host.removals().erasures()))
+        || age >= DAY
+        || Wire.vector(state.getCursorList()).lacks(host.state().version()) >= BACKLOG
+        || (age >= link.outbox.margin() && hasUnlisted(state));
+  }
+
+  private boolean hasUnlisted(ManifestState state) {
+    return host.localIndex().streams().entrySet().stream()
+        .anyMatch(
+            stream ->
+                stream.getValue().last() > state.getSettled() && isListed(state, stream.getKey()));
+  }
+
+  private static boolean isListed(ManifestState state, String stream) {
+    return !StatementStreams.includes(stream)
+        && Patterns.anyCovers(state.getPatternsList(), stream);
+  }
+
+  private static VersionVector versionsOf(RemovalSet.Erasures erasures) {
+    return VersionVector.of(
+        erasures.all().stream()
+            .collect(Collectors.toMap(ErasureCell::origin, ErasureCell::version, Math::max)));
+  }
+
+  private final class Pass {
+    private final OwnEntries own = new OwnEntries(host, link.patterns());
+    private final List<Manifest.Item> items = new ArrayList<>();
+    private final EntryFilter filter;
+    private final VersionVector listed;
+    private final VersionVector erasures;
+    private final Sender.Complete end;
+    private final long wanted;
+    private ManifestState state;
+    private VersionVector record;
+    private VersionVector cursor;
+    private boolean hasWritten;
+    private long since;
+
+    Pass(ManifestState state, VersionVector record, long wanted, Sender.Complete end) {
+      this.state = state;
+      this.record = record;
+      this.wanted = wanted;
+      this.end = end;
+      this.filter = Position.filter(state.getPatternsList());
+      this.listed = Wire.vector(state.getCursorList());
+      this.erasures = Wire.vector(state.getErasuresList());
+      this.cursor = erasures.covers(versionsOf(own.erasures)) ? listed : VersionVector.EMPTY;
+    }
+
+    /** Returns whether the pass has ended. */
+    boolean step() {
+      for (int pages = 0; pages < STEP_PAGES && !cursor.covers(end.versions()); pages++) {
+        read(end.versions().above(cursor).keySet().iterator().next());
+        if (items.size() >= OwnEntries.PAGE) {
+          commit(false);
+        }
+      }
+      boolean ended = cursor.covers(end.versions());
+      if (ended) {
+        commit(true);
+      }
+      return ended;
+    }
+
+    private void read(Origin origin) {
+      long after = Math.max(cursor.get(origin), host.first(filter).get(origin));
+      boolean isNew = after >= listed.get(origin);
+      long upTo = (isNew ? end.versions() : listed).get(origin);
+      List<Entry> page = List.of();
+      if (after < upTo && isNew) {
+        page =
+            host.index().entries(filter, origin, after, upTo, OwnEntries.PAGE, Sender.PAGE_BYTES);
+        page.forEach(entry -> own.stateOf(entry).ifPresent(found -> add(entry, found)));
+      } else if (after < upTo) {
+        page = host.index().headers(filter, origin, after, upTo, OwnEntries.PAGE);
+        page.forEach(this::addIfErased);
+      }
+      noteCut(origin, Math.max(cursor.get(origin), listed.get(origin)));
+      cursor = cursor.with(origin, page.isEmpty() ? upTo : page.get(page.size() - 1).version());
+    }
+
+    private void addIfErased(Entry header) {
+      if (own.erasures
+          .possiblyCovering(header)
+          .anyMatch(one -> one.version() > erasures.get(one.origin()))) {
+        Entry entry = host.entry(EntryRef.of(header), filter).orElse(header);
+        own.stateOf(entry)
+            .filter(
+                found ->
+                    found == Manifest.State.ERASED_BY_HQ || found == Manifest.State.ERASED_BY_SITE)
+            .ifPresent(found -> add(entry, found));
+      }
+    }
+
+    private void add(Entry entry, Manifest.State found) {
+      // A new name can send only other streams, and the earlier copies keep the old one.
+      if (!EntryRef.of(entry).isCoveredBy(Wire.vector(state.getRenamedList()))
+          || Link.sends(host, entry.stream())) {
+        items.add(Manifest.Item.of(entry, state.getSite(), found));
+      }
+    }
+
+    /** Call it after the read, which a cut may have overtaken. */
+    private void noteCut(Origin origin, long read) {
+      if (host.first(filter).get(origin) > read) {
+        long expired =
+            host.removals()
+                .expiries()
+                .latest(
+                    one ->
+                        one.upTo().origin().equals(origin)
+                            && one.upTo().version() > read
+                            && isListed(state, one.name()));
+        since = Math.max(since, expired > state.getSettled() ? expired : 0);
+      }
+    }
+
+    private void commit(boolean ends) {
+      long erased =
+          own.erasures.all().stream()
+              .filter(one -> !OwnEntries.isByHq(one))
+              .mapToLong(ErasureCell::timestamp)
+              .max()
+              .orElse(0);
+      long started =
+          Math.max(state.getStarted() == 0 ? end.time() : state.getStarted(), link.restored());
+      boolean asked = isAsked(state, wanted);
+      ManifestState.Builder next =
+          state.toBuilder()
+              .clearCursor()
+              .addAllCursor(Wire.refs(cursor.merge(listed)))
+              .setStarted(started)
+              .setErased(erased);
+      if (ends) {
+        next.clearErasures()
+            .addAllErasures(Wire.refs(versionsOf(own.erasures)))
+            .setSettled(end.time())
+            .setAsked(asked ? wanted : state.getAsked());
+      }
+      hasWritten |= asked || !items.isEmpty() || since > 0 || erased != state.getErased();
+      long until = asked ? wanted : end.time();
+      NewEntry entry =
+          new Manifest(
+                  state.getSite(),
+                  state.getNumber() + 1,
+                  state.getLast(),
+                  state.getPatternsList(),
+                  since,
+                  ends ? until : 0,
+                  started,
+                  erased,
+                  items)
+              .entry();
+      Stamp stored =
+          host.commit(
+              batch -> {
+                if (hasWritten) {
+                  long time = batch.append(entry).timestamp();
+                  next.setNumber(state.getNumber() + 1)
+                      .setLast(time)
+                      .setFirst(state.getLast() == 0 ? time : state.getFirst());
+                }
+                return LinkRecords.store(batch, next.build());
+              },
+              entry.payload().length);
+      state = next.build();
+      record = VersionVector.EMPTY.with(stored.origin(), stored.version());
+      items.clear();
+    }
+  }
+}

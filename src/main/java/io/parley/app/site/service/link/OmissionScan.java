@@ -1,0 +1,144 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.OmittedRanges;
+import io.parley.app.site.Position;
+import io.parley.app.site.RefusedEntry;
+import io.parley.app.site.exchange.Sender;
+import io.parley.app.site.proto.EntryName;
+import io.parley.app.site.proto.Omission;
+import io.parley.app.site.proto.Rules;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.statement.Manifest;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.StatementStreams;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the entries in a site's database that headquarters has not taken, has set aside or has
+ * erased. It reads the log only if there can be any, and begins again when one of these causes
+ * changes. One thread at a time calls {@link #step}.
+ */
+final class OmissionScan {
+  private static final int STEP_PAGES = 64;
+
+  /** What a result depends on, besides the entries. */
+  private record Basis(
+      List<String> untaken,
+      List<VersionVector> taken,
+      List<EntryName> aside,
+      long erasures,
+      long generation) {}
+
+  private final Link link;
+  private final Host host;
+  private @Nullable Basis basis;
+  private VersionVector cursor = VersionVector.EMPTY;
+  private OmittedRanges found = new OmittedRanges(List.of());
+  private volatile List<Omission> result = List.of();
+
+  OmissionScan(Link link) {
+    this.link = link;
+    this.host = link.host;
+  }
+
+  /** As of the last scan that has reached the end of the log. */
+  List<Omission> result() {
+    return result;
+  }
+
+  /** Rules may drop a stream on purpose, so it warns only if headquarters bills that stream. */
+  Optional<String> warning() {
+    List<String> billed = link.records.manifestState().getPatternsList();
+    return result.stream()
+        .filter(
+            one ->
+                one.getCause() == Omission.Cause.NOT_TAKEN
+                    && Patterns.anyCovers(billed, one.getStream()))
+        .findFirst()
+        .map(one -> "link: this site has recorded " + OmittedRanges.describe(one));
+  }
+
+  void step(Rules rules) {
+    OwnEntries own = new OwnEntries(host, link.patterns());
+    Set<String> patterns = new TreeSet<>(link.patterns());
+    patterns.addAll(link.records.manifestState().getPatternsList());
+    List<String> untaken =
+        host.localIndex().streams().keySet().stream()
+            .filter(
+                stream ->
+                    !StatementStreams.includes(stream)
+                        && Patterns.anyCovers(patterns, stream)
+                        && !Patterns.anyCovers(rules.getUpList(), stream))
+            .toList();
+    Position position = Position.of(link.lanes());
+    Basis now =
+        new Basis(
+            untaken,
+            untaken.stream().map(stream -> position.cursor(List.of(stream))).toList(),
+            link.records.aside(),
+            own.erasures.all().stream().filter(OwnEntries::isByHq).count(),
+            host.localIndex().generation());
+    if (!now.equals(basis)) {
+      basis = now;
+      cursor = VersionVector.EMPTY;
+      found = new OmittedRanges(List.of());
+    }
+    Collection<String> streams = now.aside().isEmpty() && now.erasures() == 0 ? untaken : patterns;
+    if (streams.isEmpty() || read(Position.filter(streams), now, own, position)) {
+      result = found.all();
+    }
+  }
+
+  /** Returns whether it has reached the end. */
+  private boolean read(EntryFilter filter, Basis now, OwnEntries own, Position position) {
+    ReplicaState logs = host.state();
+    cursor = cursor.merge(logs.cuts());
+    for (int pages = 0; pages < STEP_PAGES && !cursor.covers(logs.version()); pages++) {
+      Origin origin = logs.version().above(cursor).keySet().iterator().next();
+      long end = logs.version(origin);
+      List<Entry> page =
+          host.localIndex()
+              .entries(filter, origin, cursor.get(origin), end, OwnEntries.PAGE, Sender.PAGE_BYTES);
+      for (Entry entry : page) {
+        own.stateOf(entry)
+            .map(state -> causeOf(entry, state, now, position))
+            .ifPresent(
+                cause ->
+                    found.add(cause, entry.stream(), origin, entry.sequence(), entry.timestamp()));
+      }
+      cursor = cursor.with(origin, page.isEmpty() ? end : page.get(page.size() - 1).version());
+    }
+    return cursor.covers(logs.version());
+  }
+
+  private static Omission.@Nullable Cause causeOf(
+      Entry entry, Manifest.State state, Basis now, Position position) {
+    if (state == Manifest.State.ERASED_BY_HQ) {
+      return Omission.Cause.ERASED;
+    }
+    if (!now.aside().isEmpty() && now.aside().contains(RefusedEntry.name(entry))) {
+      return Omission.Cause.NOT_STORED;
+    }
+    boolean left =
+        (state == Manifest.State.RECORDED || (state == Manifest.State.GONE && !isErased(entry)))
+            && now.untaken().contains(entry.stream())
+            && position.mark(entry.stream(), entry.origin()).getSize() <= entry.sequence();
+    return left ? Omission.Cause.NOT_TAKEN : null;
+  }
+
+  private static boolean isErased(Entry entry) {
+    Absence absence = entry.absence();
+    return absence != null && absence.cause() == Absence.Cause.ERASED;
+  }
+}

@@ -1,0 +1,57 @@
+package io.parley.app.site.service.link;
+
+import io.parley.app.site.exchange.Received;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.app.statement.Manifest;
+import io.parley.app.view.index.RemovalSet;
+import io.parley.entry.Original;
+import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells a site's own entries from the copies that came down, and says who has erased them. */
+final class OwnEntries {
+  static final int PAGE = 1024;
+
+  final RemovalSet.Erasures erasures;
+  private final Set<String> down;
+  private final Set<String> up;
+
+  /**
+   * @param up the patterns that go up, or once did
+   */
+  OwnEntries(Host host, Set<String> up) {
+    this.erasures = host.removals().erasures();
+    this.down = Received.from(host.records(), Provenance.HQ).position().patterns();
+    this.up = up;
+  }
+
+  static boolean isByHq(ErasureCell erasure) {
+    return Original.writer(Provenance.HQ).equals(erasure.by());
+  }
+
+  /** Empty unless it may be an event or a correction that this site has recorded. */
+  Optional<Manifest.State> stateOf(Entry entry) {
+    String stream = entry.stream();
+    if (StatementStreams.includes(stream)
+        || Original.writer(Provenance.HQ).equals(entry.attributes().writer())) {
+      return Optional.empty();
+    }
+    List<ErasureCell> covering = erasures.allCovering(entry);
+    if (!covering.stream().allMatch(OwnEntries::isByHq)) {
+      return Optional.of(Manifest.State.ERASED_BY_SITE);
+    }
+    if (!entry.hasBody() && entry.header().identity() != null && Patterns.anyCovers(down, stream)) {
+      // Only its body could tell whether it is a copy.
+      return Optional.of(Manifest.State.GONE)
+          .filter(gone -> !covering.isEmpty() || Patterns.anyCovers(up, stream));
+    }
+    Manifest.State kept = entry.hasBody() ? Manifest.State.RECORDED : Manifest.State.GONE;
+    return Optional.of(covering.isEmpty() ? kept : Manifest.State.ERASED_BY_HQ);
+  }
+}

@@ -1,0 +1,189 @@
+package io.parley.cli.statement;
+
+import io.parley.app.statement.IdentitySet;
+import io.parley.app.statement.Manifest;
+import io.parley.app.statement.Statement;
+import io.parley.app.statement.Summary;
+import io.parley.app.view.Correction;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Remarks;
+import io.parley.app.view.Sighting;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.ViewRow;
+import io.parley.app.view.rows.Bytes;
+import io.parley.cli.signer.Signer;
+import io.parley.cli.signer.SiteProofs;
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Provenance;
+import io.parley.replica.internal.StatementStreams;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Demands every entry that the sites of a policy have listed in their {@link Manifest}s (I30).
+ *
+ * <p>It sorts the listed entries and the stored ones by event, and a {@link SiteEvent} compares
+ * them. That happens before the view's conditions and periods apply, because the time of an absent
+ * entry is unknown. {@link ManifestChains} shows that no manifest is absent, and {@link
+ * PeriodRecount} that the statements count what is stored.
+ */
+final class CompletenessCheck {
+  private static final int LISTED = 0;
+  private static final int STORED = 1;
+
+  private final Map<String, ManifestChains> sites = new TreeMap<>();
+  private final List<CompletenessReport> reports = new ArrayList<>();
+  private final SiteProofs proofs;
+  private final ViewDefinition view;
+  private final ExternalSort.Section events;
+  private final long now;
+
+  CompletenessCheck(SiteProofs proofs, ViewDefinition view, ExternalSort sort, long now) {
+    this.proofs = proofs;
+    this.view = view;
+    this.events = sort.new Section();
+    this.now = now;
+    proofs.sites().forEach(site -> sites.put(site, new ManifestChains()));
+  }
+
+  /** Adds a period, by its last statement. */
+  CompletenessReport reportOf(Statement last) {
+    CompletenessReport report = new CompletenessReport(last, sites, now);
+    reports.add(report);
+    return report;
+  }
+
+  /** Takes each entry of the view's streams. */
+  void add(SignedLog.Item item, @Nullable Reading reading, Remarks remarks, Signer signer) {
+    Entry entry = item.entry();
+    Provenance from = entry.attributes().from();
+    Discrepancy unread = null;
+    if (reading != null && reading.rejection() != null) {
+      unread = Discrepancy.REJECTED;
+    } else if (reading == null && remarks.skipped().isPresent()) {
+      unread = Discrepancy.SKIPPED;
+    }
+    if (!StatementStreams.includes(entry.stream())) {
+      events.add(
+          LoggedRows.groupOf(IdentitySet.hash(ViewRow.eventOf(entry))),
+          entry.timestamp(),
+          new Bytes.Writer()
+              .natural(STORED)
+              .text(
+                  from == null
+                      ? ""
+                      : SiteEvent.name(entry.stream(), from.origin(), from.sequence(), from.time()))
+              .text(signer instanceof Signer.Site site ? site.name() : null)
+              .text(item.gap() == null ? null : item.gap().name())
+              .bytes(Correction.in(entry).map(Correction::encode).orElse(null))
+              .fixed(from == null ? entry.timestamp() : from.time())
+              .fixed(from == null ? 0 : Sighting.contentOf(entry))
+              .fixed(reading == null ? remarks.skipped().orElse(SiteEvent.NO_TIME) : reading.time())
+              .text(unread == null ? null : unread.name()));
+    }
+  }
+
+  /**
+   * Reads the manifests, and judges all events. Call it once, after the entries.
+   *
+   * @param last the view's last statement
+   */
+  void run(Map<Origin, SignedLog> logs, LoggedRows rows, Summary last) {
+    // A log's head may be older than a manifest in another log, unless a statement has read both.
+    boolean hasRead =
+        last.logs().stream()
+            .allMatch(
+                read ->
+                    Optional.ofNullable(logs.get(read.origin())).map(SignedLog::size).orElse(0L)
+                        >= read.size());
+    long cut =
+        logs.keySet().stream()
+            .map(rows::cut)
+            .filter(one -> one.size() > 0)
+            .mapToLong(LoggedRows.Cut::latest)
+            .max()
+            .orElse(0);
+    for (SignedLog log : logs.values()) {
+      var unused =
+          log.read(
+              List.of(new StreamPattern(StatementStreams.MANIFESTS)),
+              0,
+              log.size(),
+              found -> {
+                Entry copy = found.entry();
+                boolean settled =
+                    hasRead && (logs.size() == 1 || EntryRef.of(copy).isCoveredBy(last.cursor()));
+                if (found.gap() == null && proofs.signerOf(copy) instanceof Signer.Site) {
+                  Provenance from = Objects.requireNonNull(copy.attributes().from());
+                  // An import brings a site's entries themselves, and the link then makes no
+                  // copies.
+                  list(
+                      Manifest.in(copy),
+                      from,
+                      item ->
+                          settled
+                              && item.time() - from.skew() > cut
+                              && !logs.containsKey(item.origin()));
+                }
+              });
+    }
+    events.forEachGroup("matching manifests", this::judge);
+  }
+
+  private void list(Manifest manifest, Provenance from, Predicate<Manifest.Item> certain) {
+    // A renamed site has one key under two names.
+    if (!manifest.site().equals(from.site())) {
+      return;
+    }
+    Objects.requireNonNull(sites.get(from.site())).add(manifest, from, view);
+    for (Manifest.Item item : manifest.items()) {
+      if (view.reads(item.stream())) {
+        events.add(
+            LoggedRows.groupOf(item.event()),
+            0,
+            new Bytes.Writer()
+                .natural(LISTED)
+                .text(from.site())
+                .text(item.stream())
+                .origin(item.origin())
+                .bytes(item.encode())
+                .natural(certain.test(item) ? 1 : 0));
+      }
+    }
+  }
+
+  private void judge(Iterable<Bytes.Reader> records) {
+    SiteEvent event = new SiteEvent(sites, reports);
+    for (Bytes.Reader in : records) {
+      if (in.count() == LISTED) {
+        event.add(
+            new SiteEvent.Listed(
+                in.name(),
+                Manifest.Item.decode(in.name(), in.origin(), ByteBuffer.wrap(in.key().bytes())),
+                in.count() == 1));
+      } else {
+        event.stored.add(
+            new SiteEvent.Stored(
+                in.name(),
+                in.text(),
+                Optional.ofNullable(in.text()).map(Gap::valueOf).orElse(null),
+                Optional.ofNullable(in.bytes()).map(Correction::decode).orElse(null),
+                in.fixed(),
+                (int) in.fixed(),
+                in.fixed(),
+                Optional.ofNullable(in.text()).map(Discrepancy::valueOf).orElse(null)));
+      }
+    }
+    event.judge();
+  }
+}

@@ -1,0 +1,108 @@
+package io.parley.cli.statement;
+
+import io.parley.app.statement.Manifest;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.ViewDefinition;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Provenance;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/** The proved manifests of one site, and the times that they cover. A restore forks their chain. */
+final class ManifestChains {
+  private record Link(long previous, long since, long until, long skew, boolean listsView) {}
+
+  /** A closing asks the sites before it opens its statement, and no signed entry says when. */
+  private static final long CLOSING = TimeUnit.MINUTES.toMicros(1);
+
+  private final NavigableMap<Long, Link> byTime = new TreeMap<>();
+  private final NavigableSet<Long> starts = new TreeSet<>();
+  private long erased;
+
+  void add(Manifest manifest, Provenance from, ViewDefinition view) {
+    boolean listsView =
+        view.streams().stream().allMatch(one -> Patterns.anyCovers(manifest.streams(), one.text()));
+    byTime.put(
+        from.time(),
+        new Link(manifest.previous(), manifest.since(), manifest.until(), from.skew(), listsView));
+    starts.add(manifest.started());
+    erased = Math.max(erased, manifest.erased());
+  }
+
+  /** The time of the last manifest; or 0. */
+  long last() {
+    return byTime.isEmpty() ? 0 : byTime.lastKey();
+  }
+
+  /**
+   * Whether the site may have erased an entry that it had lost or let expire, and could not list.
+   */
+  boolean mayHaveErased(long recorded) {
+    return erased > recorded || (starts.size() > 1 && starts.last() > recorded);
+  }
+
+  /**
+   * The time until which an unbroken chain lists all entries from a start on; or 0.
+   *
+   * @param end and the time of the closing are what it must reach
+   */
+  long completeUntil(long start, long end, long closed) {
+    Set<Long> whole = new HashSet<>();
+    long until = 0;
+    for (Map.Entry<Long, Link> one : byTime.entrySet()) {
+      Link link = one.getValue();
+      // A manifest lists only entries that were recorded before it.
+      if (link.listsView()
+          && link.since() < start
+          && (link.previous() < start || whole.contains(link.previous()))) {
+        whole.add(one.getKey());
+        if (link.until() >= Math.max(end, closed + Math.min(0, link.skew()) - CLOSING)) {
+          until = Math.max(until, link.until());
+        }
+      }
+    }
+    return until;
+  }
+
+  /** Why {@link #completeUntil} has found no chain. */
+  String shortfall(long start) {
+    if (byTime.isEmpty()) {
+      return "this source has no manifest that the policy's keys prove. Both ends need version 1.1.0";
+    }
+    long until = completeUntil(start, 0, 0);
+    boolean broken = byTime.values().stream().anyMatch(link -> link.until() > until);
+    return broken
+        ? "no manifest covers the time after %s. One is absent or lists other streams, or entries expired before they were listed"
+            .formatted(time(Math.max(start, until)))
+        : "its manifests end at %s. Close the period again while the site is connected"
+            .formatted(time(until));
+  }
+
+  /** For each restore or new database, the time since the manifest before it, by its end. */
+  Map<Long, Long> gaps() {
+    Map<Long, Long> gaps = new TreeMap<>();
+    starts.forEach(
+        start ->
+            Optional.ofNullable(byTime.lowerKey(start))
+                .ifPresent(before -> gaps.put(start, before)));
+    return gaps;
+  }
+
+  /** When the database of the earliest manifest began to write them. */
+  long began() {
+    return starts.first();
+  }
+
+  static Instant time(long micros) {
+    return EventTime.instant(micros).truncatedTo(ChronoUnit.SECONDS);
+  }
+}

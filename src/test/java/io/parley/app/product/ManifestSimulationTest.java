@@ -1,0 +1,384 @@
+package io.parley.app.product;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.Seeds;
+import io.parley.Trials;
+import io.parley.app.correction.service.Change;
+import io.parley.app.correction.service.EventName;
+import io.parley.app.site.proto.Omission;
+import io.parley.app.site.proto.Page;
+import io.parley.app.site.service.link.Link;
+import io.parley.app.site.service.transfer.Host;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.Appended;
+import io.parley.node.state.Value;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.Feed;
+import io.parley.replica.Identity;
+import io.parley.replica.LostWrites;
+import io.parley.replica.NewEntry;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The manifests of shops show what headquarters leaves out, and never accuse an honest one (I30).
+ */
+class ManifestSimulationTest {
+  /** One day of a company. A sale's amount is its id. */
+  private static final class Day implements AutoCloseable {
+    final Company company;
+    final Cluster berlin;
+    final Random random;
+    final Instant begun;
+
+    Day(long seed, int nodes, int shops, int shopNodes) {
+      ChangingZone.set(0, true);
+      try {
+        company =
+            new Company(
+                new Setup(seed, nodes, shops, seed % 2 == 0, false, Set.of(Step.Kind.RESTORE)),
+                shopNodes,
+                one -> {});
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
+      company.rest();
+      berlin = company.shops.get(0);
+      random = new Random(seed);
+      begun = Clock.instant(company.clock.now());
+    }
+
+    String period() {
+      return LocalDate.ofInstant(begun, ZoneOffset.UTC).toString();
+    }
+
+    Server any(Cluster cluster) {
+      return cluster.nodes().get(random.nextInt(cluster.size));
+    }
+
+    byte[] payload(int amount, Instant time) {
+      return "{\"sale\":1,\"amount\":%s,\"time\":\"%s\"}".formatted(amount, time).getBytes(UTF_8);
+    }
+
+    /** Returns the entry's place. */
+    String sell(int amount) {
+      var attributes = new EntryAttributes("k" + amount, Identity.of("r" + amount), null);
+      var sale =
+          new NewEntry("sales.berlin", "application/json", payload(amount, begun), attributes);
+      Appended place =
+          Host.await(any(berlin).data.log().append(List.of(sale), null).toCompletableFuture())
+              .get(0);
+      return place.origin() + "/" + place.sequence();
+    }
+
+    void correct(Cluster at, int amount, byte[] replacement) {
+      Change change =
+          new Change(
+              new EventName.ByIdentity(Identity.of("r" + amount), null, true),
+              "wrong",
+              true,
+              null,
+              replacement == null ? null : type -> new Value(type, replacement));
+      at.first()
+          .commit(
+              at.first()
+                  .apps
+                  .corrections()
+                  .correcting("sales.berlin", List.of(change), "clerk", 0));
+    }
+
+    void erase(Cluster at, int amount) {
+      at.first().commit(at.first().data.retention().erasingKey("k" + amount, null, "asked", null));
+    }
+
+    void sendUp(String stream) {
+      Server hq = company.hq.first();
+      hq.commit(
+          hq.transfers
+              .sites()
+              .putting(berlin.token, "{\"up\":{\"streams\":[\"%s\"]}}".formatted(stream)));
+      company.rest();
+    }
+
+    /** Lets headquarters change Berlin's pages before it stores them. */
+    void tamper(UnaryOperator<Page.Builder> change) {
+      company.tamper =
+          (shop, request) ->
+              shop.equals("berlin") && request.hasPage()
+                  ? request.toBuilder().setPage(change.apply(request.getPage().toBuilder())).build()
+                  : request;
+    }
+
+    /** Returns what the check prints after a closing on a later day. */
+    String closeAndCheck() {
+      company.rest();
+      company.clock.pass(Duration.ofDays(1));
+      company.rest();
+      var closing = company.close(company.hq.first(), period(), false);
+      company.rest();
+      closing.join();
+      return check();
+    }
+
+    String check() {
+      return new Answers(any(company.hq)).recomputeComplete(List.of(period()), company);
+    }
+
+    String warnings() {
+      return String.valueOf(new Answers(company.hq.first()).period(period()).get("warnings"));
+    }
+
+    Link link() {
+      return berlin.first().transfers.link().orElseThrow();
+    }
+
+    List<String> omitted(Omission.Cause cause) {
+      return link().status().omissions().stream()
+          .filter(one -> one.getCause() == cause)
+          .map(one -> one.getOrigin() + "/" + one.getFirst())
+          .toList();
+    }
+
+    @Override
+    public void close() {
+      try {
+        company.close();
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  private static void has(String output, String... parts) {
+    Stream.of(parts).forEach(part -> assertTrue(output.contains(part), part + " in " + output));
+  }
+
+  @Test
+  void anHonestHeadquartersPassesAfterRetriesSplitsAndRestores(TestInfo test) {
+    Seeds.of(test, Trials.of(40))
+        .runInParallel(
+            seed -> {
+              try (Day day = new Day(seed, 2, 1, seed % 3 == 0 ? 1 : 2)) {
+                Map<Cluster, Cluster.Backup> backups = new HashMap<>();
+                day.company.clusters().forEach(one -> backups.put(one, one.backup()));
+                for (int step = 0; step < 30; step++) {
+                  try {
+                    disturb(day, backups);
+                  } catch (ReplicationException e) {
+                    // A node that has just started in a split takes no writes.
+                  }
+                }
+                has(day.closeAndCheck(), "exit 0", "site berlin: its manifests");
+                assertFalse(day.warnings().contains("manifests"), day.warnings());
+                assertEquals(List.of(), day.link().status().omissions());
+              }
+            });
+  }
+
+  private static void disturb(Day day, Map<Cluster, Cluster.Backup> backups) {
+    Company company = day.company;
+    Random random = day.random;
+    Cluster cluster = random.nextBoolean() ? company.hq : day.berlin;
+    Server node = day.any(cluster);
+    company.clock.pass(Duration.ofSeconds(1));
+    switch (random.nextInt(16)) {
+      case 0, 1 -> cluster.isolate(random.nextBoolean() ? node.id : null);
+      case 2 -> company.losesResponses = !company.losesResponses;
+      case 3 -> backups.put(cluster, cluster.backup());
+      case 4 -> cluster.restore(backups.get(cluster));
+      case 5 -> {
+        node.crashAfter(random.nextInt(5), random.nextBoolean());
+        company.run(2);
+        cluster.restart(node);
+      }
+      case 6, 7 -> {
+        var unused = company.close(day.any(company.hq), day.period(), true);
+      }
+      default -> day.sell(1 + random.nextInt(8));
+    }
+    company.run(random.nextInt(3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aDroppedSaleIsNamed(int dropped) {
+    try (Day day = new Day(dropped, 2, 1, 1)) {
+      List<String> places = new ArrayList<>();
+      for (int amount : List.of(100, 900, -400)) {
+        day.tamper(places.size() == dropped ? Page.Builder::clearItems : page -> page);
+        places.add(day.sell(amount));
+        day.company.run(3);
+      }
+
+      has(day.closeAndCheck(), "FAILED", "1 entry missing at", places.get(dropped), "exit 1");
+    }
+  }
+
+  @Test
+  void aDroppedCorrectionIsNamedAlthoughAnEqualOneIsStored() {
+    try (Day day = new Day(0, 1, 1, 1)) {
+      day.sell(100);
+      List.of(80, 90, 80, 90)
+          .forEach(to -> day.correct(day.berlin, 100, day.payload(to, day.begun)));
+      has(day.closeAndCheck(), "exit 0");
+
+      day.tamper(Page.Builder::clearItems);
+      day.correct(day.berlin, 100, day.payload(80, day.begun));
+
+      has(day.closeAndCheck(), "1 entry missing at", ", a correction", "exit 1");
+    }
+  }
+
+  @Test
+  void aShopThatIsDroppedWithItsManifestsIsNotProved() {
+    try (Day day = new Day(0, 1, 2, 1)) {
+      day.tamper(page -> page.clearItems().clearManifests());
+      day.sell(100);
+      day.company.clock.pass(Duration.ofDays(1));
+      var unused = day.company.close(day.company.hq.first(), day.period(), true);
+      day.company.run(10);
+
+      has(
+          day.check(),
+          "NOT PROVED",
+          "site berlin: not proved",
+          "site paris: its manifests",
+          "exit 1");
+    }
+  }
+
+  @Test
+  void aManifestThatIsDroppedWithItsSalesBreaksTheChain() {
+    try (Day day = new Day(0, 1, 1, 1)) {
+      day.tamper(
+          page -> {
+            if (page.getManifests().getItemsCount() == 2) {
+              Page.Builder both = page.getManifestsBuilder();
+              var first = both.getItems(0).getPath();
+              var second = both.getItemsBuilder(1);
+              second
+                  .setPath(
+                      second
+                          .getPath()
+                          .concat(first.substring(first.size() - Hash.SIZE * second.getShared())))
+                  .clearShared();
+              both.removeItems(0);
+            }
+            return page.clearItems();
+          });
+      IntStream.rangeClosed(1, 1024).forEach(day::sell);
+
+      has(day.closeAndCheck(), "NOT PROVED", "no manifest covers the time after", "exit 1");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"voided, false", "voided, true", "changed, false", "erased, false", "erased, true"})
+  void onlyTheShopMayTakeItsRefundBack(String how, boolean billed) {
+    for (boolean byHq : List.of(true, false)) {
+      try (Day day = new Day(0, 1, 1, 1)) {
+        day.sell(100);
+        String refund = day.sell(-400);
+        day.company.rest();
+        if (billed) {
+          has(day.closeAndCheck(), "\nok ", "list 2 entries", "exit 0");
+        }
+        Cluster at = byHq ? day.company.hq : day.berlin;
+        switch (how) {
+          case "voided" -> day.correct(at, -400, null);
+          case "changed" ->
+              day.correct(at, -400, day.payload(-400, Instant.parse("2001-01-01T00:00:00Z")));
+          default -> day.erase(at, -400);
+        }
+
+        has(
+            day.closeAndCheck(),
+            byHq
+                ? new String[] {"FAILED", "1 entry " + how, refund, "exit 1"}
+                : new String[] {"exit 0"});
+        boolean lacks = byHq && how.equals("erased");
+        assertEquals(lacks ? List.of(refund) : List.of(), day.omitted(Omission.Cause.ERASED));
+        assertEquals(lacks, day.warnings().contains(refund));
+      }
+    }
+  }
+
+  @Test
+  void bothEndsWarnOfNarrowedRulesUntilTheEntryHasArrived() {
+    try (Day day = new Day(0, 1, 1, 1)) {
+      day.sell(100);
+      day.company.rest();
+      day.sendUp("salse.berlin");
+      String refund = day.sell(-400);
+
+      has(day.closeAndCheck(), "1 entry missing at", refund, "exit 1");
+      has(day.warnings(), refund, "has not taken");
+      day.berlin.restart(day.berlin.first());
+      day.company.run(3);
+      has(day.link().warnings().toString(), refund);
+      assertEquals(List.of(refund), day.omitted(Omission.Cause.NOT_TAKEN));
+
+      day.sendUp("sales.berlin");
+      has(day.check(), "NOT PROVED", "1 entry not yet billed", "exit 1");
+      has(day.closeAndCheck(), "exit 0");
+      assertFalse(day.warnings().contains(refund));
+      assertEquals(List.of(), day.link().warnings());
+    }
+  }
+
+  @Test
+  void manifestsThatAnOlderNodeIgnoresAreSentAgainAndReachNoConsumer() {
+    try (Day day = new Day(1, 2, 1, 1)) {
+      Iterator<Boolean> older = Stream.iterate(true, last -> !last).iterator();
+      day.tamper(page -> page.hasManifests() && older.next() ? page.clearManifests() : page);
+      day.sell(100);
+
+      has(day.closeAndCheck(), "\nok ", "list 1 entry", "exit 0");
+      for (Cluster cluster : day.company.clusters()) {
+        Server node = cluster.first();
+        Feed feed =
+            Feed.read(
+                node.disk.store(),
+                node.data.wholeLog().index(),
+                node.state(),
+                VersionVector.EMPTY,
+                EntryFilter.ALL,
+                LostWrites.NONE,
+                100,
+                Long.MAX_VALUE);
+        assertEquals(
+            List.of("sales.berlin"),
+            feed.entries().stream()
+                .map(Entry::stream)
+                .filter(one -> !one.equals("_statements.sales"))
+                .toList());
+      }
+    }
+  }
+}
