@@ -8,6 +8,7 @@ import io.parley.app.site.Wire;
 import io.parley.app.site.proto.Mark;
 import io.parley.app.site.proto.Page;
 import io.parley.app.site.proto.SiteKey;
+import io.parley.app.statement.Manifest;
 import io.parley.crdt.Origin;
 import io.parley.head.Head;
 import io.parley.head.HeadSignature;
@@ -47,6 +48,9 @@ final class SalesLog {
   private final List<Hash> leaves = new ArrayList<>();
   private Frontier frontier = Frontier.EMPTY;
   private long latest;
+  private final List<Entry> manifests = new ArrayList<>();
+  private int listed;
+  private long started;
 
   SalesLog(String stream, long seed) {
     this.stream = stream;
@@ -80,66 +84,89 @@ final class SalesLog {
     return entries.size();
   }
 
-  long timestamp(int sequence) {
-    return entries.get(sequence).timestamp();
+  long timestamp(int number) {
+    return entries.get(number).timestamp();
   }
 
-  /** Appends a sale whose number is its sequence. */
+  /** Appends a sale. Their numbers begin at 0. */
   void sell() {
-    int sequence = size();
+    entries.add(append(new NewEntry(stream, "application/json", sale(size(), random), BY_ADMIN)));
+  }
+
+  /** Appends a manifest of the sales since the last one. */
+  void list(String site, List<String> patterns, long until) {
+    List<Manifest.Item> items =
+        entries.subList(listed, size()).stream()
+            .map(sale -> Manifest.Item.of(sale, site, Manifest.State.RECORDED))
+            .toList();
+    listed = size();
+    started = started == 0 ? System.currentTimeMillis() * 1000 : started;
+    int count = manifests.size();
+    long previous = count == 0 ? 0 : manifests.get(count - 1).timestamp();
+    Manifest next = new Manifest(site, count + 1L, previous, patterns, 0, until, started, 0, items);
+    manifests.add(append(next.entry()));
+  }
+
+  List<Entry> manifestsAfter(long time) {
+    return manifests.stream().filter(one -> one.timestamp() > time).toList();
+  }
+
+  private Entry append(NewEntry fresh) {
+    int sequence = leaves.size();
     latest = Math.max(latest + 1, System.currentTimeMillis() * 1000);
     byte[] salt = new byte[Entry.SALT_BYTES];
     random.nextBytes(salt);
-    Entry entry =
-        new NewEntry(stream, "application/json", sale(sequence, random), BY_ADMIN)
-            .at(new Stamp(origin, sequence + 1L, latest), sequence, salt);
-    entries.add(entry);
+    Entry entry = fresh.at(new Stamp(origin, sequence + 1L, latest), sequence, salt);
+
     leaves.add(entry.leaf());
     frontier = frontier.append(entry.leaf());
+    return entry;
   }
 
-  /** How many of its entries a position has passed. */
+  /** How many of its sales a position has passed. */
   int passed(Position position) {
-    return Math.toIntExact(position.mark(stream, origin).getSize());
+    long size = position.mark(stream, origin).getSize();
+    return Math.toIntExact(size - manifests.stream().filter(one -> one.sequence() < size).count());
   }
 
-  /** All that follows a position, which must not be at the end. */
-  Page page(Position position, List<String> patterns) {
+  /** The sales that follow a position, and some manifests. It confirms a time, unless that is 0. */
+  Page page(Position position, List<String> patterns, long complete, List<Entry> ready) {
     Head head = head();
     Mark end =
         Mark.newBuilder()
             .setOrigin(origin.toString())
-            .setVersion(size())
-            .setSize(size())
+            .setVersion(head.size())
+            .setSize(head.size())
             .setRoot(Wire.bytes(head.root()))
             .setLatest(latest)
             .build();
-    return proved(passed(position), size(), head)
+    Page.Builder page = proved(entries.subList(passed(position), size()), head);
+    return (ready.isEmpty() ? page : page.setManifests(proved(ready, head)))
         .setBase(position.hash())
         .addAllPatterns(patterns)
-        .addAllLanes(position.advance(patterns, List.of(end), 0).lanes())
+        .addAllLanes(position.advance(patterns, List.of(end), complete).lanes())
         .build();
   }
 
   /** Only some entries and their proofs. */
   Page proved(int from, int to) {
-    return proved(from, to, head()).build();
+    return proved(entries.subList(from, to), head()).build();
   }
 
-  private Page.Builder proved(int from, int to, Head head) {
+  private Page.Builder proved(List<Entry> some, Head head) {
     Page.Builder page = Page.newBuilder();
-    Proofs.add(page, entries.subList(from, to), own -> head, (own, tile) -> hashes(tile));
+    Proofs.add(page, some, own -> head, (own, tile) -> hashes(tile));
     return page;
   }
 
   private Head head() {
     Hash root = frontier.root();
-    byte[] text = new TreeHead(key.name(), size(), root).text().getBytes(UTF_8);
+    byte[] text = new TreeHead(key.name(), leaves.size(), root).text().getBytes(UTF_8);
     byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
     Ed25519.sign(secret, 0, key.publicKey(), 0, text, 0, text.length, signature, 0);
     return new Head(
         origin,
-        size(),
+        leaves.size(),
         root,
         List.of(new HeadSignature(HeadSignature.Role.WRITER, origin.node(), key, signature)));
   }

@@ -15,6 +15,8 @@ import io.parley.app.site.proto.Report;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.proto.UpRequest;
 import io.parley.app.site.proto.UpResponse;
+import io.parley.replica.Entry;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +86,12 @@ final class SimulatedSite {
   private long contact;
   private int delivered;
 
+  // The time to confirm: as the poll has named it, as of the last request, and of the last
+  // manifest.
+  private long named;
+  private long heard;
+  private long answered;
+
   SimulatedSite(Shared shared, Secret token, long seed) {
     this.shared = shared;
     this.token = token;
@@ -109,6 +117,16 @@ final class SimulatedSite {
 
   boolean isPolling() {
     return down.open;
+  }
+
+  /**
+   * Whether headquarters has its confirmation of a time, and any manifest that it has asked for.
+   */
+  boolean hasReported(long time) {
+    UpResponse known = last;
+    return known != null
+        && position(known).complete(known.getRules().getUpList()) >= time
+        && log.manifestsAfter(known.getManifest()).isEmpty();
   }
 
   void sell() {
@@ -153,17 +171,28 @@ final class SimulatedSite {
       up.await(through.post("enrol", token, request, Rules.parser()), given -> rules = given);
       return;
     }
-    UpResponse known = last;
-    if (known != null && waiting() == 0 && System.nanoTime() - contact < HEARTBEAT) {
+    // Like a real site, it first asks which streams a new time is for.
+    UpResponse known = named == heard ? last : null;
+    heard = named;
+    long wanted = known == null ? 0 : known.getWanted();
+    boolean sends = waiting() > 0 || !hasReported(wanted);
+    if (known != null && !sends && System.nanoTime() - contact < HEARTBEAT) {
       return;
     }
     UpRequest.Builder request = UpRequest.newBuilder().setVersion(Wire.VERSION);
-    Report.Builder report = Report.newBuilder().setErased(ErasureMark.getDefaultInstance());
+    Report.Builder report =
+        Report.newBuilder().setHasManifests(true).setErased(ErasureMark.getDefaultInstance());
     if (known != null) {
       request.addAllSeen(known.getAtList());
     }
-    if (waiting() > 0 && known != null) {
-      request.setPage(log.page(position(known), known.getRules().getUpList()));
+    if (sends && known != null) {
+      // A manifest goes in the request after that of its sales.
+      List<Entry> ready = log.manifestsAfter(known.getManifest());
+      if (wanted > answered && known.getListedCount() > 0) {
+        log.list(name(), known.getListedList(), wanted);
+        answered = wanted;
+      }
+      request.setPage(log.page(position(known), known.getRules().getUpList(), wanted, ready));
     } else if (waiting() > 0) {
       report.setWaiting(waiting()).setOldest(log.timestamp(delivered));
     }
@@ -196,6 +225,7 @@ final class SimulatedSite {
             .setTime(System.currentTimeMillis() * 1000)
             .setPageBytes(Sender.PAGE_BYTES)
             .setWait(true)
+            .setWanted(named)
             .build();
     down.await(through.post("down", credential, request, DownResponse.parser()), this::receive);
   }
@@ -205,6 +235,7 @@ final class SimulatedSite {
     if (response.hasRegisters() || response.hasErasures() || !response.getRules().equals(rules)) {
       throw new IllegalStateException("A simulated site cannot take " + response);
     }
+    named = response.getWanted();
     if (response.hasPage()) {
       received = Progress.newBuilder().addAllLanes(response.getPage().getLanesList()).build();
     }

@@ -99,6 +99,10 @@ final class SiteFleet implements AutoCloseable {
     return sum(SimulatedSite::waiting);
   }
 
+  int reported(long time) {
+    return sum(site -> site.hasReported(time) ? 1 : 0);
+  }
+
   int polls() {
     return sum(site -> site.isPolling() ? 1 : 0);
   }

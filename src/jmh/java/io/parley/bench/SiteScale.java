@@ -1,13 +1,17 @@
 package io.parley.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.ZoneOffset.UTC;
 
 import io.parley.app.site.Secret;
+import io.parley.bench.metering.Options;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -42,6 +46,10 @@ final class SiteScale {
       """
       {"up":{"streams":["sales.{site}"]},"down":{"streams":["catalog"],"registers":["price/"]}}""";
 
+  private static final String VIEW =
+      """
+      {"streams":["sales.*"],"period":"month","values":{"cents":{"sum":"/cents"}}}""";
+
   private final ServerNode hq;
   private final SiteFleet fleet;
   private final List<Row> rows = new ArrayList<>();
@@ -52,7 +60,9 @@ final class SiteScale {
   }
 
   static List<Row> measure(Path folder) throws Exception {
-    try (ServerNode hq = ServerNode.start(folder, Map.of());
+    String other = System.getProperty("parley.bench.other", "");
+    Path war = other.isEmpty() ? ServerNode.WAR : Options.war(other);
+    try (ServerNode hq = ServerNode.launch(folder, war, Map.of()).awaitReady();
         SiteFleet fleet = new SiteFleet(hq.port(), invite(hq))) {
       return new SiteScale(hq, fleet).run();
     }
@@ -60,6 +70,7 @@ final class SiteScale {
 
   private static List<Secret> invite(ServerNode hq) throws IOException, InterruptedException {
     hq.put("/site-templates/shop", TEMPLATE);
+    hq.put("/views/sales", VIEW);
     List<Secret> tokens = new ArrayList<>();
     for (int i = 0; i < SITES; i++) {
       JsonObject site = hq.put("/sites/shop" + i, "{\"template\":\"shop\"}");
@@ -74,6 +85,7 @@ final class SiteScale {
       idle();
       sell();
       comeBack();
+      closeMonth();
       rows.add(Row.toCompare("Entries that headquarters has exactly once", checkLog(), "", ""));
     } catch (IOException | ExecutionException | AssertionError e) {
       // The figures so far help to find the cause.
@@ -88,7 +100,7 @@ final class SiteScale {
     double alone = writesPerSecond(QUIET);
     long before = hq.threads();
     fleet.connect(CONNECTING);
-    await("the polls of all sites", () -> fleet.polls() == SITES);
+    await("the polls of all sites", () -> fleet.polls() == SITES && fleet.reported(1) == SITES);
     // The first contacts are stored within two seconds.
     Thread.sleep(4000);
     double writes = writesPerSecond(IDLE);
@@ -187,6 +199,22 @@ final class SiteScale {
             "%s (%d appends)".formatted(percentiles(busy), busy.getTotalCount()),
             percentiles(quiet),
             Row.number((double) busy.getValueAtPercentile(50) / quiet.getValueAtPercentile(50))));
+  }
+
+  /** The month has not ended, so it needs force. The closing still asks and waits for the sites. */
+  private void closeMonth() throws IOException, InterruptedException {
+    // This waits until the view has read the backlogs.
+    hq.sendUntilDone(hq.request(0, "/views/sales/totals"));
+    String path = "/views/sales/periods/%s/statements?force=true".formatted(YearMonth.now(UTC));
+    long began = System.currentTimeMillis();
+    String statement = hq.sendUntilDone(hq.request(0, path).POST(BodyPublishers.noBody()));
+    long closed = System.currentTimeMillis() - began;
+    await("the reports of all sites", () -> fleet.reported(began * 1000) == SITES);
+    long reported = System.currentTimeMillis() - began;
+    int missing = ServerNode.json(statement).getJsonArray("missing").size();
+    String result = "%d ms, %d ms, %d".formatted(closed, reported, missing);
+    rows.add(
+        Row.toCompare("A closing; with all reports and manifests; sites missed", result, "", ""));
   }
 
   private Histogram writeFor(Duration time) throws IOException, InterruptedException {

@@ -18,7 +18,7 @@ import java.util.Locale;
  * @param kill whether to kill a node while it upgrades
  * @param backup whether to measure only a continuous backup and its restore
  */
-record Options(
+public record Options(
     int events,
     List<Database> databases,
     int nodes,
@@ -56,7 +56,7 @@ record Options(
   }
 
   /** Returns a WAR by its path or its released commit, which is built if necessary. */
-  static Path war(String name) throws IOException, InterruptedException {
+  public static Path war(String name) throws IOException, InterruptedException {
     for (Released release : Released.withViews()) {
       if (release.commit().equals(name)) {
         return ReleasedWar.of(release);
