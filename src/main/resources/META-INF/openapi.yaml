@@ -10895,6 +10895,8 @@ components:
         lag: {$ref: '#/components/schemas/LinkLag'}
         skewSeconds: {type: integer, format: int64, description: How far its clock is ahead; 0 if the clocks nearly agree}
         complete: {type: string, format: date-time, description: All its entries from before this time have arrived}
+        listedUntil: {type: string, format: date-time, description: 'How far its manifests reach, by its own clock'}
+        omissions: {type: array, items: {$ref: '#/components/schemas/LinkOmission'}, description: 'At most 200 ranges, from its manifests. Absent if there are none'}
         received: {$ref: '#/components/schemas/SiteReceived'}
         erasures: {$ref: '#/components/schemas/SiteErasures'}
         undelivered: {$ref: '#/components/schemas/SiteUndelivered'}
@@ -10982,6 +10984,21 @@ components:
         sent: {$ref: '#/components/schemas/LinkProgress'}
         received: {$ref: '#/components/schemas/LinkProgress'}
         lostAtSite: {$ref: '#/components/schemas/LinkGap'}
+        omissions: {type: array, items: {$ref: '#/components/schemas/LinkOmission'}, description: 'At most 200 ranges, from the entries in the database of the site. Absent if there are none'}
+    LinkOmission:
+      type: object
+      description: Entries that a site has recorded and headquarters lacks. They lie among the sequences `first` to `last` of a log of the site, and were recorded between `from` and `to`
+      required: [cause, stream, origin, first, last, entries, from, to, message]
+      properties:
+        cause: {type: string, enum: [not-taken, not-stored, erased], description: '`not-taken`: the rules leave the stream out. `not-stored`: set aside, or never delivered. `erased`: by headquarters'}
+        stream: {type: string}
+        origin: {type: string}
+        first: {type: integer, format: int64}
+        last: {type: integer, format: int64}
+        entries: {type: integer, format: int64}
+        from: {$ref: '#/components/schemas/Time'}
+        to: {$ref: '#/components/schemas/Time'}
+        message: {type: string}
     LinkProgress:
       type: object
       required: [entries]

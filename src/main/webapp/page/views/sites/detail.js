@@ -5,7 +5,7 @@ import {table} from '../../table.js';
 import {count, number, size} from '../../text.js';
 import {empty, facts, heading, hint, keyed, loading, notice, panel, stat, timestamp} from '../../ui.js';
 import {adminTools} from './actions.js';
-import {contactStat, entryStat, failureNote, gapNotes, isRefusal, lagStat, note, ruleFacts, skewNote, stateOf} from './status.js';
+import {contactStat, entryStat, failureNote, gapNotes, isRefusal, lagStat, note, omissionNote, ruleFacts, skewNote, stateOf} from './status.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Site} from './status.js' */
@@ -67,11 +67,12 @@ export function detail(view, name) {
 }
 
 /** @type {(site: Site, self: string) => unknown[]} */
-const notices = ({state, error, problem, gap, downGap, lostAtSite, skewSeconds}, self) => [
+const notices = ({state, error, problem, gap, downGap, lostAtSite, omissions, skewSeconds}, self) => [
   EXPLANATIONS[state] && note('/explanation', state === 'offline' ? 'warning' : 'info', ...EXPLANATIONS[state]),
   error && failureNote(error),
   problem && note('/problem', 'bad', `Node ${self} cannot serve this site`, problem),
   gapNotes(gap, downGap, lostAtSite),
+  omissionNote(omissions),
   skewNote(skewSeconds),
 ];
 
@@ -95,11 +96,12 @@ const rulePanel = ({definition, rules}) =>
   rules && panel({title: 'Rules', description: definition?.template && `From the template ${definition.template}`}, el('div', {class: 'form'}, facts(ruleFacts(rules))));
 
 /** @param {Site} site */
-function historyPanel({defined, enrolled, complete, received, erasures, undelivered}) {
+function historyPanel({defined, enrolled, complete, listedUntil, received, erasures, undelivered}) {
   const values = {
     Defined: timestamp(defined),
     Enrolled: enrolled ? timestamp(enrolled) : 'Not yet',
     'Has sent everything before': complete && timestamp(complete),
+    'Its manifests reach': listedUntil && timestamp(listedUntil),
     Conflicts: number(received?.conflicts ?? 0),
     'Unverified entries': number(received?.unverified ?? 0),
     'Erased before they arrived': undelivered && count(undelivered.erased, 'entry', 'entries'),

@@ -4,10 +4,10 @@ import {get, send} from '../../client.js';
 import {el} from '../../dom.js';
 import {count} from '../../text.js';
 import {button, empty, facts, heading, keyed, panel} from '../../ui.js';
-import {contactStat, contactText, entryStat, failureNote, gapNotes, isRefusal, lagStat, lagText, note, ruleFacts, skewNote, stateOf} from './status.js';
+import {contactStat, contactText, entryStat, failureNote, gapNotes, isRefusal, lagStat, lagText, note, omissionNote, ruleFacts, skewNote, stateOf} from './status.js';
 
 /** @import {User, View} from '../../view.js' */
-/** @import {Failure, Gap, Lag, Rules} from './status.js' */
+/** @import {Failure, Gap, Lag, Omission, Rules} from './status.js' */
 
 /**
  * @typedef {object} Link
@@ -21,6 +21,7 @@ import {contactStat, contactText, entryStat, failureNote, gapNotes, isRefusal, l
  * @property {number} [skewSeconds]
  * @property {Failure} [error]
  * @property {Gap} [lostAtSite]
+ * @property {Omission[]} [omissions]
  * @property {{entries: number, conflicts: number, gap?: Gap}} sent
  * @property {{entries: number, gap?: Gap}} received
  */
@@ -80,6 +81,7 @@ export function linkPage(view, link) {
         ? note('/paused', 'info', 'The link is paused', 'The site keeps working. New entries wait in its log until an administrator presses Go online.')
         : error && failureNote(error),
       gapNotes(sent.gap, received.gap, link.lostAtSite),
+      omissionNote(link.omissions),
       skewNote(link.skewSeconds),
       el(
         'div',

@@ -12,6 +12,7 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
 /** @typedef {{name: string, definition?: Rules, sites: number}} Template */
 /** @typedef {{type: string, message: string, since?: string, entry?: {origin: string, sequence: number}}} Failure */
 /** @typedef {{time: string, latest?: string}} Gap */
+/** @typedef {{cause: string, from: string, message: string}} Omission */
 /** @typedef {{entries: number, seconds?: number}} Lag */
 
 /**
@@ -27,6 +28,8 @@ import {badge, hint, keyed, notice, stat, timestamp} from '../../ui.js';
  * @property {Lag} [lag]
  * @property {number} [skewSeconds]
  * @property {string} [complete]
+ * @property {string} [listedUntil]
+ * @property {Omission[]} [omissions]
  * @property {{entries: number, conflicts: number, unverified: number, bytesToday: number}} [received]
  * @property {{unconfirmed: number, since?: string, spared: number, bySite?: number}} [erasures]
  * @property {{erased: number, lost: number, uncounted: boolean}} [undelivered]
@@ -119,6 +122,14 @@ export const gapNotes = (up, down, lost) => [
   up && gapNote('/gap', 'Headquarters is missing entries of the site', up),
   down && gapNote('/down-gap', 'The site is missing entries of headquarters', down),
 ];
+
+/** @param {Omission[]} [ranges] */
+export function omissionNote(ranges = []) {
+  const lines = ranges.slice(-10).map(({message, from}) => [`${capitalised(message)}. Recorded from `, timestamp(from), '.']);
+  const rest = ranges.length > lines.length && `The commands parley link and parley sites show list all ${ranges.length} ranges.`;
+  const tone = ranges.every(one => one.cause === 'erased') ? 'info' : 'warning';
+  return lines.length > 0 && note('/omissions', tone, 'Headquarters lacks entries that the site has recorded', ...lines, rest);
+}
 
 /** @param {number} [seconds] how far the site's clock is ahead */
 export const skewNote = (seconds = 0) =>

@@ -31,11 +31,11 @@ class SitesCommandTest extends ScriptedFixture {
       {'name':'berlin','definition':{'template':'shop'},'defined':'2027-01-01T00:00:00.5Z',
        'rules':%s,'state':'forked','enrolled':'2027-01-02T00:00:00.5Z','node':'n2',
        'lastContact':'2027-01-09T00:00:00.5Z','lag':{'entries':1300,'seconds':5400.5},
-       'skewSeconds':-90,'complete':'2027-01-08T00:00:00Z',
+       'skewSeconds':-90,'complete':'2027-01-08T00:00:00Z','listedUntil':'2027-01-07T12:00:00Z',
        'received':{'entries':2000,'conflicts':1,'unverified':2,'bytesToday':1500},
        'erasures':{'unconfirmed':2,'since':'2027-01-07T00:00:00Z','spared':3},
        'error':{'type':'site-forked','message':'re\\u202esync','since':'2027-01-06T00:00:00Z'},
-       'problem':'no template','forked':['n1~a'],
+       'problem':'no template','forked':['n1~a'],'omissions':[{'message':'entry n1~a/7'}],
        'gap':{'time':'2027-01-04T00:00:00Z','latest':'2027-01-03T00:00:00Z'},
        'downGap':{'time':'2027-01-05T00:00:00Z'}}"""
           .formatted(RULES);
@@ -48,7 +48,7 @@ class SitesCommandTest extends ScriptedFixture {
       {'url':'https://hq.example/parley','site':'berlin','state':'offline','node':'n1',
        'lastContact':'2027-01-09T00:00:00.5Z','lag':{'entries':7,'seconds':61.5},'skewSeconds':3,
        'rules':%s,'error':{'type':'unreachable','message':'refused','since':'2027-01-09T00:00:30Z'},
-       'sent':{'entries':5,'conflicts':0,
+       'omissions':[{'message':'entry n1~a/7'}],'sent':{'entries':5,'conflicts':0,
         'gap':{'time':'2027-01-04T00:00:00Z','latest':'2027-01-03T00:00:00Z'}},
        'received':{'entries':1,'gap':{'time':'2027-01-05T00:00:00Z'}}}"""
           .formatted(RULES);
@@ -99,7 +99,9 @@ class SitesCommandTest extends ScriptedFixture {
             "lag|1,300",
             "oldest|1h30m",
             "site's clock|1m30s behind",
+            "left out|entry n1~a/7",
             "complete until|2027-01-08T00:00:00Z",
+            "manifests until|2027-01-07T12:00:00Z",
             "received|2,000 entries, 1 conflict, 2 unverified",
             "received today|1.5 kB",
             "erasures|2 erasures unconfirmed since 2027-01-07T00:00:00Z",
@@ -291,6 +293,7 @@ class SitesCommandTest extends ScriptedFixture {
             "lag|7",
             "oldest|1m1s",
             "site's clock|3s ahead",
+            "left out|entry n1~a/7",
             "sent|5 entries",
             "received|1 entry",
             "gap|" + UP_GAP,

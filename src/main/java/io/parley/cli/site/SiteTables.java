@@ -57,6 +57,7 @@ final class SiteTables {
     facts.row("enrolled", Units.time(site.text("enrolled")));
     addContact(facts, site);
     facts.row("complete until", Units.time(site.text("complete")));
+    addIfAny(facts, "manifests until", Units.time(site.text("listedUntil")));
     facts.row("received", counts(site.object("received")));
     facts.row("received today", Units.bytes(site.object("received").number("bytesToday")));
     Fields erasures = site.object("erasures");
@@ -113,6 +114,7 @@ final class SiteTables {
     if (skew != 0) {
       facts.row("site's clock", seconds(Math.abs(skew)) + (skew > 0 ? " ahead" : " behind"));
     }
+    end.objects("omissions").forEach(range -> facts.row("left out", range.text("message")));
   }
 
   private static void addGaps(Table facts, Fields up, Fields down) {

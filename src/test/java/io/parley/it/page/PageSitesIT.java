@@ -54,7 +54,8 @@ class PageSitesIT extends ApiTest {
         name: `shop-${String(i).padStart(3, '0')}`, state: i % 10 === 5 ? 'offline' : 'connected',
         defined: time, lastContact: time, lag: {entries: 0}, erasures: {unconfirmed: 0, spared: 0}}));
       const forked = Object.assign(items[999],
-        {state: 'forked', error: {type: 'site-forked', message: 'Its log differs', since: time}});
+        {state: 'forked', error: {type: 'site-forked', message: 'Its log differs', since: time},
+         listedUntil: time, omissions: [{cause: 'not-taken', from: time, message: 'entry n1~a/7'}]});
       routes['GET sites'] = () => ({items});
       routes['GET sites/shop-999'] = () => forked;
       routes['GET sites/shop-999/keys'] =
@@ -165,6 +166,8 @@ class PageSitesIT extends ApiTest {
     page.open("sites", "shop-999");
     page.click(ROWS + " a");
     page.see(keyed("Keys"), "Download policy");
+    page.see(keyed("/omissions"), "Entry n1~a/7");
+    page.see("Its manifests reach");
     page.press("Resync");
     page.press("dialog", "Resync");
     page.see(keyed("/state"), "Connected");
@@ -188,10 +191,12 @@ class PageSitesIT extends ApiTest {
             Object.assign(link, {state: 'failing', skewSeconds: -600,
               error: {type: 'unauthenticated', message: 'Site berlin is revoked'}});
             link.sent.gap = {time: link.lastContact, latest: link.lastContact};
+            link.omissions = [{cause: 'erased', from: link.lastContact, message: 'entry n1~a/7'}];
             """);
     page.seeMatch(keyed("/error"), ".*berlin is revoked.*parley.link.token-file.*");
     page.see(keyed("/skew"), "10 min behind");
     page.see(keyed("/gap"), "Headquarters is missing entries");
+    page.see(keyed("/omissions"), "Entry n1~a/7");
     page.emulatePhone();
     assertTrue(page.fitsPhone());
   }

@@ -4,16 +4,20 @@ import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.post;
 
+import io.parley.cli.Run;
 import io.parley.it.Tier;
+import io.parley.it.server.Deployments;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.JsonText;
 import io.parley.it.support.NodeClient;
+import io.parley.it.support.SignedHeads;
 import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.released.SavedSites;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.ContainerController;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Links a released WAR with today's, because shops and headquarters upgrade at different times. As
@@ -111,6 +116,32 @@ class ReleasedLinkIT {
             null,
             Admin.HEADER,
             "Bearer " + token);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aPeriodIsProvedCompleteOnceBothEndsAreUpgraded(boolean shopIsOld) throws Exception {
+    try (LinkedServers servers = servers()) {
+      Server old =
+          (shopIsOld ? servers.shop : servers.hq).withWar(ReleasedWar.of(Released.FORMAT_5));
+      SampleSales sales = trade(servers);
+      requireComplete(servers.hq).expect(1, "NOT PROVED", "has no manifest");
+      old.stop();
+      old.withWar(Deployments.WAR).start();
+      sales.sell(5, 5);
+      sales.assertEachArrivesOnce(5, 1);
+      sales.assertStatementBills(2, 5, 5);
+      eventually("the proof", () -> requireComplete(servers.hq).expect(0, "list 5 entries"));
+    }
+  }
+
+  private Run requireComplete(Server hq) throws IOException {
+    SignedHeads.awaitOwn(hq.client());
+    ContinuedPrograms at = new ContinuedPrograms(hq, new SavedSites(folder).headquarters());
+    Path policy = folder.resolve("policy");
+    Files.writeString(policy, at.parley("policy", "--sites").expect(0).out());
+    return at.parley(
+        "recompute", hq.url(), "sales", SampleSales.DAY, "--policy", policy, "--require-complete");
   }
 
   private LinkedServers servers() throws IOException {

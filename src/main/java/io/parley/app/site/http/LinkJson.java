@@ -23,6 +23,7 @@ final class LinkJson {
         .ifPresent(failure -> json.add("error", LinkParts.failure(failure)));
     return json.add("sent", progress(link.sent()).add("conflicts", link.sent().getConflicts()))
         .addAll(LinkParts.gap("lostAtSite", link.lost()))
+        .addAll(LinkParts.omissions(link.omissions()))
         .add("received", progress(link.received()));
   }
 

@@ -2,16 +2,20 @@ package io.parley.app.site.http;
 
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.app.site.OmittedRanges;
 import io.parley.app.site.RefusedEntry;
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Gap;
+import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Rules;
 import io.parley.app.site.service.link.LinkStatus;
 import io.parley.replica.internal.Definition;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
+import java.util.List;
 
 /** The JSON that both ends of a link have in common. Times are in microseconds. */
 final class LinkParts {
@@ -82,5 +86,28 @@ final class LinkParts {
         ? Json.object()
         : Json.object()
             .add(member, time("time", gap.getTime()).addAll(time("latest", gap.getLatest())));
+  }
+
+  /** An object with the member {@code omissions}, or an empty one if there are none. */
+  static JsonObjectBuilder omissions(List<Omission> ranges) {
+    JsonArrayBuilder all = Json.PROVIDER.createArrayBuilder();
+    for (Omission range : ranges) {
+      all.add(
+          Json.object()
+              .add("cause", cause(range))
+              .add("stream", range.getStream())
+              .add("origin", range.getOrigin())
+              .add("first", range.getFirst())
+              .add("last", range.getLast())
+              .add("entries", range.getCount())
+              .addAll(time("from", range.getFrom()))
+              .addAll(time("to", range.getTo()))
+              .add("message", OmittedRanges.describe(range)));
+    }
+    return ranges.isEmpty() ? Json.object() : Json.object().add("omissions", all);
+  }
+
+  static String cause(Omission range) {
+    return Json.label(range.getCause()).replace('_', '-');
   }
 }

@@ -44,6 +44,8 @@ record SiteJson(SiteStatus site, long now) implements DefinitionType.Visible {
         .addAll(LinkParts.time("enrolled", site.enrolled()))
         .addAll(contact())
         .addAll(LinkParts.time("complete", site.complete()))
+        .addAll(LinkParts.time("listedUntil", site.listedUntil()))
+        .addAll(LinkParts.omissions(site.omissions()))
         .add("received", received())
         .add("erasures", erasures())
         .addAll(undelivered())

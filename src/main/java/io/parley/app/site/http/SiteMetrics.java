@@ -7,11 +7,13 @@ import io.micrometer.core.instrument.Tags;
 import io.parley.access.Rights;
 import io.parley.api.text.Json;
 import io.parley.app.site.proto.Gap;
+import io.parley.app.site.proto.Omission;
 import io.parley.app.site.service.hub.SiteStatus;
 import io.parley.app.site.service.hub.Sites;
 import io.parley.app.site.service.link.Link;
 import io.parley.app.site.service.link.LinkStatus;
 import io.parley.replica.StoreException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +94,7 @@ public final class SiteMetrics {
         tags,
         later(site.received().getGap(), site.report().getGap()));
     addLoss("site", tags, site.report().getLost());
+    addOmissions("site", tags, site.omissions());
     if (!site.missed().all().isEmpty() || site.takenBack() > 0) {
       Map.of(
               "erased",
@@ -117,6 +120,7 @@ public final class SiteMetrics {
 
   void addLink(LinkStatus link, long now) {
     addLoss("link", Tags.empty(), link.lost());
+    addOmissions("link", Tags.empty(), link.omissions());
     LinkStatus.State state = link.state();
     linkGauge(
         "connected",
@@ -150,6 +154,14 @@ public final class SiteMetrics {
       String description = "When a site last found that it has lost entries which it had sent";
       gauge(end + ".loss.timestamp.seconds", description, tags, lost.getTime() / 1e6);
     }
+  }
+
+  private void addOmissions(String end, Tags tags, List<Omission> ranges) {
+    String description = "Entries of a site that headquarters has not taken or stored, or erased";
+    Map<String, Long> counts = new HashMap<>();
+    ranges.forEach(one -> counts.merge(LinkParts.cause(one), one.getCount(), Long::sum));
+    counts.forEach(
+        (cause, n) -> gauge(end + ".omitted.entries", description, tags.and("cause", cause), n));
   }
 
   private static double later(Gap up, Gap down) {

@@ -1,15 +1,18 @@
 package io.parley.app.site.http;
 
 import io.parley.app.site.MissedEntries;
+import io.parley.app.site.OmittedRanges;
 import io.parley.app.site.SiteDefinition;
 import io.parley.app.site.proto.Failure;
 import io.parley.app.site.proto.Gap;
 import io.parley.app.site.proto.Missed;
+import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Report;
 import io.parley.app.site.service.hub.Site;
 import io.parley.app.site.service.hub.SiteStatus;
 import io.parley.app.site.service.link.LinkStatus;
+import io.parley.crdt.Origin;
 import io.parley.replica.internal.Definition;
 import java.net.URI;
 import java.util.List;
@@ -39,6 +42,13 @@ final class Samples {
     return Gap.newBuilder().setTime(time * SECOND).setLatest(latest * SECOND).build();
   }
 
+  private static List<Omission> omissions() {
+    OmittedRanges ranges = new OmittedRanges(List.of());
+    ranges.add(Omission.Cause.NOT_STORED, "s", new Origin("n1", 1), 5, 15 * SECOND);
+    ranges.add(Omission.Cause.NOT_STORED, "s", new Origin("n1", 1), 6, 16 * SECOND);
+    return ranges.all();
+  }
+
   private static Site defined(String name) {
     return new Site(
         new Definition("site", name, JSON, SECOND), DEFINITION, DEFINITION.rules(name), null);
@@ -58,7 +68,9 @@ final class Samples {
         0,
         0,
         new MissedEntries(List.of()),
-        0);
+        0,
+        0,
+        List.of());
   }
 
   /** Its clock is 10 s ahead. */
@@ -90,7 +102,9 @@ final class Samples {
         unconfirmed,
         unconfirmed == 0 ? 0 : 40 * SECOND,
         new MissedEntries(missed),
-        takenBack);
+        takenBack,
+        29 * SECOND,
+        omissions());
   }
 
   static LinkStatus link(LinkStatus.State state) {
@@ -107,6 +121,6 @@ final class Samples {
         UP,
         Progress.newBuilder().setEntries(5).build(),
         Gap.getDefaultInstance(),
-        List.of());
+        omissions());
   }
 }

@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 class SiteJsonTest {
   private static final String RULES =
       "'rules':{'up':{'streams':['sales.berlin']},'down':{'streams':[],'registers':[]},'quota':{'bytesPerDay':1073741824}},";
+  private static final String OMISSIONS =
+      """
+      'omissions':[{'cause':'not-stored','stream':'s','origin':'n1~0000000000000001','first':5,'last':6,'entries':2,'from':@15,'to':@16,
+      'message':'2 entries from n1~0000000000000001/5 to 6 in stream \\'s\\', which headquarters has set aside, or never got'}],""";
 
   /** Single quotes stand for double quotes, and {@code @05} for the fifth second of 1970. */
   private static void assertJson(String expected, JsonObjectBuilder actual) {
@@ -44,9 +48,10 @@ class SiteJsonTest {
     assertJson(
         "{"
             + RULES
+            + OMISSIONS
             + """
         'state':'failing','enrolled':@02,'lastContact':@49,'node':'n2',
-        'lag':{'entries':7,'seconds':1.5},'skewSeconds':10,'complete':@30,
+        'lag':{'entries':7,'seconds':1.5},'skewSeconds':10,'complete':@30,'listedUntil':@29,
         'received':{'entries':11,'conflicts':12,'unverified':13,'bytesToday':14},
         'erasures':{'unconfirmed':4,'since':@40,'spared':3},
         'error':{'type':'local','message':'Broken','since':@09},
@@ -68,6 +73,7 @@ class SiteJsonTest {
     assertJson(
         "{"
             + RULES
+            + OMISSIONS
             + """
         'url':'https://hq.example.org/parley','site':'berlin','state':'failing','node':'n1',
         'lastContact':@49,'lag':{'entries':7,'seconds':1.5},'skewSeconds':-10,

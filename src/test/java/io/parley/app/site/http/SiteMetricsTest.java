@@ -48,6 +48,7 @@ class SiteMetricsTest {
         parley_site_gap_timestamp_seconds{site="berlin"} 22.0
         parley_site_lag_entries{site="berlin"} 7.0
         parley_site_last_contact_timestamp_seconds{site="berlin"} 49.0
+        parley_site_omitted_entries{cause="not-stored",site="berlin"} 2.0
         parley_site_received_total{site="berlin"} 11.0
         parley_site_unconfirmed_erasures{site="berlin"} 4.0
         """
@@ -89,6 +90,7 @@ class SiteMetricsTest {
         parley_link_lag_entries 7.0
         parley_link_lag_seconds 1.5
         parley_link_last_contact_timestamp_seconds 49.0
+        parley_link_omitted_entries{cause="not-stored"} 2.0
         parley_link_skew_seconds -10.0
         """
             .lines()

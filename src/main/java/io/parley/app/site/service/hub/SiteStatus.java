@@ -1,8 +1,10 @@
 package io.parley.app.site.service.hub;
 
 import io.parley.app.site.MissedEntries;
+import io.parley.app.site.proto.Omission;
 import io.parley.app.site.proto.Progress;
 import io.parley.app.site.proto.Report;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmedErasures the erasures that the site has not reported as finished
  * @param unconfirmedSince the time of the oldest of them
  * @param takenBack the copies that the site's erasures have erased here
+ * @param listedUntil its manifests list all of its entries from before this time
+ * @param omissions the listed entries that headquarters has not taken, has set aside or has erased
  */
 public record SiteStatus(
     Site site,
@@ -29,7 +33,9 @@ public record SiteStatus(
     int unconfirmedErasures,
     long unconfirmedSince,
     MissedEntries missed,
-    long takenBack) {
+    long takenBack,
+    long listedUntil,
+    List<Omission> omissions) {
 
   /** Where a site stands. */
   public enum State {

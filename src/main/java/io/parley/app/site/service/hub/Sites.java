@@ -309,6 +309,7 @@ public final class Sites implements SiteReports {
     List<ErasureCell> unconfirmed =
         access.getEnrolled() == 0 ? List.of() : unconfirmed(site, report, pending);
     List<String> up = site.rules().getUpList();
+    ManifestReceiver manifests = new ManifestReceiver(host);
     return new SiteStatus(
         site,
         state(site, access, received.progress(), last),
@@ -322,7 +323,9 @@ public final class Sites implements SiteReports {
         unconfirmed.size(),
         unconfirmed.isEmpty() ? 0 : unconfirmed.get(0).absence().time(),
         Shortfalls.of(host.records(), site.name()),
-        takenBack.getOrDefault(Original.writer(site.name()), 0L));
+        takenBack.getOrDefault(Original.writer(site.name()), 0L),
+        manifests.of(site.name()).getUntil(),
+        manifests.omissions(site.name()));
   }
 
   static SiteStatus.State state(
