@@ -6708,6 +6708,7 @@ paths:
       - $ref: '#/components/parameters/period'
       - $ref: '#/components/parameters/statementNumber'
       - {name: key, in: query, required: true, schema: {type: string}}
+      - {name: corrections, in: query, description: 'With `entries`, adds `correctionReceipts` to a file with credits. Verifiers of 1.0.0 refuse that member', schema: {type: boolean}}
       - {name: totalsOnly, in: query, description: 'Gives a totals file, and excludes `entries`. A link that does not show everything always gets one', schema: {type: boolean}}
       - {name: entries, in: query, description: Adds the receipts of the key's entries that still exist. The response is then compressed if Accept-Encoding allows gzip, schema: {type: boolean}}
       - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
@@ -10684,6 +10685,7 @@ components:
             seal: {type: string, description: Only if the statement is final}
         entryReceipts: {type: array, items: {type: string}, description: Only with `entries=true`}
         creditReceipts: {type: array, items: {type: string}, description: 'With `entries=true`, the receipts of the credited entries'}
+        correctionReceipts: {type: array, items: {type: string}, description: 'With `corrections=true`, receipts without bodies of the corrections that cause the credits'}
     StreamOrPattern:
       type: string
       description: A stream's name, or a pattern in which `*` is one token and a final `**` all remaining ones

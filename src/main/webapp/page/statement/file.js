@@ -2,6 +2,7 @@
 
 import {Mismatch, Unsupported} from '../proof.js';
 import {verifyReceipt} from '../tlog/receipt.js';
+import {CreditSigners} from './causes.js';
 import {correctionIn, replacementIn} from './correction.js';
 import {difference, isDifference, signedParts} from './credits.js';
 import {RULES, measuresOf} from './definition.js';
@@ -32,14 +33,15 @@ import {parseEventTime} from './time.js';
  * @property {string[]} uncheckedUnique names of values
  */
 
-/** @typedef {{opening?: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, signers: SignerCounts[], recount?: Recount}} Checked a totals file has no `opening`, `proved` is the line's receipt, and `signers` has an item for each of the file's lists */
+/** @typedef {{opening?: Opening, line: Line, final: boolean, proved: Proved, id: string, opened: string, signers: SignerCounts[], causes: CreditSigners, recount?: Recount}} Checked a totals file has no `opening`, `proved` is the line's receipt, and `signers` has an item for each of the file's lists */
 
 const FORMAT = 'parley-statement@v1';
 const TOTALS_FORMAT = 'parley-statement-totals@v1';
 const TITLE = ['view', 'period', 'number'];
 const LISTS = ['entryReceipts', 'creditReceipts'];
+const CORRECTIONS = 'correctionReceipts';
 const TOTALS_MEMBERS = ['format', ...TITLE, 'status', 'key', 'entries', 'credited', 'values', 'receipts'];
-const MEMBERS = [...TOTALS_MEMBERS, 'start', 'end', RULES, ...LISTS];
+const MEMBERS = [...TOTALS_MEMBERS, 'start', 'end', RULES, ...LISTS, CORRECTIONS];
 
 /** The rules that a definition may name. Under all of them, an id that is reused for another event counts again. */
 const LATER_RULES = [2, 3, 4];
@@ -70,9 +72,9 @@ export async function checkStatement(text, policy, progress) {
   compareReadable(file, opening.json, line.json, final);
 
   const {entries, credited = 0} = payloadOf(line);
-  const signers = [new SignerCounts(policy, entries, ['entry', 'entries']), new SignerCounts(policy, credited, ['credit', 'credits'])];
+  const signers = [new SignerCounts(policy, entries, ['entry', 'entries']), new SignerCounts(policy, credited, ['credited entry', 'credited entries'])];
   /** @type {Checked} */
-  const checked = {line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp, signers};
+  const checked = {line: payloadOf(line), final, proved: line, id: `${opening.entry.origin}~${opening.entry.version}`, opened: opening.entry.timestamp, signers, causes: new CreditSigners()};
   if (credited < 0 || (credited > 0 && checked.line.number === 1)) {
     throw new Error('The line credits entries that no earlier statement can have billed.');
   }
@@ -199,7 +201,7 @@ function receiptsOf(file, list, most) {
 }
 
 /** @type {(file: Map<string, unknown>, checked: Checked & {opening: Opening}, policy: Policy, progress: Progress) => Promise<Recount>} */
-async function recount(file, {opening, line, signers}, policy, progress) {
+async function recount(file, {opening, line, signers, causes}, policy, progress) {
   const counts = [line.entries, line.credited ?? 0];
   const lists = LISTS.map((list, side) => receiptsOf(file, list, counts[side]));
   const present = lists[0].length + lists[1].length;
@@ -227,6 +229,7 @@ async function recount(file, {opening, line, signers}, policy, progress) {
         }
         await distinct.add({list, index}, entry, countsReuse ? reading.event : '', correction);
         await signers[side].add(entry);
+        await causes.add(entry, side === 1, policy);
         const share = shares[side]?.add({stream: entry.stream, site: entry.from?.site ?? replacement?.site}) ?? [];
         for (const all of [totals[side], share]) {
           all.forEach((total, i) => total.add(reading.values[i], {time: reading.time ?? 0n, micros: entry.micros, origin: entry.origin}));
@@ -234,6 +237,9 @@ async function recount(file, {opening, line, signers}, policy, progress) {
       });
       await progress(++done, present);
     }
+  }
+  for (const receipt of receiptsOf(file, CORRECTIONS, Infinity)) {
+    await within(CORRECTIONS, () => causes.addReceipt(String(receipt), policy));
   }
 
   const named = (/** @type {string} */ kind) => measures.filter(one => one.kind === kind).map(one => one.name);

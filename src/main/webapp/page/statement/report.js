@@ -43,7 +43,7 @@ function statementReport(checked, withSites, trusted) {
   if (withSites && lacksKeys) {
     gaps.push('Some entries name a site whose key is not in the policy.');
   }
-  const phrases = signers.flatMap(counts => [...counts.signed(), ...counts.unsigned()]);
+  const phrases = signers.flatMap(counts => [...counts.signed(), ...counts.unsigned()]).concat(checked.causes.phrases(line.credited ?? 0));
   const title = gaps.length > 0 ? 'Partly verified' : trusted ? 'Verified with your trusted keys' : 'Verified with the issuer’s keys';
   return [
     verdict(

@@ -3,7 +3,7 @@
 import {Mismatch} from '../proof.js';
 import {Reader} from './bytes.js';
 
-/** @typedef {{origin: string, version: bigint, sequence: bigint, micros: bigint, timestamp: string, mediaType: string, size: number, digest: Uint8Array, stream: string}} Leaf */
+/** @typedef {{origin: string, version: bigint, sequence: bigint, micros: bigint, timestamp: string, mediaType: string, size: number, digest: Uint8Array, stream: string, identity?: Uint8Array}} Leaf */
 /** @typedef {{writer?: string, key?: string, id?: string, source?: string, sourceSequence?: bigint, fingerprint?: Uint8Array, copyOf?: string, from?: Provenance, siteMicros?: bigint}} Attributes `siteMicros` is when a copy’s site first wrote it */
 /** @typedef {{site: string, origin: string, sequence: bigint, micros: bigint, proof: Uint8Array}} Provenance names the original of a copy from a site */
 /** @typedef {{mediaType?: string, version: bigint, prefix: Uint8Array, size: bigint, path: Uint8Array, keyId: bigint, signature: Uint8Array}} Proof */
@@ -18,12 +18,12 @@ const CONSTANTS = new Map([[0xf4, false], [0xf5, true], [0xf6, undefined]]);
 /** @type {(bytes: Uint8Array) => Leaf} */
 export function decodeLeaf(bytes) {
   const [node, incarnation, version, micros, header] = fields('leaf', bytes);
-  const [tag, sequence, mediaType, size, digest, stream = 'default'] = Array.isArray(header) ? header : [];
+  const [tag, sequence, mediaType, size, digest, stream = 'default', , identity] = Array.isArray(header) ? header : [];
   if (tag !== TAG || !are('string', node, mediaType, stream) || !are('bigint', incarnation, version, micros, sequence, size) || !(digest instanceof Uint8Array)) {
     throw new Error('The leaf is not that of a log entry.');
   }
   const timestamp = new Date(Number(micros / 1000n)).toISOString().replace('Z', `${String(micros % 1000n).padStart(3, '0')}Z`);
-  return {origin: originOf(node, incarnation), version, sequence, micros, timestamp, mediaType, size: Number(size), digest, stream};
+  return {origin: originOf(node, incarnation), version, sequence, micros, timestamp, mediaType, size: Number(size), digest, stream, identity};
 }
 
 /** @type {(prefix: Uint8Array) => Attributes} */

@@ -2,6 +2,7 @@ package io.parley.cli;
 
 import io.parley.cli.signer.SiteOptions;
 import io.parley.cli.statement.FileCheck;
+import io.parley.cli.statement.Inclusion;
 import io.parley.cli.statement.Rivals;
 import io.parley.cli.statement.StatementFile;
 import io.parley.cli.support.CommandException;
@@ -65,6 +66,12 @@ final class VerifyCommand implements Callable<Integer> {
   @Mixin SiteOptions sites = new SiteOptions();
 
   @Option(
+      names = "--includes",
+      paramLabel = "RECEIPT",
+      description = "Fail unless the statement files bill this receipt's entry. Repeatable.")
+  List<Path> includes = new ArrayList<>();
+
+  @Option(
       names = "--payload",
       paramLabel = "FILE",
       description = "Fail unless the entry's payload equals this file.")
@@ -117,7 +124,12 @@ final class VerifyCommand implements Callable<Integer> {
   public Integer call() {
     Terminal terminal = Objects.requireNonNull(main).terminal;
     List<String> arguments = new ArrayList<>(checkpoint.arguments());
-    boolean receipt = trust.given() || sites.required || expected != null || extract != null;
+    boolean receipt =
+        trust.given()
+            || !includes.isEmpty()
+            || sites.required
+            || expected != null
+            || extract != null;
     if (receipt != arguments.isEmpty()) {
       throw CommandException.usage(
           "give either the options of a receipt or a statement (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
@@ -131,12 +143,16 @@ final class VerifyCommand implements Callable<Integer> {
       return Verify.run(arguments, terminal.out(), terminal.err());
     }
     Policy policy = trust.policy();
+    Inclusion[] sought =
+        includes.stream()
+            .map(one -> UserFiles.parse(one, text -> new Inclusion(one, receipt(text), policy)))
+            .toArray(Inclusion[]::new);
     List<FileCheck.Result> statements = new ArrayList<>();
     for (Path file : Stream.concat(Stream.of(first), more.stream()).toList()) {
       if (!more.isEmpty()) {
         terminal.print(file + ":");
       }
-      check(file, policy, terminal).ifPresent(statements::add);
+      check(file, policy, sought, terminal).ifPresent(statements::add);
     }
     Rivals rivals = Rivals.among(statements);
     rivals.superseded().forEach(one -> terminal.error("warning: " + one));
@@ -145,14 +161,27 @@ final class VerifyCommand implements Callable<Integer> {
           String.join("; ", rivals.conflicts())
               + ". The nodes have signed both, as after a restore, so entries may be billed twice");
     }
+    if (!statements.isEmpty() && statements.size() <= more.size()) {
+      terminal.print("To check that a statement bills a receipt's entry, give it with --includes.");
+    }
+    List<Inclusion.Verdict> verdicts =
+        Stream.of(sought).map(one -> one.verdict(statements)).toList();
+    verdicts.forEach(one -> terminal.print(one.text()));
+    if (!verdicts.stream().allMatch(Inclusion.Verdict::isBilled)) {
+      throw new VerificationException("the files do not show that every receipt's entry is billed");
+    }
     return Exit.OK.code;
   }
 
   /** Prints what a file proves. The result is empty for a receipt. */
-  private Optional<FileCheck.Result> check(Path file, Policy policy, Terminal terminal) {
+  private Optional<FileCheck.Result> check(
+      Path file, Policy policy, Inclusion[] sought, Terminal terminal) {
     try (InputStream stored = UserFiles.open(file);
         BufferedInputStream in = UserFiles.unzipped(stored)) {
       if (!StatementFile.isIn(in)) {
+        if (sought.length > 0) {
+          throw CommandException.usage("--includes needs statement files, but got " + file);
+        }
         if (sites.required) {
           throw CommandException.usage(
               "--require-sites needs a statement file; for one entry, use parley receipt --original");
@@ -164,7 +193,7 @@ final class VerifyCommand implements Callable<Integer> {
         throw CommandException.usage(
             "--payload and --extract need a receipt, not a statement file");
       }
-      FileCheck.Result result = FileCheck.verify(file, in, policy, sites.proofs(policy));
+      FileCheck.Result result = FileCheck.verify(file, in, policy, sites.proofs(policy), sought);
       result.report().forEach(terminal::print);
       return Optional.of(result);
     } catch (IOException e) {

@@ -48,6 +48,12 @@ public final class StatementFile {
     return new StatementFile(nodes, path, precondition, "&entries=true", witnesses);
   }
 
+  /** As {@link #withEntries}, and shows who signed each credit. Release 1.0.0 refuses it. */
+  public StatementFile withCorrections() {
+    return new StatementFile(
+        nodes, path, precondition, "&entries=true&corrections=true", witnesses);
+  }
+
   /**
    * Leaves out the entries and the view's definition with its formulas, so the file proves the
    * signed totals alone. Nodes and verifiers of release 1.0.0 refuse it.

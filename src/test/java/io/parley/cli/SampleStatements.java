@@ -22,6 +22,7 @@ import io.parley.app.view.index.ViewRow;
 import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
 import io.parley.crdt.VersionVector;
+import io.parley.entry.Original;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
@@ -124,11 +125,20 @@ public final class SampleStatements {
   }
 
   /** Writes the file of {@code acme} in the last statement, with receipts of these entries. */
-  public Path save(Path file, List<Entry> billed, List<Entry> credited) throws IOException {
+  public Path save(Path file, List<Entry> billed, List<Entry> credited, Entry... causes)
+      throws IOException {
     JsonObject json = file("acme");
     json.add("entryReceipts", receipts(billed));
     if (json.has("credited") || !credited.isEmpty()) {
       json.add("creditReceipts", receipts(credited));
+    }
+    JsonArray headers = new JsonArray();
+    for (Entry one : causes) {
+      headers.add(
+          Original.of(one)
+              .map(its -> its.receipt(false).toString())
+              .orElseGet(() -> receipt(one, false)));
+      json.add("correctionReceipts", headers);
     }
     return Files.writeString(file, json.toString());
   }

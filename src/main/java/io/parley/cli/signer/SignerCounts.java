@@ -13,6 +13,7 @@ public final class SignerCounts {
   private final Map<String, Long> signed = new TreeMap<>();
   private final Map<String, Long> keyless = new TreeMap<>();
   private final SeenOriginals originals = new SeenOriginals();
+  private final String ofAbsent;
   private long own;
   private long refuted;
   private long absent;
@@ -22,6 +23,12 @@ public final class SignerCounts {
    * @param amount writes a number with its noun
    */
   public SignerCounts(long all, LongFunction<String> amount) {
+    this(all, amount, "absent, and so not checked");
+  }
+
+  /** The same with another phrase for those that are never added. */
+  public SignerCounts(long all, LongFunction<String> amount, String ofAbsent) {
+    this.ofAbsent = ofAbsent;
     this.absent = all;
     this.amount = amount;
   }
@@ -73,7 +80,7 @@ public final class SignerCounts {
     keyless.forEach(
         (site, count) ->
             describe(phrases, count, "not checked, because the policy has no key of site " + site));
-    describe(phrases, absent, "absent, and so not checked");
+    describe(phrases, absent, ofAbsent);
     return phrases;
   }
 

@@ -13,6 +13,7 @@ import io.parley.app.view.index.Sums;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Key;
 import io.parley.cli.signer.Shares;
+import io.parley.cli.signer.Signer;
 import io.parley.cli.signer.SignerCounts;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.support.Units;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds up the entries in a customer's file, one receipt at a time. */
-final class EntryCheck {
+final class EntryCheck implements StatementFile.Lists {
   private final SignedLine signed;
   private final Heading heading;
   private final Line line;
@@ -39,11 +40,14 @@ final class EntryCheck {
   private final SiteProofs proofs;
   private final SignerCounts billedBy;
   private final SignerCounts creditedBy;
+  private final List<Inclusion> sought;
+  private final CreditSigners causes = new CreditSigners();
   private final IdentitySet places = new IdentitySet();
   private final Map<Side, DistinctEvents> events = new EnumMap<>(Side.class);
   private final Map<Side, Long> counts = new EnumMap<>(Side.class);
 
-  EntryCheck(SignedLine signed, Receipts receipts, SiteProofs proofs) {
+  EntryCheck(SignedLine signed, Receipts receipts, SiteProofs proofs, List<Inclusion> sought) {
+    this.sought = sought;
     this.signed = signed;
     this.heading = signed.heading();
     this.line = signed.line();
@@ -51,11 +55,17 @@ final class EntryCheck {
     this.reader = new EntryReader(heading.definition());
     this.tally = new Tally(heading.definition(), null, 1);
     this.proofs = proofs;
-    this.billedBy = new SignerCounts(line.entries(), Side.BILLED::text);
-    this.creditedBy = new SignerCounts(line.credited(), Side.CREDITED::text);
+    this.billedBy = Side.BILLED.signers(line.entries());
+    this.creditedBy = Side.CREDITED.signers(line.credited());
   }
 
-  void add(Side side, String receipt) {
+  @Override
+  public void addCorrection(String receipt) {
+    causes.addReceipt(receipt, receipts);
+  }
+
+  @Override
+  public void add(Side side, String receipt) {
     String member = side.receipts + "[" + count(side) + "]";
     Entry entry = receipts.verify(member, receipt).entry();
     String place = entry.origin() + "/" + entry.sequence();
@@ -65,8 +75,10 @@ final class EntryCheck {
       StatementFile.require(!places.has(mark), "is in the file twice");
       places.add(mark);
       events.computeIfAbsent(side, first -> new DistinctEvents(heading.rules())).add(entry, row);
-      Optional<String> fault =
-          (side == Side.BILLED ? billedBy : creditedBy).add(proofs.signerOf(entry));
+      Signer signer = proofs.signerOf(entry);
+      causes.add(side, entry, signer);
+      sought.forEach(one -> one.add(signed.totals(), side, entry, reader));
+      Optional<String> fault = (side == Side.BILLED ? billedBy : creditedBy).add(signer);
       if (fault.isPresent()) {
         throw new VerificationException(fault.get());
       }
@@ -169,7 +181,9 @@ final class EntryCheck {
         !proofs.areRequired() || unsigned.isEmpty(),
         "a site's signature is required, but the line has " + String.join("; ", unsigned));
     return proofs.hasKeys() || both.stream().anyMatch(SignerCounts::lacksKeys)
-        ? both.stream().flatMap(one -> one.phrases().stream()).toList()
+        ? Stream.of(billedBy, creditedBy, causes.count(line.credited()))
+            .flatMap(one -> one.phrases().stream())
+            .toList()
         : List.of();
   }
 

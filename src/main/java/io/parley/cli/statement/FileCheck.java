@@ -24,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,16 +41,28 @@ public final class FileCheck {
    * @param report the lines to print
    */
   public record Result(
-      Path path, String title, String identity, boolean isFinal, List<String> report) {}
+      Path path,
+      String title,
+      String identity,
+      boolean isFinal,
+      boolean lacksEntries,
+      boolean lacksCredits,
+      List<String> report) {
+    boolean yieldsTo(Result other) {
+      return other.isFinal && title.equals(other.title) && !identity.equals(other.identity);
+    }
+  }
 
   private final Receipts receipts;
   private final SiteProofs proofs;
+  private final List<Inclusion> sought;
   private final List<String> report = new ArrayList<>();
   private @Nullable SignedLine signed;
   private @Nullable EntryCheck entries;
   private boolean skippedEntries;
 
-  private FileCheck(Policy policy, SiteProofs proofs) {
+  private FileCheck(Policy policy, SiteProofs proofs, List<Inclusion> sought) {
+    this.sought = sought;
     this.proofs = proofs;
     this.receipts = new Receipts(policy);
   }
@@ -60,10 +71,12 @@ public final class FileCheck {
    * Says what the file proves, or throws a {@link io.parley.tlog.VerificationException}.
    *
    * @param in the content of {@code path}
+   * @param sought are shown each entry
    */
-  public static Result verify(Path path, InputStream in, Policy policy, SiteProofs proofs)
+  public static Result verify(
+      Path path, InputStream in, Policy policy, SiteProofs proofs, Inclusion... sought)
       throws IOException {
-    FileCheck check = new FileCheck(policy, proofs);
+    FileCheck check = new FileCheck(policy, proofs, List.of(sought));
     StatementFile file = StatementFile.read(in, check::entriesAfter);
     if (file.hasTotalsOnly()) {
       return check.result(path, file, check.verifyTotals(file));
@@ -89,9 +102,15 @@ public final class FileCheck {
     return new Result(
         path,
         totals.title(),
-        "id %s, opened %s".formatted(totals.id(), opened(totals)),
+        identity(totals),
         file.isSealed(),
+        file.entryReceipts() < file.entries(),
+        file.creditReceipts() < file.credited(),
         report);
+  }
+
+  static String identity(SignedTotals totals) {
+    return "id %s, opened %s".formatted(totals.id(), opened(totals));
   }
 
   private SignedTotals verifyTotals(StatementFile file) {
@@ -115,15 +134,15 @@ public final class FileCheck {
     return MICROS.format(Instant.EPOCH.plus(totals.opening().timestamp(), ChronoUnit.MICROS));
   }
 
-  private BiConsumer<Side, String> entriesAfter(StatementFile file) {
+  private StatementFile.Lists entriesAfter(StatementFile file) {
     if (file.receipts.isEmpty()) {
       skippedEntries = true;
       return (side, receipt) -> {};
     }
     if (entries == null) {
-      entries = new EntryCheck(signed(file), receipts, proofs);
+      entries = new EntryCheck(signed(file), receipts, proofs, sought);
     }
-    return entries::add;
+    return entries;
   }
 
   private SignedLine signed(StatementFile file) {
@@ -195,7 +214,7 @@ public final class FileCheck {
       add("value", value(line, i));
     }
     add("added up", added);
-    EntryCheck checked = entries == null ? new EntryCheck(line, receipts, proofs) : entries;
+    EntryCheck checked = entries == null ? new EntryCheck(line, receipts, proofs, sought) : entries;
     checked.signers().forEach(phrase -> add("sites", phrase));
     add("definition", heading.definition().json().toString());
     describeSignatures(line.totals());

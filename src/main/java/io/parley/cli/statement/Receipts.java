@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies many receipts, and each of their signed heads once. For one thread. */
@@ -21,10 +23,33 @@ final class Receipts {
   record Proved(Entry entry, Policy.Verified signed) {}
 
   private final Policy policy;
+  private final Map<String, Receipts> sites = new TreeMap<>();
   private final Map<SignedNote, Policy.Verified> heads = new HashMap<>();
 
   Receipts(Policy policy) {
     this.policy = policy;
+    policy.sites().forEach((name, keys) -> sites.put(name, new Receipts(keys)));
+  }
+
+  /**
+   * The entry of a receipt, by the name of each site whose key has signed it. A renamed site has
+   * two.
+   */
+  Map<String, Entry> ofSites(String member, Receipt receipt) {
+    Map<String, Entry> found = new TreeMap<>();
+    sites.forEach(
+        (name, its) -> its.ifSigned(member, receipt).ifPresent(one -> found.put(name, one)));
+    return found;
+  }
+
+  /** Empty if the policy does not accept its head. It needs no body. */
+  Optional<Entry> ifSigned(String member, Receipt receipt) {
+    try {
+      heads.computeIfAbsent(receipt.note(), policy::verify);
+    } catch (VerificationException e) {
+      return Optional.empty();
+    }
+    return Optional.of(verify(member, receipt.toString(), false).entry());
   }
 
   /** A failure names the receipt as {@code member}. */

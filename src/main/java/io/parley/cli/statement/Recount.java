@@ -165,7 +165,7 @@ final class Recount {
     if (billing.isNewlyVoided(row)) {
       if (before == Verdict.BILLED) {
         keyed.add(KeyedRows.Kind.CREDITED, row);
-        signers.add(Side.CREDITED, row, rows);
+        signers.credit(row, copies, coverage, rows);
       } else {
         coverage.unknownCredit(row, before.gap());
       }

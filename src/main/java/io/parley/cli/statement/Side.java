@@ -3,6 +3,7 @@ package io.parley.cli.statement;
 import io.parley.app.statement.Line;
 import io.parley.app.view.Measure;
 import io.parley.app.view.index.Sums;
+import io.parley.cli.signer.SignerCounts;
 import io.parley.cli.support.Units;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,5 +51,18 @@ enum Side {
     return this == BILLED
         ? Units.entries(count)
         : Units.number(count) + (count == 1 ? " credit" : " credits");
+  }
+
+  /** Counts who has signed the entries themselves. */
+  SignerCounts signers(long all) {
+    return new SignerCounts(
+        all,
+        count ->
+            Units.entries(count).replace(" entr", this == BILLED ? " entr" : " credited entr"));
+  }
+
+  /** Counts who has signed the corrections that cause credits. */
+  static SignerCounts causes(long credits) {
+    return new SignerCounts(credits, CREDITED::text, "whose correction is not shown");
   }
 }

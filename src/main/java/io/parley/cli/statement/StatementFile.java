@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -43,6 +42,14 @@ public final class StatementFile {
       JsonLibrary.PROVIDER.createParserFactory(
           Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
+  /** Takes the receipts in a file's lists. */
+  interface Lists {
+    void add(Side side, String receipt);
+
+    default void addCorrection(String receipt) {}
+  }
+
+  static final String CORRECTIONS = "correctionReceipts";
   private static final String FORMAT = "parley-statement@v1";
   private static final String TOTALS_FORMAT = "parley-statement-totals@v1";
   private static final String CREDITED = "credited";
@@ -51,12 +58,12 @@ public final class StatementFile {
 
   /** The members that only the opening's body can prove, which a totals file lacks. */
   private static final List<String> NEED_OPENING =
-      List.of("start", "end", Heading.RULES, "entryReceipts", "creditReceipts");
+      List.of("start", "end", Heading.RULES, "entryReceipts", "creditReceipts", CORRECTIONS);
 
   private static final int HEAD_BYTES = 1 << 16;
   private static final Pattern BEGINNING =
       Pattern.compile(
-          "(?s)\\s*\\{.*\"(parley-statement(-totals)?@|receipts\"|(entry|credit)Receipts\")");
+          "(?s)\\s*\\{.*\"(parley-statement(-totals)?@|receipts\"|(entry|credit|correction)Receipts\")");
 
   final Map<String, JsonValue> members = new LinkedHashMap<>();
   final Map<String, JsonValue> values = new LinkedHashMap<>();
@@ -99,8 +106,7 @@ public final class StatementFile {
    *
    * @param entries gets the members before each list of receipts, and gives what takes that list
    */
-  static StatementFile read(
-      InputStream in, Function<StatementFile, BiConsumer<Side, String>> entries)
+  static StatementFile read(InputStream in, Function<StatementFile, Lists> entries)
       throws IOException {
     try (JsonParser parser = PARSERS.createParser(text(in))) {
       StatementFile file = new StatementFile(parser);
@@ -150,7 +156,7 @@ public final class StatementFile {
     return new IOException(line + "not valid JSON; the file is damaged or cut short", e);
   }
 
-  private void member(String name, Function<StatementFile, BiConsumer<Side, String>> entries) {
+  private void member(String name, Function<StatementFile, Lists> entries) {
     seen.add(name);
     switch (name) {
       case "values" ->
@@ -158,6 +164,7 @@ public final class StatementFile {
       case "receipts" -> object(name, parser.next(), this::receipt);
       case "entryReceipts" -> entries(Side.BILLED, entries.apply(this));
       case "creditReceipts" -> entries(Side.CREDITED, entries.apply(this));
+      case CORRECTIONS -> strings(name, entries.apply(this)::addCorrection);
       default -> {
         require(
             SCALARS.contains(name) || name.equals(CREDITED) || name.equals(Heading.RULES),
@@ -199,12 +206,20 @@ public final class StatementFile {
     receipts.put(name, parser.getString());
   }
 
-  private void entries(Side side, BiConsumer<Side, String> action) {
-    require(parser.next() == Event.START_ARRAY, side.receipts + " is not an array");
+  private void entries(Side side, Lists lists) {
+    strings(
+        side.receipts,
+        receipt -> {
+          counts.merge(side, 1L, Long::sum);
+          lists.add(side, receipt);
+        });
+  }
+
+  private void strings(String name, Consumer<String> action) {
+    require(parser.next() == Event.START_ARRAY, name + " is not an array");
     for (Event event = parser.next(); event != Event.END_ARRAY; event = parser.next()) {
-      require(event == Event.VALUE_STRING, side.receipts + " has an element that is not a string");
-      counts.merge(side, 1L, Long::sum);
-      action.accept(side, parser.getString());
+      require(event == Event.VALUE_STRING, name + " has an element that is not a string");
+      action.accept(parser.getString());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.parley.cli.statement;
 
 import io.parley.app.statement.Summary;
+import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.rows.Bytes;
 import io.parley.cli.signer.SeenOriginals;
@@ -11,9 +12,11 @@ import io.parley.cli.support.Units;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** Who has signed the entries that a recomputed statement bills, credits or finds voided. */
 final class StatementSigners {
@@ -27,6 +30,7 @@ final class StatementSigners {
   private final ExternalSort.Section ofPeriod;
   private final SignerCounts billed;
   private final SignerCounts credited;
+  private final SignerCounts causes;
   private final TreeSet<Fault> faults =
       new TreeSet<>(Comparator.comparingLong(Fault::rank).thenComparing(Fault::text));
   private long voidedWithoutSite;
@@ -38,8 +42,9 @@ final class StatementSigners {
     this.proofs = proofs;
     this.number = summary.heading().number();
     this.ofPeriod = ofPeriod;
-    this.billed = new SignerCounts(summary.figures().entries(), Side.BILLED::text);
-    this.credited = new SignerCounts(summary.figures().credited(), Side.CREDITED::text);
+    this.billed = Side.BILLED.signers(summary.figures().entries());
+    this.credited = Side.CREDITED.signers(summary.figures().credited());
+    this.causes = Side.causes(summary.figures().credited());
   }
 
   void add(Side side, ViewRow row, LoggedRows rows) {
@@ -53,6 +58,20 @@ final class StatementSigners {
     } else {
       counts(side).addDistinct(signer).ifPresent(fault -> note(rank, name(row), fault));
     }
+  }
+
+  /** A site's correction can name no sale but its own. One that is gone may have been a site's. */
+  void credit(ViewRow row, Copies copies, Coverage coverage, LoggedRows rows) {
+    add(Side.CREDITED, row, rows);
+    Predicate<ViewRow> isCause = one -> coverage.covers(one) && Revision.voids(one, row);
+    boolean whole = copies.gone().stream().noneMatch(isCause);
+    copies.corrections().stream()
+        .filter(isCause)
+        .map(rows::signerOf)
+        .filter(one -> !(one instanceof Signer.Headquarters))
+        .max(Comparator.comparing(one -> one instanceof Signer.Site))
+        .or(() -> whole ? Optional.of(new Signer.Headquarters()) : Optional.empty())
+        .ifPresent(causes::addDistinct);
   }
 
   /** Counts the entries that have one original. {@link SeenOriginals} says why there may be two. */
@@ -119,6 +138,7 @@ final class StatementSigners {
         findings.lacksSignatures();
       }
     }
+    causes.phrases().forEach(findings::note);
     if (voidedWithoutSite > 0) {
       findings.note(
           "corrections without a site's signature have voided or replaced %s of sites"

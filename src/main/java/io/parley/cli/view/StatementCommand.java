@@ -93,6 +93,11 @@ public final class StatementCommand extends OnePeriod {
   boolean entries;
 
   @Option(
+      names = "--corrections",
+      description = "With --entries: show who signed each credit. Verifiers of 1.0.0 refuse that.")
+  boolean corrections;
+
+  @Option(
       names = "--totals-only",
       description = "Leave the view's definition, with its formulas and prices, out of that file.")
   boolean totalsOnly;
@@ -137,6 +142,7 @@ public final class StatementCommand extends OnePeriod {
     refuse(
         totalsOnly && (receipt == null || entries),
         "--totals-only needs --receipt, and takes no --entries");
+    refuse(corrections && !entries, "--corrections needs --entries");
     refuse(receipt != null && key == null, "--receipt needs --key");
     refuse(
         receipt != null && (csv || unbilled || !by.isEmpty() || site != null),
@@ -323,6 +329,7 @@ public final class StatementCommand extends OnePeriod {
     Fields statement = selectOne(get(periodPath()));
     Query query = query();
     query.add("entries", entries ? "true" : null);
+    query.add("corrections", corrections ? "true" : null);
     query.add("totalsOnly", totalsOnly ? "true" : null);
     query.add("witnesses", Objects.toString(witnesses, null));
     StatementFile saved = fetch(pathOf(statement) + "/receipt?" + query, file);

@@ -19,6 +19,7 @@ import io.parley.app.view.Correction;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
 import io.parley.cli.signer.SiteCase.Outcome;
+import io.parley.entry.CorrectionBody;
 import io.parley.entry.Original;
 import io.parley.released.Released;
 import io.parley.replica.Absence;
@@ -26,6 +27,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
+import io.parley.replica.internal.IdWindow;
 import io.parley.retention.internal.Originals;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +45,7 @@ public final class SiteCases {
   private static final String NOT_SIGNED = "is not signed by site berlin";
   private static final String ONE_BY_BERLIN = "1 entry signed by site berlin";
   private static final String ONE_BY_HEADQUARTERS = "1 entry signed only by headquarters";
+  private static final String VOIDED = "1 credit signed only by headquarters";
   private static final long MONTH = TimeUnit.DAYS.toMicros(31);
 
   private final Path folder;
@@ -62,6 +65,7 @@ public final class SiteCases {
     SiteCases cases = new SiteCases(folder);
     cases.sales();
     cases.corrections();
+    cases.voids();
     cases.mishaps();
     cases.inventions();
     cases.alterations();
@@ -143,7 +147,36 @@ public final class SiteCases {
         ONE_BY_BERLIN,
         credit);
     honest.replaceAtHeadquarters(named, sale(20));
-    close("headquarters replaces a sale", honest, NOT_ALL_SIGNED, ONE_BY_HEADQUARTERS, credit);
+    close("headquarters replaces a sale", honest, NOT_ALL_SIGNED, ONE_BY_HEADQUARTERS, VOIDED);
+  }
+
+  private void voids() throws IOException {
+    SampleShops chain = new SampleShops("berlin");
+    Entry refund = chain.sell("berlin", entry("acme", "1", -400));
+    Entry replaced = chain.correctAtTheShop(refund, sale(-300));
+    Entry ofOther = chain.correctAtTheShop(chain.sell("berlin", entry("acme", "2", 1)), null);
+    chain.close(PERIOD);
+    var place = CorrectionBody.Place.of(refund);
+    var body = new CorrectionBody("unwanted", "ann", place, place, null);
+    chain.append(Correction.of(refund, IdWindow.EMPTY).entry(refund.stream(), "acme", body));
+    Closed closed = chain.close(PERIOD);
+    String sale = "1 credited entry signed by site berlin";
+    List<Entry> log = new ArrayList<>(chain.log());
+    add("headquarters voids a refund", log, closed, chain.keys(), SIGNED, sale, VOIDED);
+
+    Entry cause = closed.causes().remove(0);
+    log.set(log.indexOf(cause), cause.without(new Absence(Absence.Cause.ERASED, 1, "asked")));
+    closed.causes().addAll(List.of(replaced, ofOther));
+    List<String> texts = List.of("1 credit whose correction is not shown");
+    SiteCase one =
+        new SiteCase(
+            folder.resolve("others pose as an erased void"),
+            "usage",
+            PERIOD,
+            SIGNED,
+            texts,
+            List.of("PARTLY CHECKED", texts.get(0)));
+    save(one, new SampleStatements(one.archive(), log, json -> json), closed, chain.keys());
   }
 
   private void mishaps() throws IOException {
@@ -348,7 +381,8 @@ public final class SiteCases {
     SampleStatements sample = new SampleStatements(one.archive());
     Entry[] billed = {sample.append(same(first)), sample.append(same(second))};
     sample.close(billed);
-    save(one, sample, new Closed(one.period(), List.of(billed), List.of()), shops.keys());
+    save(
+        one, sample, new Closed(one.period(), List.of(billed), List.of(), List.of()), shops.keys());
   }
 
   private void close(String name, SampleShops honest, Outcome outcome, String... texts)
@@ -374,7 +408,8 @@ public final class SiteCases {
   private void save(SiteCase one, SampleStatements sample, Closed closed, String keys)
       throws IOException {
     sample.publish();
-    sample.save(one.file(), closed.billed(), closed.credited());
+    sample.save(
+        one.file(), closed.billed(), closed.credited(), closed.causes().toArray(Entry[]::new));
     Files.writeString(one.policy(), SampleLog.POLICY + keys);
     all.add(one);
   }

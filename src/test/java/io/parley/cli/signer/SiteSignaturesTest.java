@@ -9,6 +9,7 @@ import io.parley.app.view.Correction;
 import io.parley.cli.Run;
 import io.parley.cli.SampleLog;
 import io.parley.cli.SampleStatements;
+import io.parley.entry.Original;
 import io.parley.replica.Entry;
 import io.parley.replica.internal.IdWindow;
 import java.io.IOException;
@@ -70,7 +71,8 @@ class SiteSignaturesTest {
         recompute(one, one.policy())
             .expect(code(one, false), one.recomputed().toArray(String[]::new));
     assertEquals(
-        one.outcome() == SiteCase.Outcome.PARTLY_CHECKED,
+        one.outcome() == SiteCase.Outcome.PARTLY_CHECKED
+            || one.recomputed().contains("PARTLY CHECKED"),
         run.out().contains("PARTLY CHECKED"),
         run.out());
     recompute(one, one.policy(), REQUIRE).expect(code(one, true));
@@ -93,12 +95,50 @@ class SiteSignaturesTest {
     JsonObject file = JsonParser.parseString(Files.readString(one.file())).getAsJsonObject();
     file.remove("creditReceipts");
     Run.of("verify", write(file.toString()), "--policy", one.policy(), REQUIRE)
-        .expect(1, "2 credits absent");
+        .expect(1, "2 credited entries absent");
     String receipt = file.remove("entryReceipts").getAsString();
     Run.of("verify", write(file.toString()), "--policy", one.policy(), REQUIRE)
         .expect(1, "1 entry absent");
     Run.of("verify", write(receipt), "--policy", one.policy(), REQUIRE)
         .expect(2, "needs a statement file");
+  }
+
+  @Test
+  void verifyLooksForATillsReceipt() throws IOException {
+    SampleShops shops = new SampleShops("berlin", "paris");
+    Entry kept = shops.sell("berlin", SampleShops.entry("acme", "1", 1));
+    Entry voided = shops.sell("berlin", SampleShops.entry("acme", null, 2));
+    Entry replaced = shops.sell("berlin", SampleShops.entry("acme", "3", 3));
+    Path first = close(shops);
+    shops.correctAtTheShop(voided, null);
+    shops.replaceAtHeadquarters(replaced, SampleShops.sale(4));
+    Path second = close(shops);
+    Object[] both = {"verify", second, first, "--policy", write(SampleLog.POLICY + shops.keys())};
+    Run.of(both, includes(kept, true), includes(kept, false)).expect(0, "billed in statement 1");
+    Run.of(both, includes(voided, true)).expect(1, "credited in statement 2");
+    Run.of(both, includes(replaced, false)).expect(1, "replaced by a correction");
+    Run.of(both, includes(shops.sell("paris", SampleShops.entry("acme", "1", 1)), true))
+        .expect(1, "absent from");
+    Run.of(both, includes(shops.sell("berlin", SampleShops.entry("acme", "1", 9)), true))
+        .expect(1, "absent from");
+    SampleShops other = new SampleShops("first", "second", "berlin");
+    Entry retry = other.sell("berlin", SampleShops.entry("acme", "1", 1));
+    Run.of(both, includes(retry, true)).expect(1, "unknown key");
+    both[4] = write(SampleLog.POLICY + shops.keys() + other.keys().replaceAll("site [fs].*", ""));
+    Run.of(both, includes(retry, true)).expect(0, "billed in");
+    Run.of(both, includes(retry, false)).expect(1, "cannot tell without the receipt's body");
+    Files.writeString(second, Files.readString(second).replaceFirst(",\"entryReceipts.*", "}"));
+    Run.of(both, includes(voided, true)).expect(1, "cannot tell, because " + second);
+  }
+
+  private Path close(SampleShops shops) throws IOException {
+    SampleShops.Closed closed = shops.close(SampleShops.PERIOD);
+    return new SampleStatements(folder, shops.log(), json -> json)
+        .save(write(""), closed.billed(), closed.credited());
+  }
+
+  private String includes(Entry copy, boolean withBody) throws IOException {
+    return "--includes=" + write(Original.of(copy).orElseThrow().receipt(withBody).toString());
   }
 
   @Test

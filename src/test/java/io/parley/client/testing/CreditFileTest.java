@@ -2,21 +2,30 @@ package io.parley.client.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.parley.cli.Run;
+import io.parley.cli.SampleLog;
 import io.parley.cli.signer.SiteProofs;
 import io.parley.cli.statement.FileCheck;
 import io.parley.tlog.Policy;
+import io.parley.tlog.Receipt;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The command proves the file that a node serves after a correction. */
 @NullMarked
@@ -43,7 +52,7 @@ class CreditFileTest {
   }
 
   @Test
-  void aCreditVerifies() throws IOException {
+  void aCreditVerifies(@TempDir Path folder) throws IOException {
     String sale = "'json':{'at':'2020-01-05','n':%s}";
     call(
         "PUT",
@@ -73,5 +82,24 @@ class CreditFileTest {
             .toString();
     assertTrue(report.contains("n = -72.00 (19.00 billed, 91.00 credited)"), report);
     assertTrue(report.contains("yes: the file has all 1 entry and 1 credit"), report);
+    assertFalse(file.contains("correctionReceipts"), file);
+
+    String query = "/receipt?key=acme&entries=true&corrections=true";
+    Path whole =
+        Files.writeString(folder.resolve("file"), call("GET", STATEMENTS + "/2" + query, ""));
+    String keys = call("GET", "tlog/policy?quorum=1", "") + "site berlin " + SampleLog.NODE_KEY;
+    JsonObject json = JsonParser.parseString(Files.readString(whole)).getAsJsonObject();
+    Receipt cause = Receipt.parse(json.get("correctionReceipts").getAsString());
+    assertNull(cause.verify(Policy.parse(keys)).payload());
+    Path till = Files.writeString(folder.resolve("till"), json.get("creditReceipts").getAsString());
+    Path policy = Files.writeString(folder.resolve("policy"), keys);
+    Run.of("verify", whole, "--policy", policy, "--includes", till)
+        .expect(1, "1 credit signed only by headquarters", "till: replaced");
+    Run.of("verify", whole, till, "--policy", policy).expect(0, "--includes");
+
+    String move = "{'id':'1','reason':'typo','key':'zeta',%s}".formatted(sale.formatted("19.00"));
+    call("POST", "streams/sales/corrections", move);
+    call("POST", STATEMENTS, "");
+    assertTrue(call("GET", STATEMENTS + "/3" + query, "").contains("correctionReceipts\": [\n  ]"));
   }
 }

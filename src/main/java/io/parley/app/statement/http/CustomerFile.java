@@ -19,6 +19,7 @@ import io.parley.app.statement.service.StatementReader;
 import io.parley.app.statement.service.VisibleBooks;
 import io.parley.app.view.index.ViewRow;
 import io.parley.crdt.Origin;
+import io.parley.entry.Original;
 import io.parley.node.error.UnknownNameException;
 import io.parley.replica.Entry;
 import jakarta.json.JsonObject;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A totals file leaves out the body of the opening, which has the view's formulas. The line and
  * the seal name their statement themselves, so they prove the totals without it. The opening's
  * header only dates the statement, and its salted digest lets nobody guess a formula. The file has
- * a format of its own, which released verifiers refuse.
+ * a format of its own, which released verifiers refuse. They refuse unknown members too, so a file
+ * has the corrections behind its credits only on request.
  */
 public final class CustomerFile {
   private static final String FORMAT = "parley-statement@v1";
@@ -59,6 +62,7 @@ public final class CustomerFile {
   private final Caller reader;
   private final ReceiptRequest.Query options;
   private final boolean withEntries;
+  private final boolean withCorrections;
   private final boolean totalsOnly;
   private final String key;
   private final Statement statement;
@@ -90,6 +94,10 @@ public final class CustomerFile {
           query.showsPayloads() ? ProblemKind.INVALID_REQUEST : ProblemKind.FORBIDDEN,
           "entries: got true, but this file holds only the signed totals");
     }
+    this.withCorrections = QueryFlag.of("corrections", query.parameter("corrections"));
+    if (withCorrections && !withEntries) {
+      throw RequestException.invalid("corrections: got true, which needs entries=true");
+    }
     this.key = requireKey(query.key());
     this.statement = query.find(period, number);
     StatementReader.StoredLine line = query.line(statement, key).orElseThrow(this::noLine);
@@ -104,7 +112,10 @@ public final class CustomerFile {
       Map<Origin, Long> last = new HashMap<>();
       Consumer<ViewRow> note = row -> last.merge(row.stamp().origin(), row.sequence(), Math::max);
       query.forEachEntry(statement, key, note);
-      query.forEachCredit(statement, key, note);
+      forEachCredit(note);
+      if (withCorrections) {
+        forEachCause(one -> last.merge(one.origin(), one.sequence(), Math::max));
+      }
       last.forEach(
           (origin, sequence) ->
               unlessExpired(() -> Optional.of(request(logs, origin, sequence)))
@@ -149,10 +160,7 @@ public final class CustomerFile {
     var asked =
         new ReceiptRequest.Query(
             options.witnesses(), options.maxWait(), Boolean.toString(hasBody(part)));
-    var request =
-        new ReceiptRequest(
-            logs, reader, entry.origin().toString(), Long.toString(entry.sequence()), asked);
-    receipts.put(part, request.of(entry.digest()));
+    receipts.put(part, request(entry, asked));
   }
 
   private boolean hasBody(String part) {
@@ -163,6 +171,12 @@ public final class CustomerFile {
     return hasBody(part)
         ? request.readWithBody().orElseThrow(() -> gone(part))
         : new String(request.read(), UTF_8);
+  }
+
+  private ReceiptRequest request(Entry entry, ReceiptRequest.Query asked) {
+    String sequence = Long.toString(entry.sequence());
+    return new ReceiptRequest(logs, reader, entry.origin().toString(), sequence, asked)
+        .of(entry.digest());
   }
 
   private ReceiptRequest request(SignedLogs from, Origin origin, long sequence) {
@@ -245,27 +259,58 @@ public final class CustomerFile {
     if (withEntries) {
       writeEntries(out, "entryReceipts", action -> query.forEachEntry(statement, key, action));
       if (readable.containsKey("credited")) {
-        writeEntries(out, "creditReceipts", action -> query.forEachCredit(statement, key, action));
+        writeEntries(out, "creditReceipts", this::forEachCredit);
+        if (withCorrections) {
+          writeList(out, "correctionReceipts", () -> forEachCause(one -> writeCause(out, one)));
+        }
       }
     }
     write(out, "\n}\n");
   }
 
+  private void forEachCredit(Consumer<ViewRow> action) {
+    query.forEachCredit(statement, key, credit -> action.accept(credit.row));
+  }
+
+  private void forEachCause(Consumer<Entry> action) {
+    Function<ViewRow, Optional<Entry>> entries =
+        row -> logs.entries().entry(row.stamp().origin(), row.sequence());
+    query.forEachCredit(statement, key, credit -> credit.cause(entries).ifPresent(action));
+  }
+
+  /** Its header names the event, and shows neither the reason nor the author. */
+  private void writeCause(OutputStream out, Entry cause) {
+    var bare = new ReceiptRequest.Query(options.witnesses(), options.maxWait(), "false");
+    Original.of(cause)
+        .map(original -> original.receipt(false).toString())
+        .or(() -> unlessExpired(() -> Optional.of(new String(request(cause, bare).read(), UTF_8))))
+        .ifPresent(proof -> writeItem(out, proof));
+  }
+
   private void writeEntries(OutputStream out, String member, Consumer<Consumer<ViewRow>> rows)
       throws IOException {
+    List<ViewRow> batch = new ArrayList<>();
+    writeList(
+        out,
+        member,
+        () -> {
+          rows.accept(
+              row -> {
+                batch.add(row);
+                if (batch.size() == BATCH) {
+                  writeBatch(out, batch);
+                  batch.clear();
+                }
+              });
+          writeBatch(out, batch);
+        });
+  }
+
+  private void writeList(OutputStream out, String member, Runnable items) throws IOException {
     write(out, ",\n  \"" + member + "\": [");
     separator = "\n    ";
-    List<ViewRow> batch = new ArrayList<>();
     try {
-      rows.accept(
-          row -> {
-            batch.add(row);
-            if (batch.size() == BATCH) {
-              writeBatch(out, batch);
-              batch.clear();
-            }
-          });
-      writeBatch(out, batch);
+      items.run();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -283,15 +328,17 @@ public final class CustomerFile {
       Optional<String> proof =
           unlessExpired(
               () -> request(batch, origin, row.sequence()).of(row.digest()).readWithBody());
-      if (proof.isPresent()) {
-        try {
-          write(out, separator, Json.PROVIDER.createValue(proof.get()));
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-        separator = ",\n    ";
-      }
+      proof.ifPresent(text -> writeItem(out, text));
     }
+  }
+
+  private void writeItem(OutputStream out, String proof) {
+    try {
+      write(out, separator, Json.PROVIDER.createValue(proof));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    separator = ",\n    ";
   }
 
   /** Retention may cut the log while the file is made. */

@@ -16,6 +16,7 @@ import io.parley.app.statement.Tally;
 import io.parley.app.statement.service.Books;
 import io.parley.app.statement.service.ClosingNotes;
 import io.parley.app.statement.service.ClosingRefusedException;
+import io.parley.app.statement.service.Credit;
 import io.parley.app.statement.service.PeriodStatus;
 import io.parley.app.statement.service.StatementReader;
 import io.parley.app.statement.service.Statements;
@@ -275,7 +276,7 @@ public final class StatementQuery {
         });
   }
 
-  void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+  void forEachCredit(Statement statement, String key, Consumer<Credit> action) {
     read(
         () -> {
           books().forEachCredit(statement, key, action);

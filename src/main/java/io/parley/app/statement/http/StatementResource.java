@@ -177,7 +177,7 @@ public class StatementResource {
   /** The file for the customer with one key. */
   @GET
   @Path("{period}/statements/{number}/receipt")
-  @QueryNames({"key", "entries", "totalsOnly", "witnesses", "wait"})
+  @QueryNames({"key", "entries", "corrections", "totalsOnly", "witnesses", "wait"})
   public @Nullable Response receipt(
       @PathParam("view") String view,
       @PathParam("period") String period,

@@ -155,13 +155,17 @@ public final class Books implements VisibleBooks {
   }
 
   @Override
-  public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+  public void forEachCredit(Statement statement, String key, Consumer<Credit> action) {
     readClosed(
-        rows -> {
+        index -> {
+          PeriodRows rows = new PeriodRows(index);
           ledger
               .history(chain)
               .forEachCredited(
-                  new PeriodRows(rows), statement, row -> key.equals(row.reading().key()), action);
+                  rows,
+                  statement,
+                  row -> key.equals(row.reading().key()),
+                  row -> action.accept(new Credit(row, rows, statement)));
           return true;
         });
   }

@@ -286,7 +286,8 @@ final class SlicedBooks implements VisibleBooks {
   }
 
   @Override
-  public void forEachCredit(Statement statement, String key, Consumer<ViewRow> action) {
+  public void forEachCredit(Statement statement, String key, Consumer<Credit> action) {
+    Statement whole = whole(statement);
     books.readClosed(
         reader -> {
           PeriodRows rows = new PeriodRows(reader);
@@ -294,9 +295,9 @@ final class SlicedBooks implements VisibleBooks {
               .history(books.chain())
               .forEachCredited(
                   rows,
-                  whole(statement),
+                  whole,
                   row -> key.equals(row.reading().key()) && mayShowReceipt(rows, row),
-                  action);
+                  row -> action.accept(new Credit(row, rows, whole)));
           return true;
         });
   }

@@ -58,5 +58,5 @@ public interface VisibleBooks {
   void forEachEntry(Statement statement, String key, Consumer<ViewRow> action);
 
   /** The entries of a key that a statement has credited and that still exist. */
-  void forEachCredit(Statement statement, String key, Consumer<ViewRow> action);
+  void forEachCredit(Statement statement, String key, Consumer<Credit> action);
 }

@@ -126,6 +126,17 @@ public record Revision(
         .noneMatch(one -> one.correction() != null && follows(one, correction, false));
   }
 
+  /** Whether a row is a correction that voids another of its event, as the first or once more. */
+  public static boolean voids(ViewRow one, ViewRow row) {
+    Correction correction = one.correction();
+    if (correction == null || row.voidedBy().contains(one.stamp())) {
+      return correction != null;
+    }
+    return row.correction() == null
+        ? row.identified() == null || correction.covers(row.sighting())
+        : follows(one, row, false);
+  }
+
   private static boolean follows(ViewRow later, ViewRow earlier, boolean shareRows) {
     Correction one = Objects.requireNonNull(later.correction());
     Correction other = Objects.requireNonNull(earlier.correction());

@@ -91,7 +91,7 @@ class CreditsTest extends SalesFixture {
     assertEquals("billed 2, voided 1", account(JANUARY));
     assertEquals(2, a.status(JANUARY).billed());
     List<Stamp> credited = new ArrayList<>();
-    a.books().forEachCredit(supplement, "acme", row -> credited.add(row.stamp()));
+    a.books().forEachCredit(supplement, "acme", one -> credited.add(one.row.stamp()));
     assertEquals(List.of(wrong.stamp()), credited);
 
     rebuild();

@@ -195,7 +195,8 @@ class LinkScopeTest extends SalesFixture {
     Statement supplement = books.statement(books.definition().periodNamed(JANUARY), 2);
     List<String> receipts = new ArrayList<>();
     books.forEachEntry(supplement, "acme", row -> receipts.addAll(row.reading().values().get(0)));
-    books.forEachCredit(supplement, "acme", row -> receipts.addAll(row.reading().values().get(0)));
+    books.forEachCredit(
+        supplement, "acme", one -> receipts.addAll(one.row.reading().values().get(0)));
     assertEquals(List.of("20", "2", "1"), receipts);
   }
 

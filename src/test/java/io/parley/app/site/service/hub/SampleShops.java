@@ -33,6 +33,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,8 @@ public final class SampleShops {
   final Member hq = company.entrance;
 
   /** A statement's period, and the entries in its line for the key {@code acme}. */
-  public record Closed(String period, List<Entry> billed, List<Entry> credited) {}
+  public record Closed(
+      String period, List<Entry> billed, List<Entry> credited, List<Entry> causes) {}
 
   public SampleShops(String... names) {
     hq.node.define(
@@ -157,10 +159,17 @@ public final class SampleShops {
     company.close(VIEW, period, true);
     Books books = hq.statements.books(hq.node.views.get(VIEW));
     Statement last = books.chain().all().get(books.chain().all().size() - 1);
-    Closed closed = new Closed(period, new ArrayList<>(), new ArrayList<>());
+    Closed closed = new Closed(period, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     books.forEachEntry(last, "acme", row -> closed.billed().add(log().get((int) row.sequence())));
     books.forEachCredit(
-        last, "acme", row -> closed.credited().add(log().get((int) row.sequence())));
+        last,
+        "acme",
+        credit -> {
+          closed.credited().add(log().get((int) credit.row.sequence()));
+          credit
+              .cause(row -> Optional.of(log().get((int) row.sequence())))
+              .ifPresent(closed.causes()::add);
+        });
     return closed;
   }
 

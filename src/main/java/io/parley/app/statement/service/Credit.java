@@ -1,0 +1,51 @@
+package io.parley.app.statement.service;
+
+import io.parley.app.statement.Statement;
+import io.parley.app.view.index.PeriodRows;
+import io.parley.app.view.index.Revision;
+import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A credited row. It is valid only within {@link VisibleBooks#forEachCredit}. */
+public final class Credit {
+  public final ViewRow row;
+  private final PeriodRows rows;
+  private final VersionVector cursor;
+
+  Credit(ViewRow row, PeriodRows rows, Statement statement) {
+    this.cursor = statement.summary().cursor();
+    this.row = row;
+    this.rows = rows;
+  }
+
+  /**
+   * A correction that causes the credit, and if possible a site's. It is empty if that may be gone,
+   * or if it has another key, because even a header holds a short hash of the key.
+   */
+  public Optional<Entry> cause(Function<ViewRow, Optional<Entry>> entries) {
+    List<Optional<Entry>> all =
+        rows.versionsOf(row).stream()
+            .filter(one -> one.stamp().version() <= cursor.get(one.stamp().origin()))
+            .filter(one -> Revision.voids(one, row))
+            .map(one -> entries.apply(one).filter(entry -> mayShow(one, entry)))
+            .toList();
+    boolean whole = all.stream().allMatch(Optional::isPresent);
+    return all.stream()
+        .flatMap(Optional::stream)
+        .filter(one -> whole || one.attributes().from() != null)
+        .max(Comparator.comparing(one -> one.attributes().from() != null));
+  }
+
+  private boolean mayShow(ViewRow correction, Entry entry) {
+    return entry.hasBody()
+        && Objects.equals(entry.attributes().key(), row.entryKey())
+        && (!correction.hasEvent()
+            || Objects.equals(correction.reading().key(), row.reading().key()));
+  }
+}

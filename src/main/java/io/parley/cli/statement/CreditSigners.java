@@ -1,0 +1,82 @@
+package io.parley.cli.statement;
+
+import io.parley.app.view.Correction;
+import io.parley.cli.signer.Signer;
+import io.parley.cli.signer.SignerCounts;
+import io.parley.entry.FirstWrite;
+import io.parley.replica.Entry;
+import io.parley.replica.Identity;
+import io.parley.tlog.Receipt;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds who has signed the correction behind each credit of a file. The evidence is a correction's
+ * header, or a site's replacement that the file bills. All corrections of an event name it alike,
+ * so a credited replacement needs a later one.
+ */
+final class CreditSigners {
+  /** Only a correction after the time of its own cluster can have caused it. */
+  private record Credited(NamedEvent event, long atSite, long here) {}
+
+  private record Cause(NamedEvent event, Signer signer, long time) {
+    boolean explains(Credited credit) {
+      return event.is(credit.event)
+          && time > (signer instanceof Signer.Site ? credit.atSite : credit.here);
+    }
+  }
+
+  private final List<Credited> credits = new ArrayList<>();
+  private final Map<String, List<Cause>> causes = new HashMap<>();
+
+  void add(Side side, Entry entry, Signer signer) {
+    boolean replaces = Correction.in(entry).isPresent();
+    if (side == Side.CREDITED) {
+      NamedEvent event = NamedEvent.of(entry, null);
+      credits.add(
+          new Credited(
+              event, replaces ? FirstWrite.time(entry) : 0, replaces ? entry.timestamp() : 0));
+    } else if (replaces && signer instanceof Signer.Site) {
+      // A link may store a replacement again, which then causes the credit of its first copy.
+      note(new Cause(NamedEvent.of(entry, null), signer, FirstWrite.time(entry) + 1));
+    }
+  }
+
+  /** A receipt under an unknown key shows nothing, as the policy need not have every site. */
+  void addReceipt(String text, Receipts receipts) {
+    Receipt receipt = Receipt.parse(text);
+    receipts.ifSigned(StatementFile.CORRECTIONS, receipt).ifPresent(one -> addHeader(null, one));
+    receipts.ofSites(StatementFile.CORRECTIONS, receipt).forEach(this::addHeader);
+  }
+
+  private void addHeader(@Nullable String site, Entry entry) {
+    // A cluster also signs the corrections that it only receives, but those have another identity.
+    Optional<Identity> own = Correction.in(entry).map(one -> Correction.identityOf(one.subject()));
+    if (own.isPresent() && own.get().hash(entry.stream()).equals(entry.header().identity())) {
+      Signer signer =
+          site == null ? new Signer.Headquarters() : new Signer.Site(site, entry.leaf());
+      note(new Cause(NamedEvent.of(entry, site), signer, entry.timestamp()));
+    }
+  }
+
+  private void note(Cause cause) {
+    causes.computeIfAbsent(cause.event.subject(), first -> new ArrayList<>()).add(cause);
+  }
+
+  SignerCounts count(long all) {
+    SignerCounts counts = Side.causes(all);
+    for (Credited credit : credits) {
+      causes.getOrDefault(credit.event.subject(), List.of()).stream()
+          .filter(one -> one.explains(credit))
+          .map(Cause::signer)
+          .max(Comparator.comparing(one -> one instanceof Signer.Site))
+          .ifPresent(counts::addDistinct);
+    }
+    return counts;
+  }
+}

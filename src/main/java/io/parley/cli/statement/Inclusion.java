@@ -1,0 +1,131 @@
+package io.parley.cli.statement;
+
+import io.parley.app.view.Correction;
+import io.parley.app.view.EntryReader;
+import io.parley.app.view.Reading;
+import io.parley.app.view.Sighting;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.retention.internal.Originals;
+import io.parley.tlog.Policy;
+import io.parley.tlog.Receipt;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Looks for the entry of a receipt, or an equal copy of it, in customers' files. */
+public final class Inclusion {
+  /**
+   * How an entry of a file relates to it. Without the receipt's body, only the id may be known to
+   * match.
+   */
+  private enum Match {
+    SAME,
+    REPLACEMENT,
+    SAME_ID
+  }
+
+  private record Found(SignedTotals statement, Side side, Hash leaf, Match match) {}
+
+  /** What the files say of the entry. */
+  public record Verdict(boolean isBilled, String text) {}
+
+  private final Path path;
+  private final Entry wanted;
+  private final List<NamedEvent> names = new ArrayList<>();
+  private final List<Found> found = new ArrayList<>();
+
+  /** Verifies the receipt with the keys of the sites, or else with those of the cluster. */
+  public Inclusion(Path path, Receipt receipt, Policy policy) {
+    Receipts receipts = new Receipts(policy);
+    Map<String, Entry> ofSites = receipts.ofSites(path.toString(), receipt);
+    this.path = path;
+    this.wanted =
+        ofSites.values().stream()
+            .findFirst()
+            .orElseGet(() -> receipts.verify(path.toString(), receipt.toString(), false).entry());
+    if (ofSites.isEmpty()) {
+      names.add(NamedEvent.of(wanted, null));
+    }
+    ofSites.forEach((site, entry) -> names.add(NamedEvent.of(entry, site)));
+  }
+
+  void add(SignedTotals statement, Side side, Entry entry, EntryReader reader) {
+    NamedEvent event = NamedEvent.of(entry, null);
+    if (names.stream().noneMatch(one -> one.subject().equals(event.subject()))) {
+      return;
+    }
+    boolean corrects = Correction.in(entry).isPresent() && Correction.in(wanted).isEmpty();
+    if (corrects ? names.stream().anyMatch(event::is) : isSame(entry, reader)) {
+      found.add(
+          new Found(statement, side, entry.leaf(), corrects ? Match.REPLACEMENT : Match.SAME));
+    } else if (!wanted.hasBody()) {
+      found.add(new Found(statement, side, entry.leaf(), Match.SAME_ID));
+    }
+  }
+
+  private boolean isSame(Entry entry, EntryReader reader) {
+    Entry original = Originals.of(entry).orElse(entry);
+    if (List.of(entry.leaf(), original.leaf()).contains(wanted.leaf())) {
+      return true;
+    }
+    // A fingerprint may stand for the content, and is only a node's word.
+    return wanted.hasBody()
+        && Sighting.contentOf(wanted) == Sighting.contentOf(original)
+        && (Arrays.equals(wanted.payload(), entry.payload())
+            || reader
+                .read(wanted)
+                .map(Reading::values)
+                .equals(reader.read(entry).map(Reading::values)));
+  }
+
+  /** Call it after all files are verified. Superseded statements do not count. */
+  public Verdict verdict(List<FileCheck.Result> all) {
+    List<FileCheck.Result> files =
+        all.stream().filter(one -> all.stream().noneMatch(one::yieldsTo)).toList();
+    found.removeIf(
+        one ->
+            files.stream()
+                .noneMatch(file -> file.identity().equals(FileCheck.identity(one.statement))));
+    List<Hash> credited =
+        found.stream().filter(one -> one.side == Side.CREDITED).map(Found::leaf).toList();
+    Optional<String> billed = where(one -> one.match == Match.SAME && !credited.contains(one.leaf));
+    // Only a credit can undo a billed entry.
+    Optional<String> doubt =
+        files.stream()
+            .filter(one -> one.lacksCredits() || (billed.isEmpty() && one.lacksEntries()))
+            .findFirst()
+            .map(
+                one ->
+                    "cannot tell, because %s lacks some or all of its entries"
+                        .formatted(one.path()));
+    Optional<String> denial =
+        where(one -> one.match == Match.REPLACEMENT && !credited.contains(one.leaf))
+            .map(title -> "replaced by a correction, which is billed in " + title)
+            .or(
+                () ->
+                    where(
+                            one ->
+                                one.side == Side.CREDITED
+                                    && (one.match == Match.REPLACEMENT
+                                        || (one.match == Match.SAME && billed.isEmpty())))
+                        .map(title -> "credited in " + title))
+            .or(
+                () ->
+                    where(one -> one.match == Match.SAME_ID && billed.isEmpty())
+                        .map(
+                            title ->
+                                "cannot tell without the receipt's body; its id is in " + title))
+            .or(() -> doubt);
+    String text = billed.map(title -> "billed in " + title).orElse("absent from the given files");
+    return new Verdict(billed.isPresent() && denial.isEmpty(), path + ": " + denial.orElse(text));
+  }
+
+  private Optional<String> where(Predicate<Found> test) {
+    return found.stream().filter(test).findFirst().map(one -> one.statement.title());
+  }
+}
