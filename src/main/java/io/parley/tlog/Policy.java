@@ -71,6 +71,11 @@ public final class Policy {
     return new Policy(logs, witnesses, Quorum.NONE, sites);
   }
 
+  /** The keys that may sign a log. */
+  public List<VerifierKey> logs() {
+    return List.copyOf(logs);
+  }
+
   /** The policy for the logs of each site, by its name. {@link #verify} trusts no site's key. */
   public Map<String, Policy> sites() {
     return sites;

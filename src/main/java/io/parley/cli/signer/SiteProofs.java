@@ -11,7 +11,9 @@ import io.parley.retention.internal.Originals;
 import io.parley.tlog.Policy;
 import io.parley.tlog.SignedNote;
 import io.parley.tlog.VerificationException;
+import io.parley.tlog.VerifierKey;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -37,6 +39,13 @@ public final class SiteProofs {
 
   public Set<String> sites() {
     return sites.keySet();
+  }
+
+  /** Whether the policy has two keys for one of a site's nodes. */
+  public boolean hasReplacedKey(String site) {
+    List<VerifierKey> keys = Objects.requireNonNull(sites.get(site)).logs();
+    return keys.stream().map(VerifierKey::name).distinct().count()
+        < keys.stream().distinct().count();
   }
 
   public boolean hasKeys() {

@@ -53,7 +53,9 @@ final class CompletenessCheck {
     this.view = view;
     this.events = sort.new Section();
     this.now = now;
-    proofs.sites().forEach(site -> sites.put(site, new ManifestChains()));
+    proofs
+        .sites()
+        .forEach(site -> sites.put(site, new ManifestChains(proofs.hasReplacedKey(site))));
   }
 
   /** Adds a period, by its last statement. */

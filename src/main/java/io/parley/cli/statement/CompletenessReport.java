@@ -49,6 +49,11 @@ final class CompletenessReport {
     return hasTime || corrects ? recorded >= start : period.has(recorded);
   }
 
+  /** Says so if the period is only one of several that an absent entry may belong to. */
+  String caveat(long recorded) {
+    return recorded > Math.max(closed, period.end()) ? ", perhaps of a later period" : "";
+  }
+
   void countListed(String site) {
     listed.merge(site, 1L, Long::sum);
   }
@@ -87,6 +92,15 @@ final class CompletenessReport {
     if (until == 0) {
       say.accept(Discrepancy.Level.UNPROVED, "not proved: " + chains.shortfall(start));
       return;
+    }
+    if (chains.replaced && chains.began() > start && chains.gaps().isEmpty()) {
+      say.accept(
+          Discrepancy.Level.UNPROVED,
+          "not proved: the policy has a replaced key of it, and no manifest is of an earlier database");
+    } else if (chains.began() >= period.end() && !listed.containsKey(site)) {
+      say.accept(
+          Discrepancy.Level.PARTLY,
+          "its first manifest is later than the period, so it is not proved that it had no other database then");
     }
     chains
         .gaps()

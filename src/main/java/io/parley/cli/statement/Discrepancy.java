@@ -3,8 +3,7 @@ package io.parley.cli.statement;
 /** Why the statements of a period do not count an entry as its site has signed it. */
 enum Discrepancy {
   MISSING(Level.FAILED, "missing at headquarters"),
-  ERASED(
-      Level.FAILED, "erased at headquarters, which no manifest says that the site has asked for"),
+  ERASED(Level.FAILED, "erased at headquarters, and not by the site"),
   VOIDED(Level.FAILED, "voided by headquarters alone"),
   CHANGED(Level.FAILED, "changed by headquarters alone"),
   REORDERED(Level.FAILED, "overridden at headquarters by an earlier correction"),

@@ -24,9 +24,19 @@ final class ManifestChains {
   /** A closing asks the sites before it opens its statement, and no signed entry says when. */
   private static final long CLOSING = TimeUnit.MINUTES.toMicros(1);
 
+  /** No site signs its skew. A clock that is further behind needs a later manifest. */
+  private static final long MAX_SKEW = TimeUnit.MINUTES.toMicros(10);
+
   private final NavigableMap<Long, Link> byTime = new TreeMap<>();
   private final NavigableSet<Long> starts = new TreeSet<>();
   private long erased;
+
+  /** Whether the policy shows that the site has had more than one database. */
+  final boolean replaced;
+
+  ManifestChains(boolean replaced) {
+    this.replaced = replaced;
+  }
 
   void add(Manifest manifest, Provenance from, ViewDefinition view) {
     boolean listsView =
@@ -65,7 +75,8 @@ final class ManifestChains {
           && link.since() < start
           && (link.previous() < start || whole.contains(link.previous()))) {
         whole.add(one.getKey());
-        if (link.until() >= Math.max(end, closed + Math.min(0, link.skew()) - CLOSING)) {
+        if (link.until()
+            >= Math.max(end, closed + Math.max(-MAX_SKEW, Math.min(0, link.skew())) - CLOSING)) {
           until = Math.max(until, link.until());
         }
       }
@@ -76,14 +87,14 @@ final class ManifestChains {
   /** Why {@link #completeUntil} has found no chain. */
   String shortfall(long start) {
     if (byTime.isEmpty()) {
-      return "this source has no manifest that the policy's keys prove. Both ends need version 1.1.0";
+      return "this source has no manifest that the policy's keys prove. Both ends need version 1.1.0, and the site's rules must name a stream of the view";
     }
     long until = completeUntil(start, 0, 0);
     boolean broken = byTime.values().stream().anyMatch(link -> link.until() > until);
     return broken
         ? "no manifest covers the time after %s. One is absent or lists other streams, or entries expired before they were listed"
             .formatted(time(Math.max(start, until)))
-        : "its manifests end at %s. Close the period again while the site is connected"
+        : "its manifests end at %s. Close the period again while the site is connected, or take a site that has shut out of the policy"
             .formatted(time(until));
   }
 

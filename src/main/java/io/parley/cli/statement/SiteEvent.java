@@ -135,7 +135,8 @@ final class SiteEvent {
               site,
               absence(listings),
               name(item.stream(), item.origin(), item.sequence(), item.time())
-                  + (item.corrects() ? ", a correction" : ""));
+                  + (item.corrects() ? ", a correction" : "")
+                  + report.caveat(item.time()));
         }
       }
     }
@@ -162,7 +163,9 @@ final class SiteEvent {
       return Discrepancy.WITHDRAWN;
     }
     if (states.contains(Manifest.State.ERASED_BY_HQ) || gaps.contains(Gap.ERASED)) {
-      return chainsOf(listings.get(0).site()).mayHaveErased(item.time())
+      // A site sends its erasure before the manifest that lists it.
+      return !states.contains(Manifest.State.ERASED_BY_HQ)
+              || chainsOf(listings.get(0).site()).mayHaveErased(item.time())
           ? Discrepancy.ERASED_BY_EITHER
           : Discrepancy.ERASED;
     }

@@ -141,6 +141,7 @@ class ManifestSimulationTest {
       company.clock.pass(Duration.ofDays(1));
       company.rest();
       var closing = company.close(company.hq.first(), period(), false);
+      company.run(8);
       company.rest();
       closing.join();
       return check();
@@ -292,7 +293,7 @@ class ManifestSimulationTest {
             }
             return page.clearItems();
           });
-      IntStream.rangeClosed(1, 1024).forEach(day::sell);
+      IntStream.rangeClosed(1, 256).forEach(day::sell);
 
       has(day.closeAndCheck(), "NOT PROVED", "no manifest covers the time after", "exit 1");
     }

@@ -12,6 +12,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import java.time.Duration;
 import java.util.Collections;
@@ -121,6 +122,11 @@ class SiteArchiveTest {
     RetentionLimits none = RetentionLimits.NONE;
     RetentionLimits soon = new RetentionLimits(1, 0, 0);
     cluster.first().change(new StreamPolicy("sales.*", none, none, true, soon)::write);
+    if (cluster.equals(company.hq)) {
+      cluster
+          .first()
+          .change(new StreamPolicy(StatementStreams.MANIFESTS, none, none, true, soon)::write);
+    }
     cluster.first().change(new StreamPolicy("filler", soon, none, true)::write);
     NewEntry filler = new NewEntry("filler", "text/plain", new byte[1], EntryAttributes.NONE);
     cluster
@@ -128,6 +134,9 @@ class SiteArchiveTest {
         .change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
     company.clock.pass(Duration.ofMinutes(3));
     // The cut comes before the rest ends an outage.
+    company.run(8);
+    // A shop keeps its manifests for at least an hour.
+    company.clock.pass(Duration.ofHours(2));
     company.run(8);
     company.rest();
   }

@@ -18,6 +18,7 @@ import io.parley.replica.Identity;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -357,6 +358,7 @@ class SiteRemainsTest {
     assertTrue(
         NodeLog.all(berlin).stream()
             .flatMap(log -> log.entries().stream())
+            .filter(entry -> !entry.stream().equals(StatementStreams.MANIFESTS))
             .noneMatch(Entry::hasBody),
         "expired at the shop");
   }
@@ -383,6 +385,7 @@ class SiteRemainsTest {
     hq.change(new StreamPolicy("sales.*", SOON, SOON, true)::write);
     if (cut) {
       company.hq.signs = true;
+      hq.change(new StreamPolicy(StatementStreams.MANIFESTS, NONE, NONE, true, SOON)::write);
       hq.change(new StreamPolicy("_statements.sales", NONE, NONE, true, SOON)::write);
       hq.change(new StreamPolicy("filler", SOON, NONE, true)::write);
       NewEntry filler = new NewEntry("filler", "text/plain", new byte[1], EntryAttributes.NONE);

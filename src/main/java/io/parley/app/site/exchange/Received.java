@@ -1,6 +1,5 @@
 package io.parley.app.site.exchange;
 
-import io.parley.app.site.LinkException;
 import io.parley.app.site.Position;
 import io.parley.app.site.StoredSpans;
 import io.parley.app.site.proto.Lane;
@@ -84,17 +83,5 @@ public record Received(Progress progress, VersionVector writes) {
   /** What counts against the quota at a time. */
   public long bytesOfDay(long time) {
     return progress.getDay() == TimeUnit.MICROSECONDS.toDays(time) ? progress.getDayBytes() : 0;
-  }
-
-  /**
-   * Throws a {@link LinkException} once the sender has used its quota and this many further bytes.
-   */
-  public void requireQuota(Source source, long time, long beyond) {
-    if (bytesOfDay(time) - beyond >= source.bytesPerDay()) {
-      throw new LinkException(
-          LinkException.QUOTA,
-          "Site %s has sent %d bytes today, and its quota is %d. Raise quota.bytesPerDay, or wait until 00:00 UTC"
-              .formatted(source.name(), bytesOfDay(time), source.bytesPerDay()));
-    }
   }
 }

@@ -4,6 +4,7 @@ import io.parley.app.statement.Heading;
 import io.parley.app.statement.IdentityBlock;
 import io.parley.app.statement.Line;
 import io.parley.app.statement.Records;
+import io.parley.app.statement.RetentionExemption;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.ViewDefinition;
 import io.parley.crdt.Origin;
@@ -11,15 +12,11 @@ import io.parley.merkle.Hash;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Writes;
-import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.NewEntry;
-import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
-import io.parley.replica.internal.Policies;
-import io.parley.replica.internal.PolicyRule;
 import io.parley.replica.internal.StatementStreams;
 import jakarta.json.JsonObjectBuilder;
 import java.security.MessageDigest;
@@ -69,7 +66,7 @@ final class StatementWriter {
             writer,
             batch -> {
               if (first) {
-                exemptFromRetention(batch, entry.stream());
+                RetentionExemption.stage(batch, entry.stream(), List.of());
               }
               Entry written = batch.append(entry);
               opened.accept(batch, written);
@@ -77,19 +74,6 @@ final class StatementWriter {
             });
     this.id = EntryRef.of(opening).toString();
     this.linesAfter = opening.version();
-  }
-
-  /** The stream keeps the archive policy of its pattern, without which the log is never cut. */
-  private static void exemptFromRetention(WriteBatch batch, String stream) {
-    Policies<?, RetentionLimits> policies = CellKinds.policies(batch::named, stream);
-    if (policies.own(stream) == null) {
-      PolicyRule<RetentionLimits> inherited = policies.rule(stream);
-      RetentionLimits none = RetentionLimits.NONE;
-      CellKinds.policyWrites(batch)
-          .put(
-              new PolicyRule<>(stream, none, none, inherited == null ? none : inherited.archive()),
-              true);
-    }
   }
 
   static NewEntry entry(String view, @Nullable String key, JsonObjectBuilder json) {

@@ -47,13 +47,11 @@ record Completeness(
 
   /** The patterns whose entries a site is to list in its manifests. */
   List<String> listed(Site site) {
-    return host.hasManifests()
-        ? billing(site).stream()
-            .flatMap(view -> view.streams().stream())
-            .map(StreamPattern::text)
-            .distinct()
-            .toList()
-        : List.of();
+    return billing(site).stream()
+        .flatMap(view -> view.streams().stream())
+        .map(StreamPattern::text)
+        .distinct()
+        .toList();
   }
 
   /** Rules may have been narrowed by mistake, which only a further manifest shows. */

@@ -205,7 +205,8 @@ public final class Hub {
             ? store(credential, source, request.getPage())
             : CompletableFuture.completedFuture(Received.from(host.records(), site.name()));
     long wanted = sites.completeness.wanted(site);
-    List<String> listed = sites.completeness.listed(site);
+    List<String> listed =
+        wanted > 0 && manifests.accepts(source) ? sites.completeness.listed(site) : List.of();
     List<String> locked = locks(rules, request.getReport());
     List<String> uncorrectable =
         rules.getCorrections()
@@ -242,7 +243,7 @@ public final class Hub {
     try {
       long issued = sites.credentials.of(source.name()).getIssued();
       pin = sites.keys.check(source.name(), page, issued);
-      if (page.hasManifests() && host.hasManifests()) {
+      if (page.hasManifests() && manifests.accepts(source)) {
         pin =
             pin.andThen(sites.keys.check(source.name(), page.getManifests(), issued))
                 .andThen(manifests.receiving(source, page.getManifests()));

@@ -14,14 +14,18 @@ import io.parley.app.site.proto.Page;
 import io.parley.app.site.proto.StoredManifests;
 import io.parley.app.site.service.transfer.Host;
 import io.parley.app.statement.Manifest;
+import io.parley.app.statement.RetentionExemption;
+import io.parley.app.view.service.View;
 import io.parley.crdt.Origin;
 import io.parley.entry.Original;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.StatementStreams;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * That finds mistakes without reading the log. Only {@code recompute} proves anything. Thread-safe.
  */
 record ManifestReceiver(Host host) {
-  /** A site that has used its quota must still be able to answer a closing. */
-  private static final int BEYOND_QUOTA = 1 << 20;
+  private static final int MIN_QUOTA = 1 << 20;
 
   private static String record(String site) {
     return "manifests/" + site;
@@ -46,6 +49,16 @@ record ManifestReceiver(Host host) {
     return values.all().stream()
         .max(Comparator.comparingLong(StoredManifests::getLast))
         .orElse(StoredManifests.getDefaultInstance());
+  }
+
+  /** Manifests have a quota of their own, as large as the site's, so they never hold sales up. */
+  boolean accepts(Source source) {
+    return host.hasManifests()
+        && bytesOfDay(of(source.name())) < Math.max(MIN_QUOTA, source.bytesPerDay());
+  }
+
+  private long bytesOfDay(StoredManifests stored) {
+    return stored.getDay() == TimeUnit.MICROSECONDS.toDays(host.now()) ? stored.getDayBytes() : 0;
   }
 
   /** Leaves out the entries that wider rules have brought since. */
@@ -75,13 +88,23 @@ record ManifestReceiver(Host host) {
     Map<Original, Manifest> manifests = new LinkedHashMap<>();
     Proofs.verify(page).forEach(one -> manifests.put(one, Manifest.in(one.entry())));
     MissedEntries missed = Shortfalls.of(host.records(), source.name());
+    List<String> statements =
+        host.views().known().stream()
+            .filter(View::hasPeriods)
+            .map(view -> StatementStreams.of(view.name()))
+            .toList();
     return batch -> {
+      RetentionExemption.stage(batch, StatementStreams.MANIFESTS, statements);
       Received received = Received.from(batch, source.name());
-      received.requireQuota(source, batch.now(), BEYOND_QUOTA);
+
       Position position = received.position();
       StoredManifests before =
           latest(SharedRecords.read(batch, record(source.name()), StoredManifests.parser()));
-      StoredManifests.Builder next = before.toBuilder().clearOmissions();
+      StoredManifests.Builder next =
+          before.toBuilder()
+              .clearOmissions()
+              .setDay(TimeUnit.MICROSECONDS.toDays(host.now()))
+              .setDayBytes(bytesOfDay(before) + page.getSerializedSize());
       OmittedRanges omissions = new OmittedRanges(stillOpen(before, received));
       manifests.forEach(
           (original, manifest) -> {

@@ -12,6 +12,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.head.Head;
 import io.parley.head.HeadsState;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
@@ -154,7 +155,8 @@ final class ManifestSender {
         host.commit(
             batch -> {
               StreamPolicy present = StreamPolicy.read(batch::named, StatementStreams.MANIFESTS);
-              if (present.retention().equals(RetentionLimits.NONE)) {
+              if (CellKinds.policies(batch::named, present.stream()).own(present.stream())
+                  == null) {
                 new StreamPolicy(present.stream(), age, RetentionLimits.NONE, present.erasable())
                     .write(batch);
               }

@@ -46,6 +46,9 @@ final class ManifestWriter {
   private static final long DAY = TimeUnit.DAYS.toMicros(1);
   private static final int STEP_PAGES = 16;
 
+  /** So that a manifest fits the smallest page. */
+  private static final int MAX_ITEMS = 256;
+
   /** A closing waits only for seconds, so no more writes than this are left for it to list. */
   private static final int BACKLOG = 10_000;
 
@@ -171,7 +174,7 @@ final class ManifestWriter {
     boolean step() {
       for (int pages = 0; pages < STEP_PAGES && !cursor.covers(end.versions()); pages++) {
         read(end.versions().above(cursor).keySet().iterator().next());
-        if (items.size() >= OwnEntries.PAGE) {
+        if (items.size() >= MAX_ITEMS) {
           commit(false);
         }
       }
@@ -189,11 +192,16 @@ final class ManifestWriter {
       List<Entry> page = List.of();
       if (after < upTo && isNew) {
         page =
-            host.index().entries(filter, origin, after, upTo, OwnEntries.PAGE, Sender.PAGE_BYTES);
+            host.index()
+                .entries(filter, origin, after, upTo, MAX_ITEMS - items.size(), Sender.PAGE_BYTES);
         page.forEach(entry -> own.stateOf(entry).ifPresent(found -> add(entry, found)));
       } else if (after < upTo) {
         page = host.index().headers(filter, origin, after, upTo, OwnEntries.PAGE);
-        page.forEach(this::addIfErased);
+        int passed = 0;
+        while (passed < page.size() && items.size() < MAX_ITEMS) {
+          addIfErased(page.get(passed++));
+        }
+        page = page.subList(0, passed);
       }
       noteCut(origin, Math.max(cursor.get(origin), listed.get(origin)));
       cursor = cursor.with(origin, page.isEmpty() ? upTo : page.get(page.size() - 1).version());

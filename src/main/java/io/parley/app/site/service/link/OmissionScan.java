@@ -108,9 +108,21 @@ final class OmissionScan {
       Origin origin = logs.version().above(cursor).keySet().iterator().next();
       long end = logs.version(origin);
       List<Entry> page =
-          host.localIndex()
-              .entries(filter, origin, cursor.get(origin), end, OwnEntries.PAGE, Sender.PAGE_BYTES);
-      for (Entry entry : page) {
+          host.localIndex().headers(filter, origin, cursor.get(origin), end, OwnEntries.PAGE);
+      // Headers rule most pages out, but only a body shows an entry's key and writer.
+      boolean suspect =
+          page.stream()
+              .anyMatch(
+                  header ->
+                      now.untaken().contains(header.stream())
+                          || isAside(header, now)
+                          || own.erasures.possiblyCovering(header).anyMatch(OwnEntries::isByHq));
+      if (suspect) {
+        page =
+            host.localIndex()
+                .entries(filter, origin, cursor.get(origin), end, page.size(), Sender.PAGE_BYTES);
+      }
+      for (Entry entry : suspect ? page : List.<Entry>of()) {
         own.stateOf(entry)
             .map(state -> causeOf(entry, state, now, position))
             .ifPresent(
@@ -127,7 +139,7 @@ final class OmissionScan {
     if (state == Manifest.State.ERASED_BY_HQ) {
       return Omission.Cause.ERASED;
     }
-    if (!now.aside().isEmpty() && now.aside().contains(RefusedEntry.name(entry))) {
+    if (isAside(entry, now)) {
       return Omission.Cause.NOT_STORED;
     }
     boolean left =
@@ -135,6 +147,10 @@ final class OmissionScan {
             && now.untaken().contains(entry.stream())
             && position.mark(entry.stream(), entry.origin()).getSize() <= entry.sequence();
     return left ? Omission.Cause.NOT_TAKEN : null;
+  }
+
+  private static boolean isAside(Entry entry, Basis now) {
+    return !now.aside().isEmpty() && now.aside().contains(RefusedEntry.name(entry));
   }
 
   private static boolean isErased(Entry entry) {

@@ -132,7 +132,8 @@ final class Uplink {
     if (!forked && (page == null || !page.getRestarted())) {
       link.outbox.release(known, reading.cursor(), cursor -> manifests.releasable(known, cursor));
       state = state.toBuilder().setProgress(progress).build();
-      if (listed.manifests() != null) {
+      // After a failure sales go alone, in case a manifest was its cause.
+      if (listed.manifests() != null && (page == null || link.up.failure().isEmpty())) {
         page =
             (page == null ? emptyPage(progress, patterns) : page.toBuilder())
                 .setManifests(listed.manifests())

@@ -174,11 +174,12 @@ public final class Receiver {
       return next.addAllForked(page.getForkedList()).build();
     }
     long used = present.bytesOfDay(batch.now());
-    if (!arrivals.all.isEmpty()) {
-      present.requireQuota(source, batch.now(), 0);
+    if (used >= source.bytesPerDay() && !arrivals.all.isEmpty()) {
+      throw new LinkException(
+          LinkException.QUOTA,
+          "Site %s has sent %d bytes today, and its quota is %d. Raise quota.bytesPerDay, or wait until 00:00 UTC"
+              .formatted(source.name(), used, source.bytesPerDay()));
     }
-    used +=
-        page.getManifests().getItemsList().stream().mapToLong(one -> one.getPayload().size()).sum();
     RemovalSet.Erasures erasures = host.views().removals().erasures();
     List<Missed> dropped = new ArrayList<>(arrivals.unverifiedRanges());
     Predicate<Entry> repeatsErased = erased.apply(source);
