@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shop's signed log in memory, which makes pages as a real node does. It signs with Bouncy
@@ -48,6 +49,7 @@ final class SalesLog {
   private final List<Hash> leaves = new ArrayList<>();
   private Frontier frontier = Frontier.EMPTY;
   private long latest;
+  private @Nullable Head signed;
   private final List<Entry> manifests = new ArrayList<>();
   private int listed;
   private long started;
@@ -131,35 +133,43 @@ final class SalesLog {
 
   /** The sales that follow a position, and some manifests. It confirms a time, unless that is 0. */
   Page page(Position position, List<String> patterns, long complete, List<Entry> ready) {
-    Head head = head();
+
     Mark end =
         Mark.newBuilder()
             .setOrigin(origin.toString())
-            .setVersion(head.size())
-            .setSize(head.size())
-            .setRoot(Wire.bytes(head.root()))
+            .setVersion(leaves.size())
+            .setSize(leaves.size())
+            .setRoot(Wire.bytes(frontier.root()))
             .setLatest(latest)
             .build();
-    Page.Builder page = proved(entries.subList(passed(position), size()), head);
-    return (ready.isEmpty() ? page : page.setManifests(proved(ready, head)))
+    List<Mark> marks = leaves.isEmpty() ? List.of() : List.of(end);
+    Page.Builder page = proved(entries.subList(passed(position), size()));
+    return (ready.isEmpty() ? page : page.setManifests(proved(ready)))
         .setBase(position.hash())
         .addAllPatterns(patterns)
-        .addAllLanes(position.advance(patterns, List.of(end), complete).lanes())
+        .addAllLanes(position.advance(patterns, marks, complete).lanes())
         .build();
   }
 
   /** Only some entries and their proofs. */
   Page proved(int from, int to) {
-    return proved(entries.subList(from, to), head()).build();
+    return proved(entries.subList(from, to)).build();
   }
 
-  private Page.Builder proved(List<Entry> some, Head head) {
+  private Page.Builder proved(List<Entry> some) {
     Page.Builder page = Page.newBuilder();
-    Proofs.add(page, some, own -> head, (own, tile) -> hashes(tile));
+    Proofs.add(page, some, own -> head(), (own, tile) -> hashes(tile));
     return page;
   }
 
   private Head head() {
+    if (signed == null || signed.size() < leaves.size()) {
+      signed = sign();
+    }
+    return signed;
+  }
+
+  private Head sign() {
     Hash root = frontier.root();
     byte[] text = new TreeHead(key.name(), leaves.size(), root).text().getBytes(UTF_8);
     byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];

@@ -207,14 +207,14 @@ final class SiteScale {
     hq.sendUntilDone(hq.request(0, "/views/sales/totals"));
     String path = "/views/sales/periods/%s/statements?force=true".formatted(YearMonth.now(UTC));
     long began = System.currentTimeMillis();
-    String statement = hq.sendUntilDone(hq.request(0, path).POST(BodyPublishers.noBody()));
+    hq.sendUntilDone(hq.request(0, path).POST(BodyPublishers.noBody()));
     long closed = System.currentTimeMillis() - began;
     await("the reports of all sites", () -> fleet.reported(began * 1000) == SITES);
     long reported = System.currentTimeMillis() - began;
-    int missing = ServerNode.json(statement).getJsonArray("missing").size();
-    String result = "%d ms, %d ms, %d".formatted(closed, reported, missing);
+
+    String result = "%d ms, %d ms".formatted(closed, reported);
     rows.add(
-        Row.toCompare("A closing; with all reports and manifests; sites missed", result, "", ""));
+        Row.toCompare("A closing, and until all reports and manifests are in", result, "", ""));
   }
 
   private Histogram writeFor(Duration time) throws IOException, InterruptedException {
