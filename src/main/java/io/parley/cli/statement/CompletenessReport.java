@@ -49,9 +49,9 @@ final class CompletenessReport {
     return hasTime || corrects ? recorded >= start : period.has(recorded);
   }
 
-  /** Says so if the period is only one of several that an absent entry may belong to. */
-  String caveat(long recorded) {
-    return recorded > Math.max(closed, period.end()) ? ", perhaps of a later period" : "";
+  /** Whether an entry was recorded too late for the period's statements to have left it out. */
+  boolean isLater(long recorded) {
+    return recorded > Math.max(closed, period.end());
   }
 
   void countListed(String site) {
@@ -117,13 +117,13 @@ final class CompletenessReport {
             });
     say.accept(
         Discrepancy.Level.NOTE,
-        "its manifests%s reach %s, and list %s for this period%s"
+        "its manifests%s reach %s, and list %s for this period, with any corrections%s"
             .formatted(
                 chains.began() > start
-                    ? " begin at %s,".formatted(ManifestChains.time(chains.began()))
+                    ? ", the first written at %s,".formatted(ManifestChains.time(chains.began()))
                     : "",
                 ManifestChains.time(until),
                 Units.entries(listed.getOrDefault(site, 0L)),
-                hasEnded ? "" : ", which has not ended"));
+                hasEnded ? "" : ". The period has not ended"));
   }
 }

@@ -9,6 +9,9 @@ enum Discrepancy {
   REORDERED(Level.FAILED, "overridden at headquarters by an earlier correction"),
   RIVALLED(Level.FAILED, "stored beside an entry with the same id that the site has not signed"),
   ERASED_BY_EITHER(Level.UNPROVED, "erased, and the manifests do not show at which end"),
+  ABSENT_LATER(
+      Level.UNPROVED,
+      "missing or erased, and recorded after the closing, so perhaps of a later period"),
   GONE(Level.UNPROVED, "expired or lost, and so not checked"),
   NOT_IN_SOURCE(Level.UNPROVED, "not among the copies in this source, which may be cut or behind"),
   UNLISTED(Level.UNPROVED, "recorded after the last manifest; close the period again"),

@@ -131,12 +131,16 @@ final class SiteEvent {
           || (item.corrects() && hasAny(report))) {
         report.countListed(site);
         if (copy == null) {
+          Discrepancy kind = absence(listings);
+          boolean later =
+              kind.level == Discrepancy.Level.FAILED
+                  && report.isLater(item.time())
+                  && !hasAny(report);
           report.add(
               site,
-              absence(listings),
+              later ? Discrepancy.ABSENT_LATER : kind,
               name(item.stream(), item.origin(), item.sequence(), item.time())
-                  + (item.corrects() ? ", a correction" : "")
-                  + report.caveat(item.time()));
+                  + (item.corrects() ? ", a correction" : ""));
         }
       }
     }
