@@ -204,6 +204,11 @@ public record ViewDefinition(
         rules, versions, closed);
   }
 
+  /** The same view with a further field, whatever the limits. It must have only one version. */
+  public ViewDefinition withField(Field last) {
+    return ordered(Stream.concat(fields.stream(), Stream.of(last)).toList(), values);
+  }
+
   /** The same fields and values in another order. */
   ViewDefinition ordered(List<Field> otherFields, List<Measure> otherValues) {
     return new ViewDefinition(

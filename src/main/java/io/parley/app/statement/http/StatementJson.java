@@ -75,7 +75,7 @@ enum StatementJson {
     if (!closed.created()) {
       warnings.addAll(notes.warnings(closed.statement().period()));
     } else {
-      warnings.addAll(notes.afterRestore(closed.statement()));
+      warnings.addAll(notes.ofTheMoment(closed.statement()));
     }
     JsonObjectBuilder json = WHOLE.statement(closed.statement());
     if (!closed.supplements().isEmpty()) {

@@ -55,7 +55,7 @@ public final class Books implements VisibleBooks {
   }
 
   public ClosingNotes notes() {
-    return new ClosingNotes(ledger, chain, new Restores(parts).latest());
+    return new ClosingNotes(ledger, chain, parts);
   }
 
   public StatementReader reader() {

@@ -2,11 +2,13 @@ package io.parley.app.statement.service;
 
 import io.parley.app.statement.Chain;
 import io.parley.app.statement.OwedCredits;
+import io.parley.app.statement.ProducerProgress;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.DroppedVersion;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.PeriodRange;
+import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.columns.IndexClosedException;
 import io.parley.app.view.index.Observations;
 import io.parley.app.view.index.Sums;
@@ -17,6 +19,8 @@ import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.DroppedVersions;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.RegisterCell;
+import io.parley.replica.StreamPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +38,20 @@ import org.jspecify.annotations.Nullable;
 public final class ClosingNotes {
   private static final int SHOWN = 10;
 
+  /** Each costs a query, and a view may read a stream for each customer. */
+  private static final int MAX_PRODUCERS = 100;
+
   private final Ledger ledger;
   private final Chain chain;
+  private final Statements.Parts parts;
   private final List<DroppedVersion> dropped;
 
   /** The time of the latest restore or import, or 0. */
   private final long restored;
 
-  ClosingNotes(Ledger ledger, Chain chain, long restored) {
-    this.restored = restored;
+  ClosingNotes(Ledger ledger, Chain chain, Statements.Parts parts) {
+    this.parts = parts;
+    this.restored = new Restores(parts).latest();
     this.ledger = ledger;
     this.chain = chain;
     this.dropped = DroppedVersions.of(ledger.views, ledger.view.name());
@@ -116,7 +125,7 @@ public final class ClosingNotes {
   /** For a period's next statement. It does not wait for the view. */
   public List<String> warnings(Period period) {
     return Stream.concat(
-            warnings(period, Long.MAX_VALUE).stream(), afterRestore(period, Long.MAX_VALUE))
+            warnings(period, Long.MAX_VALUE).stream(), ofTheMoment(period, Long.MAX_VALUE))
         .toList();
   }
 
@@ -149,9 +158,36 @@ public final class ClosingNotes {
             .filter(more -> all.size() > SHOWN));
   }
 
-  /** Only for the closing that has made a statement, because the next restore would change it. */
-  public List<String> afterRestore(Statement made) {
-    return afterRestore(made.period(), made.summary().place().opened()).toList();
+  /** Only for the closing that has made a statement, because they change afterwards. */
+  public List<String> ofTheMoment(Statement made) {
+    return ofTheMoment(made.period(), made.summary().place().opened()).toList();
+  }
+
+  private Stream<String> ofTheMoment(Period period, long opened) {
+    return Stream.concat(afterRestore(period, opened), producers(period));
+  }
+
+  /** A stream that has no entries yet is found only if the view names it. */
+  private Stream<String> producers(Period period) {
+    ViewDefinition view = ledger.definition();
+    long now = parts.time().getAsLong();
+    return Stream.concat(
+            view.streams().stream().map(StreamPattern::text),
+            parts.log().local().streams().keySet().stream().filter(view::reads))
+        .distinct()
+        .limit(MAX_PRODUCERS)
+        .flatMap(
+            stream ->
+                parts
+                    .store()
+                    .only(RegisterCell.KIND, ProducerProgress.registerOf(stream))
+                    .filter(cell -> !cell.isExpired(now))
+                    .map(RegisterCell::value)
+                    .flatMap(
+                        value ->
+                            ProducerProgress.warning(
+                                stream, value, Math.min(now, period.end()), now))
+                    .stream());
   }
 
   /** For the view's first closing after a restore, and the first of each period that had ended. */

@@ -1,0 +1,207 @@
+package io.parley.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import io.parley.app.statement.ProducerProgress;
+import io.parley.app.view.EventTime;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.merkle.Hash;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ties a stream to the topics, the state and the views that have filled it. After a reset, Kafka
+ * itself no longer knows what was billed, so a register in Parley remembers. The program stops at
+ * any change that could lose or double events, until the user accepts it.
+ */
+final class Binding {
+  private static final Gson GSON = new Gson();
+
+  /**
+   * @param topics the ids of the input's topics and of our own, by name
+   * @param starts the first offset that each partition had, unless that was 0
+   * @param views a hash of each definition, by its first period
+   */
+  private record Stored(
+      String application,
+      String id,
+      Map<String, String> topics,
+      Map<String, Long> starts,
+      Map<String, String> views) {}
+
+  final Map<String, String> topicIds = new TreeMap<>();
+
+  /** The number of tasks that add events up. It stays when the input gets more partitions. */
+  final int tasks;
+
+  private final Settings settings;
+  private final Broker broker;
+  private final ParleyApi parley;
+  private final String register;
+
+  /** Creates the topics that the program writes. */
+  Binding(Settings settings, Broker broker, ParleyApi parley) {
+    this.settings = settings;
+    this.broker = broker;
+    this.parley = parley;
+    this.register = ProducerProgress.registerOf(settings.stream) + "/binding";
+    int partitions =
+        settings.topics.stream()
+            .mapToInt(topic -> broker.describe(topic).partitions().size())
+            .max()
+            .orElseThrow();
+    broker.create(settings.deadLetters(), 1);
+    List<String> topics = new ArrayList<>(settings.topics);
+    if (settings.rollsUp()) {
+      broker.create(settings.rollUps(), partitions);
+      partitions = broker.describe(settings.rollUps()).partitions().size();
+      broker.create(settings.eventsByKey(), partitions);
+      topics.addAll(List.of(settings.rollUps(), settings.eventsByKey()));
+    }
+    this.tasks = partitions;
+    topics.forEach(topic -> topicIds.put(topic, broker.idOf(topic)));
+  }
+
+  /** A topic that is made again uses its offsets again. */
+  void requireSameTopics(Collection<String> topics) {
+    for (String topic : topics) {
+      if (!broker.idOf(topic).equals(topicIds.get(topic))) {
+        throw new CommandException(
+            Exit.REFUSED, "the topic %s was deleted and made again".formatted(topic));
+      }
+    }
+  }
+
+  /**
+   * Compares the register with the present, and then stores that.
+   *
+   * @param accept whether to go on after changes, and to pass the records that Kafka has lost
+   * @return the changes
+   */
+  List<String> renew(boolean accept) {
+    Map<String, String> views = new TreeMap<>();
+    settings.views.forEach(
+        (from, view) ->
+            views.put(from, Hash.sha256(view.forTables().stored().getBytes(UTF_8)).hex()));
+    Stored now =
+        new Stored(
+            settings.application,
+            settings.get("id").orElse(""),
+            new TreeMap<>(topicIds),
+            new TreeMap<>(),
+            views);
+    Stored before =
+        parley.register(register, null).map(json -> GSON.fromJson(json, Stored.class)).orElse(null);
+    List<String> changes = new ArrayList<>();
+    if (before != null) {
+      compare(before, now, changes);
+      before.topics().forEach(now.topics()::putIfAbsent);
+      now.starts().putAll(before.starts());
+    }
+    Map<TopicPartition, Long> lost =
+        findLosses(settings.application, settings.topics, before, now, changes);
+    Map<TopicPartition, Long> unsent =
+        settings.rollsUp()
+            ? findLosses(settings.senderGroup(), settings.sentTopics(), before, now, changes)
+            : Map.of();
+    if (!accept && !changes.isEmpty()) {
+      throw new CommandException(
+          Exit.REFUSED,
+          "stream %s could lose or double events: %s. Undo that or use another parley.stream. To go on all the same, stop all copies and run the command accept"
+              .formatted(settings.stream, String.join("; ", changes)));
+    }
+    broker.move(settings.application, lost);
+    broker.move(settings.senderGroup(), unsent);
+    if (!now.equals(before)) {
+      parley.put(register, GSON.toJson(now));
+    }
+    return changes;
+  }
+
+  private void compare(Stored before, Stored now, List<String> changes) {
+    if (!before.application().equals(now.application())) {
+      changes.add(
+          "application.id was %s, and a new one reads everything again"
+              .formatted(before.application()));
+    }
+    if (!before.id().equals(now.id())) {
+      changes.add(
+          "parley.id was \"%s\", so repeats of earlier events would count".formatted(before.id()));
+    }
+    topicIds.forEach(
+        (topic, id) -> {
+          if (!before.topics().getOrDefault(topic, id).equals(id)) {
+            changes.add(
+                settings.topics.contains(topic)
+                    ? "the topic %s was made again, and may repeat events or lack unread ones"
+                        .formatted(topic)
+                    : "the application was reset, because %s is new, so events that are read again would count twice"
+                        .formatted(topic));
+          }
+        });
+    if (before.views().isEmpty() != now.views().isEmpty()
+        || !now.views().entrySet().containsAll(before.views().entrySet())) {
+      changes.add(
+          "a view has changed, which would not reach the events so far. Add a new price as parley.view.PERIOD");
+    }
+    settings
+        .views
+        .tailMap("", false)
+        .forEach(
+            (from, view) -> {
+              if (!before.views().containsKey(from)
+                  && EventTime.instant(view.periodNamed(from).start()).isBefore(Instant.now())) {
+                changes.add(
+                    "parley.view.%s is new, but would not reach the events that this period has had"
+                        .formatted(from));
+              }
+            });
+  }
+
+  /** Returns the first offset of each partition that has lost unread records. */
+  private Map<TopicPartition, Long> findLosses(
+      String group,
+      List<String> topics,
+      @Nullable Stored before,
+      Stored now,
+      List<String> changes) {
+    Map<TopicPartition, Long> firsts = broker.offsets(topics, OffsetSpec.earliest());
+    Map<TopicPartition, OffsetAndMetadata> committed = broker.committed(group);
+    Map<TopicPartition, Long> lost = new HashMap<>();
+    firsts.forEach(
+        (partition, first) -> {
+          boolean known =
+              before != null
+                  && Objects.equals(
+                      before.topics().get(partition.topic()), topicIds.get(partition.topic()));
+          long next =
+              Optional.ofNullable(committed.get(partition))
+                  .map(OffsetAndMetadata::offset)
+                  .orElse(known ? now.starts().getOrDefault(partition.toString(), 0L) : first);
+          if (next < first) {
+            changes.add(
+                "Kafka has deleted the offsets %s to %s of %s, which were not committed as read"
+                    .formatted(next, first - 1, partition));
+            lost.put(partition, first);
+          }
+          if (!known || next < first) {
+            now.starts()
+                .compute(partition.toString(), (name, earlier) -> first == 0 ? null : first);
+          }
+        });
+    return lost;
+  }
+}

@@ -1,0 +1,158 @@
+package io.parley.kafka;
+
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.errors.MissingSourceTopicException;
+
+/**
+ * Asks Kafka about topics and offsets. Each call blocks, and may throw a {@link KafkaException}.
+ */
+final class Broker implements AutoCloseable {
+  private final Admin admin;
+  private final Optional<Short> replicas;
+
+  Broker(Settings settings) {
+    Map<String, Object> config = settings.kafka("admin.");
+    if (config.putIfAbsent("request.timeout.ms", "15000") == null) {
+      config.putIfAbsent("default.api.timeout.ms", "15000");
+    }
+    this.admin = Admin.create(config);
+    this.replicas =
+        Optional.of(new StreamsConfig(settings.kafka()).getInt("replication.factor").shortValue());
+  }
+
+  /** Whether a retry may cure a failure. */
+  static boolean isTemporary(Throwable failure) {
+    List<Throwable> causes =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+    return causes.get(causes.size() - 1) instanceof KafkaException
+        && causes.stream()
+            .noneMatch(
+                one ->
+                    one instanceof CommandException
+                        || one instanceof AuthenticationException
+                        || one instanceof AuthorizationException
+                        || one instanceof ConfigException
+                        || one instanceof MissingSourceTopicException);
+  }
+
+  private static <T> T await(KafkaFuture<T> result) {
+    try {
+      return result.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e);
+    } catch (InterruptedException e) {
+      throw new InterruptException(e);
+    }
+  }
+
+  TopicDescription describe(String topic) {
+    try {
+      return Objects.requireNonNull(
+          await(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic));
+    } catch (UnknownTopicOrPartitionException e) {
+      throw new UnknownTopicOrPartitionException("there is no topic " + topic, e);
+    }
+  }
+
+  String idOf(String topic) {
+    return describe(topic).topicId().toString();
+  }
+
+  /** Leaves a topic that exists as it is. Retention must not delete what nobody has read. */
+  void create(String topic, int partitions) {
+    if (!await(admin.listTopics().names()).contains(topic)) {
+      NewTopic wanted =
+          new NewTopic(topic, Optional.of(partitions), replicas)
+              .configs(
+                  Map.of(
+                      "cleanup.policy",
+                      "delete",
+                      "retention.ms",
+                      "-1",
+                      "retention.bytes",
+                      "-1",
+                      "segment.bytes",
+                      "52428800"));
+      try {
+        await(admin.createTopics(List.of(wanted)).all());
+      } catch (TopicExistsException e) {
+        // Another copy has started at the same time.
+      }
+    }
+  }
+
+  Map<TopicPartition, Long> offsets(List<String> topics, OffsetSpec which) {
+    Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
+    topics.forEach(
+        topic ->
+            describe(topic)
+                .partitions()
+                .forEach(one -> asked.put(new TopicPartition(topic, one.partition()), which)));
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    await(admin.listOffsets(asked).all())
+        .forEach((partition, found) -> offsets.put(partition, found.offset()));
+    return offsets;
+  }
+
+  Map<TopicPartition, OffsetAndMetadata> committed(String group) {
+    return await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+  }
+
+  /** Where a group continues in each partition. */
+  Map<TopicPartition, Long> positions(String group, List<String> topics) {
+    Map<TopicPartition, OffsetAndMetadata> committed = committed(group);
+    Map<TopicPartition, Long> positions = offsets(topics, OffsetSpec.earliest());
+    positions.replaceAll(
+        (partition, first) ->
+            Optional.ofNullable(committed.get(partition))
+                .map(OffsetAndMetadata::offset)
+                .orElse(first));
+    return positions;
+  }
+
+  void move(String group, Map<TopicPartition, Long> offsets) {
+    Map<TopicPartition, OffsetAndMetadata> moved = new HashMap<>();
+    offsets.forEach((partition, offset) -> moved.put(partition, new OffsetAndMetadata(offset)));
+    try {
+      if (!moved.isEmpty()) {
+        await(admin.alterConsumerGroupOffsets(group, moved).all());
+      }
+    } catch (UnknownMemberIdException e) {
+      throw new CommandException(
+          Exit.REFUSED,
+          "the group %s has members. Stop all copies, and after a crash wait a minute"
+              .formatted(group),
+          e);
+    }
+  }
+
+  @Override
+  public void close() {
+    admin.close(Duration.ZERO);
+  }
+}

@@ -1,0 +1,76 @@
+package io.parley.kafka;
+
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.streams.KafkaClientSupplier;
+
+/**
+ * Makes Kafka's clients. The main consumer stops where the usual one would skip deleted records.
+ */
+final class Clients implements KafkaClientSupplier {
+  /** The settings of a consumer outside Kafka Streams. */
+  static Map<String, Object> consumerConfig(Settings settings, String reset) {
+    Map<String, Object> config = settings.kafka("consumer.");
+    config.remove("group.id");
+    config.putAll(
+        Map.of(
+            "isolation.level",
+            "read_committed",
+            "enable.auto.commit",
+            "false",
+            "allow.auto.create.topics",
+            "false",
+            "auto.offset.reset",
+            reset,
+            "group.protocol",
+            "classic"));
+    return config;
+  }
+
+  @Override
+  public Admin getAdmin(Map<String, Object> config) {
+    return Admin.create(config);
+  }
+
+  @Override
+  public KafkaProducer<byte[], byte[]> getProducer(Map<String, Object> config) {
+    return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  @Override
+  public KafkaConsumer<byte[], byte[]> getConsumer(Map<String, Object> config) {
+    return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()) {
+      @Override
+      public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        try {
+          return super.poll(timeout);
+        } catch (OffsetOutOfRangeException e) {
+          throw new CommandException(
+              Exit.REFUSED,
+              "Kafka no longer has the records at %s, which were to be read next. Start again to see how many are lost"
+                  .formatted(e.offsetOutOfRangePartitions()),
+              e);
+        }
+      }
+    };
+  }
+
+  @Override
+  public KafkaConsumer<byte[], byte[]> getRestoreConsumer(Map<String, Object> config) {
+    return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+  }
+
+  @Override
+  public KafkaConsumer<byte[], byte[]> getGlobalConsumer(Map<String, Object> config) {
+    return getRestoreConsumer(config);
+  }
+}

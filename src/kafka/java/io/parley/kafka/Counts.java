@@ -1,0 +1,24 @@
+package io.parley.kafka;
+
+import io.parley.app.view.rows.Bytes;
+
+/** What has become of some records. Those that a view skips are not among them. */
+record Counts(long events, long repeats, long deadLetters) {
+  static final Counts NONE = new Counts(0, 0, 0);
+  static final Counts EVENT = new Counts(1, 0, 0);
+  static final Counts REPEAT = new Counts(0, 1, 0);
+  static final Counts DEAD_LETTER = new Counts(0, 0, 1);
+
+  Counts plus(Counts other) {
+    return new Counts(
+        events + other.events, repeats + other.repeats, deadLetters + other.deadLetters);
+  }
+
+  Bytes.Writer write(Bytes.Writer out) {
+    return out.natural(events).natural(repeats).natural(deadLetters);
+  }
+
+  static Counts read(Bytes.Reader in) {
+    return new Counts(in.natural(), in.natural(), in.natural());
+  }
+}

@@ -1,0 +1,208 @@
+package io.parley.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.view.EventTime;
+import io.parley.app.view.Measure;
+import io.parley.app.view.Reading;
+import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.ViewLimits;
+import io.parley.app.view.Window;
+import io.parley.app.view.aggregate.NumberAggregate;
+import io.parley.app.view.rows.Bytes;
+import jakarta.json.JsonObjectBuilder;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The totals of some events with one key, fields and window. A single event is a roll-up too. Its
+ * encoding names each value, so that stored ones outlive a change of the view. For one thread.
+ */
+final class RollUp {
+  /** What the events share. It is the key in the store. The times are in microseconds. */
+  record Group(
+      long start, long end, @Nullable String key, List<String> names, List<List<String>> fields) {
+    static Group of(ViewDefinition view, Window window, Reading reading) {
+      long time = reading.time();
+      // Every period begins with a day, which may begin in the middle of an hour.
+      return new Group(
+          Math.max(view.start(window, time), view.start(Window.DAY, time)),
+          Math.min(view.end(window, time), view.end(Window.DAY, time)),
+          reading.key(),
+          view.fields().stream().map(ViewDefinition.Field::name).toList(),
+          reading.fields().subList(0, view.fields().size()));
+    }
+
+    byte[] encode() {
+      return new Bytes.Writer()
+          .fixed(start)
+          .fixed(end)
+          .text(key)
+          .texts(names)
+          .lists(fields)
+          .toBytes();
+    }
+
+    static Group decode(byte[] bytes) {
+      Bytes.Reader in = new Bytes.Reader(bytes);
+      return new Group(in.fixed(), in.fixed(), in.text(), in.texts(), in.lists());
+    }
+  }
+
+  private record Value(Measure.Kind kind, List<String> texts) {}
+
+  private record Range(long first, long last) {
+    Range span(Range other) {
+      return new Range(Math.min(first, other.first), Math.max(last, other.last));
+    }
+  }
+
+  private static final Value ONE = new Value(Measure.Kind.SUM, List.of("1"));
+
+  private final Map<String, Value> values = new LinkedHashMap<>();
+  private final Map<String, Range> offsets = new TreeMap<>();
+  private long events;
+  private long last;
+
+  private RollUp(long events, long last) {
+    this.events = events;
+    this.last = last;
+  }
+
+  static RollUp of(ViewDefinition view, Reading reading, Place place) {
+    RollUp single = new RollUp(1, reading.time());
+    single.offsets.put(
+        place.topic() + "/" + place.partition(), new Range(place.offset(), place.offset()));
+    for (int i = 0; i < view.values().size(); i++) {
+      Measure measure = view.values().get(i);
+      List<String> texts = reading.values().get(i);
+      if (measure.kind() == Measure.Kind.COUNT) {
+        single.values.put(measure.name(), ONE);
+      } else if (measure.kind() == Measure.Kind.AVG && !texts.isEmpty()) {
+        single.values.put(measure.name() + RollUpView.SUM, new Value(Measure.Kind.SUM, texts));
+        single.values.put(measure.name() + RollUpView.COUNT, ONE);
+      } else if (!texts.isEmpty()) {
+        single.values.put(measure.name(), new Value(measure.kind(), texts));
+      }
+    }
+    return single;
+  }
+
+  /** Adds later records. It changes nothing and returns false if no view could read the result. */
+  boolean add(RollUp more, byte[] group) {
+    Map<String, Value> merged = new LinkedHashMap<>(values);
+    for (Map.Entry<String, Value> one : more.values.entrySet()) {
+      if (merged.getOrDefault(one.getKey(), one.getValue()).kind() != one.getValue().kind()) {
+        return false;
+      }
+      merged.merge(
+          one.getKey(), one.getValue(), (own, other) -> merge(own, other, more.last >= last));
+    }
+    if (!fits(merged.values(), group)) {
+      return false;
+    }
+    values.putAll(merged);
+    more.offsets.forEach((partition, range) -> offsets.merge(partition, range, Range::span));
+    events += more.events;
+    last = Math.max(last, more.last);
+    return true;
+  }
+
+  private static Value merge(Value own, Value other, boolean isLater) {
+    if (own.kind().aggregate() instanceof NumberAggregate numbers) {
+      BigDecimal result =
+          numbers.apply(new BigDecimal(own.texts().get(0)), new BigDecimal(other.texts().get(0)));
+      return new Value(own.kind(), List.of(result.toPlainString()));
+    }
+    if (own.kind() == Measure.Kind.LATEST) {
+      return isLater ? other : own;
+    }
+    return own.texts().containsAll(other.texts())
+        ? own
+        : new Value(
+            own.kind(),
+            Stream.concat(own.texts().stream(), other.texts().stream()).distinct().toList());
+  }
+
+  /** The group's bytes are at least as many as the characters of its arrays. */
+  private static boolean fits(Collection<Value> values, byte[] group) {
+    int chars = group.length;
+    for (Value value : values) {
+      if (value.texts().size() > 1) {
+        chars += value.texts().stream().mapToInt(String::length).sum();
+        if (chars > ViewLimits.ROW_CHARS || value.texts().size() > ViewLimits.ELEMENTS) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  byte[] encode() {
+    Bytes.Writer out = new Bytes.Writer(256).natural(events).fixed(last).natural(values.size());
+    values.forEach((name, value) -> out.text(name).text(value.kind().name()).texts(value.texts()));
+    offsets.forEach(
+        (partition, range) -> out.text(partition).natural(range.first()).natural(range.last()));
+    return out.toBytes();
+  }
+
+  static RollUp decode(byte[] bytes) {
+    Bytes.Reader in = new Bytes.Reader(bytes);
+    RollUp read = new RollUp(in.natural(), in.fixed());
+    for (int left = in.count(); left > 0; left--) {
+      read.values.put(in.name(), new Value(Measure.Kind.valueOf(in.name()), in.texts()));
+    }
+    while (in.hasMore()) {
+      read.offsets.put(in.name(), new Range(in.natural(), in.natural()));
+    }
+    return read;
+  }
+
+  /** The payload of its entry. */
+  byte[] json(Group group) {
+    JsonObjectBuilder fields = JsonText.builder();
+    for (int i = 0; i < group.names().size(); i++) {
+      put(fields, group.names().get(i), group.fields().get(i));
+    }
+    JsonObjectBuilder totals = JsonText.builder();
+    values.forEach((name, value) -> put(totals, name, value.texts()));
+    JsonObjectBuilder ranges = JsonText.builder();
+    offsets.forEach(
+        (partition, range) ->
+            ranges.add(partition, JsonText.array(List.of(range.first(), range.last()))));
+    return JsonText.object(
+            "key",
+            group.key(),
+            "start",
+            EventTime.instant(group.start()),
+            "end",
+            EventTime.instant(group.end()),
+            "last",
+            EventTime.instant(last),
+            "events",
+            events,
+            "fields",
+            fields.build(),
+            "values",
+            totals.build(),
+            "offsets",
+            ranges.build())
+        .toString()
+        .getBytes(UTF_8);
+  }
+
+  private static void put(JsonObjectBuilder json, String name, List<String> texts) {
+    if (texts.size() == 1) {
+      json.add(name, texts.get(0));
+    } else if (!texts.isEmpty()) {
+      json.add(name, JsonText.array(texts));
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.parley.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.cli.support.CommandException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.commons.io.IOUtils;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.AutoOffsetReset;
+import org.apache.kafka.streams.CloseOptions;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Produced;
+import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.state.StoreBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the Kafka Streams application that turns the topics into roll-ups and dead letters. */
+final class RollUpJob implements AutoCloseable {
+  static final String EVENTS = "events";
+
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          "commit.interval.ms",
+          "1000",
+          "transaction.timeout.ms",
+          "30000",
+          "statestore.cache.max.bytes",
+          "33554432",
+          "batch.size",
+          "131072",
+          "compression.type",
+          "lz4",
+          "enable.transactional.statestores",
+          "true");
+
+  private final KafkaStreams streams;
+  private @Nullable FileChannel lock;
+
+  /**
+   * @param fail is told of a failure that a retry cannot cure
+   */
+  RollUpJob(Settings settings, Topology topology, String generation, Consumer<Throwable> fail) {
+    Map<String, Object> config = settings.kafka();
+    DEFAULTS.forEach(config::putIfAbsent);
+    config.put("processing.guarantee", StreamsConfig.EXACTLY_ONCE_V2);
+    Object folder =
+        config.getOrDefault(
+            "state.dir", Path.of(System.getProperty("java.io.tmpdir"), "parley-kafka"));
+    config.put("state.dir", claim(Path.of(folder.toString(), generation)).toString());
+    streams = new KafkaStreams(topology, new StreamsConfig(config), new Clients());
+    streams.setUncaughtExceptionHandler(
+        failure -> {
+          if (Broker.isTemporary(failure)) {
+            return StreamThreadExceptionResponse.REPLACE_THREAD;
+          }
+          fail.accept(failure);
+          return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+    streams.start();
+  }
+
+  /** Copies on one machine share their settings, but each needs a folder of its own. */
+  private Path claim(Path parent) {
+    try {
+      for (int copy = 1; ; copy++) {
+        Path folder = Files.createDirectories(parent.resolve("copy-" + copy));
+        lock =
+            FileChannel.open(
+                folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (lock.tryLock() != null) {
+          return folder;
+        }
+        lock.close();
+      }
+    } catch (IOException e) {
+      throw CommandException.file(parent, e);
+    }
+  }
+
+  @SuppressWarnings("removal") // A partitioner must still implement the method that is deprecated.
+  static Topology topology(
+      Settings settings, Map<String, String> topicIds, int partitions, LongSupplier watermark) {
+    var bytes = Serdes.ByteArray();
+    StreamsBuilder builder = new StreamsBuilder();
+    List<StoreBuilder<?>> stores = Accumulator.stores(settings);
+    stores.forEach(builder::addStateStore);
+    // With a policy of its own, Kafka Streams makes its consumer report a lost offset; see Clients.
+    builder.stream(
+            settings.topics,
+            Consumed.with(bytes, bytes)
+                .withOffsetResetPolicy(AutoOffsetReset.earliest())
+                .withTimestampExtractor(
+                    (record, last) ->
+                        record.timestamp() < 0 ? System.currentTimeMillis() : record.timestamp()))
+        .process(() -> new EventMapper(settings, topicIds))
+        .repartition(
+            Repartitioned.with(bytes, bytes).withName(EVENTS).withNumberOfPartitions(partitions))
+        .process(
+            () -> new Accumulator(settings, watermark),
+            stores.stream().map(StoreBuilder::name).toArray(String[]::new))
+        .to(
+            (key, value, record) ->
+                record.headers().lastHeader(Place.REASON) == null
+                    ? settings.rollUps()
+                    : settings.deadLetters(),
+            Produced.with(
+                bytes,
+                bytes,
+                (topic, key, value, count) ->
+                    topic.equals(settings.rollUps())
+                        ? Optional.of(Set.of(Integer.valueOf(new String(key, UTF_8))))
+                        : Optional.empty()));
+    return builder.build();
+  }
+
+  @Override
+  public void close() {
+    streams.close(
+        CloseOptions.timeout(Duration.ofSeconds(20))
+            .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+    IOUtils.closeQuietly(lock);
+  }
+}

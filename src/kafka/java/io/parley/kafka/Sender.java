@@ -1,0 +1,123 @@
+package io.parley.kafka;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the records of some topics into entries, and commits their offsets afterwards. Dead letters
+ * commit together with those.
+ *
+ * <p>It is a plain consumer, because a thread of Kafka Streams cannot wait for Parley without
+ * losing its transaction. For one thread, which makes a new one after a {@link KafkaException}.
+ */
+final class Sender implements AutoCloseable {
+  private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final Settings settings;
+  private final ParleyApi parley;
+  private final Binding binding;
+  private final LongSupplier watermark;
+  private final KafkaConsumer<byte[], byte[]> consumer;
+  private @Nullable KafkaProducer<byte[], byte[]> producer;
+  private long visited = System.nanoTime();
+
+  Sender(Settings settings, ParleyApi parley, Binding binding, LongSupplier watermark) {
+    this.settings = settings;
+    this.parley = parley;
+    this.binding = binding;
+    this.watermark = watermark;
+    Map<String, Object> config = Clients.consumerConfig(settings, "none");
+    config.put("group.id", settings.senderGroup());
+    config.putIfAbsent("max.poll.records", "1000");
+    this.consumer = new Clients().getConsumer(config);
+    consumer.subscribe(settings.sentTopics());
+  }
+
+  /** It keeps its partitions while Parley is unavailable. */
+  void step() {
+    try {
+      send(consumer.poll(Duration.ofMillis(500)));
+    } catch (NoOffsetForPartitionException e) {
+      consumer.seekToBeginning(e.partitions());
+    }
+  }
+
+  private void send(ConsumerRecords<byte[], byte[]> records) {
+    boolean idleToo = !settings.rollsUp() && System.nanoTime() - visited > IDLE_NANOS;
+    Set<TopicPartition> left =
+        new HashSet<>(idleToo ? consumer.assignment() : records.partitions());
+    if (left.isEmpty()) {
+      return;
+    }
+    visited = idleToo ? System.nanoTime() : visited;
+    try {
+      binding.requireSameTopics(settings.sentTopics());
+      Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(left);
+      for (TopicPartition partition : List.copyOf(left)) {
+        Delivery delivery =
+            new Delivery(
+                settings,
+                parley,
+                Objects.requireNonNull(binding.topicIds.get(partition.topic())),
+                Progress.of(committed.get(partition)));
+        Progress progress = delivery.send(records.records(partition), watermark.getAsLong());
+        commit(
+            Map.of(partition, new OffsetAndMetadata(consumer.position(partition), progress.json())),
+            delivery.deadLetters);
+        left.remove(partition);
+      }
+
+    } finally {
+      left.retainAll(records.partitions());
+      left.forEach(
+          partition -> consumer.seek(partition, records.records(partition).get(0).offset()));
+    }
+  }
+
+  private void commit(
+      Map<TopicPartition, OffsetAndMetadata> offsets,
+      List<ProducerRecord<byte[], byte[]>> deadLetters) {
+    if (deadLetters.isEmpty()) {
+      consumer.commitSync(offsets);
+      return;
+    }
+    if (producer == null) {
+      Map<String, Object> config = settings.kafka("producer.");
+      config.put("transactional.id", settings.application + "-" + UUID.randomUUID());
+      producer = new Clients().getProducer(config);
+      producer.initTransactions();
+    }
+    producer.beginTransaction();
+    for (ProducerRecord<byte[], byte[]> letter : deadLetters) {
+      // The commit fails if this does.
+      var unused = producer.send(letter);
+    }
+    producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+    producer.commitTransaction();
+  }
+
+  @Override
+  public void close() {
+    try (consumer) {
+      if (producer != null) {
+        producer.close(Duration.ofSeconds(5));
+      }
+    }
+  }
+}

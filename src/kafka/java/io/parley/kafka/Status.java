@@ -1,0 +1,100 @@
+package io.parley.kafka;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.statement.ProducerProgress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * How far all copies together have come.
+ *
+ * @param lag the offsets that wait to be read, and for roll-ups also those that wait to be sent
+ * @param until the least {@link Progress#until}
+ */
+record Status(long lag, long until, Counts counts, long sent) {
+  static Status of(Settings settings, Broker broker) {
+    long lag =
+        lagOf(
+            broker,
+            settings.application,
+            settings.stages().stream().flatMap(List::stream).toList());
+    if (settings.rollsUp()) {
+      lag += lagOf(broker, settings.senderGroup(), settings.sentTopics());
+    }
+    Map<TopicPartition, OffsetAndMetadata> committed = broker.committed(settings.senderGroup());
+    List<Progress> all =
+        broker.offsets(settings.sentTopics(), OffsetSpec.latest()).keySet().stream()
+            .map(partition -> Progress.of(committed.get(partition)))
+            .toList();
+    return new Status(
+        lag,
+        all.stream().mapToLong(Progress::until).min().orElse(0),
+        all.stream().map(Progress::counts).reduce(Counts.NONE, Counts::plus),
+        all.stream().mapToLong(Progress::sent).sum());
+  }
+
+  private static long lagOf(Broker broker, String group, List<String> topics) {
+    Map<TopicPartition, Long> positions = broker.positions(group, topics);
+    return broker.offsets(topics, OffsetSpec.latest()).entrySet().stream()
+        .mapToLong(end -> Math.max(0, end.getValue() - positions.getOrDefault(end.getKey(), 0L)))
+        .sum();
+  }
+
+  /** The value of the stream's {@link ProducerProgress}. */
+  String json(Settings settings) {
+    Duration usual = (settings.rollsUp() ? settings.flush : Duration.ZERO).plusMinutes(1);
+    Instant time = Instant.ofEpochMilli(until);
+    return JsonText.object(
+            ProducerProgress.UNTIL,
+            time,
+            ProducerProgress.DUE,
+            time.plus(usual),
+            "lag",
+            lag,
+            "events",
+            counts.events(),
+            "repeats",
+            counts.repeats(),
+            "deadLetters",
+            counts.deadLetters(),
+            "sent",
+            sent)
+        .toString();
+  }
+
+  List<String> lines(Settings settings) {
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "complete until: "
+                    + (until == 0 ? "not known yet" : Instant.ofEpochSecond(until / 1000)),
+                "lag: " + lag,
+                "events: " + counts.events(),
+                "dead letters: " + counts.deadLetters()));
+    if (settings.rollsUp()) {
+      lines.addAll(List.of("repeats: " + counts.repeats(), "roll-ups: " + sent));
+    }
+    return lines;
+  }
+
+  /** In the text format of Prometheus. */
+  String metrics() {
+    return metric("lag", lag)
+        + metric("complete_until_seconds", until / 1000)
+        + metric("events_total", counts.events())
+        + metric("repeats_total", counts.repeats())
+        + metric("dead_letters_total", counts.deadLetters())
+        + metric("sent_total", sent);
+  }
+
+  private static String metric(String name, long value) {
+    return "# TYPE parley_kafka_%1$s %2$s\nparley_kafka_%1$s %3$s\n"
+        .formatted(name, name.endsWith("_total") ? "counter" : "gauge", value);
+  }
+}

@@ -1,0 +1,91 @@
+package io.parley.kafka;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The time before which the application's group has processed all that has reached Kafka.
+ *
+ * <p>It notes the time and the end offsets of the first stage, and waits until the group has
+ * committed them. Their results are then in the next stage's topic, where it does the same. Each
+ * copy finds this out for itself, and for all partitions. Neither a producer's clock nor an idle
+ * partition matters. One thread calls {@link #advance}.
+ */
+final class Watermark implements LongSupplier {
+  private final Settings settings;
+  private final Broker broker;
+  private final KafkaConsumer<byte[], byte[]> probe;
+  private Map<TopicPartition, Long> ends = new HashMap<>();
+  private Map<TopicPartition, Long> previous = Map.of();
+  private int stage;
+  private long noted;
+  private volatile long reached;
+
+  Watermark(Settings settings, Broker broker) {
+    this.settings = settings;
+    this.broker = broker;
+    Map<String, Object> config = Clients.consumerConfig(settings, "none");
+    config.putAll(Map.of("max.partition.fetch.bytes", "262144", "fetch.max.wait.ms", "10"));
+    this.probe = new Clients().getRestoreConsumer(config);
+  }
+
+  /** In milliseconds since the epoch; 0 until it is known. */
+  @Override
+  public long getAsLong() {
+    return reached;
+  }
+
+  void advance() {
+    for (; stage < settings.stages().size(); stage++) {
+      List<String> topics = settings.stages().get(stage);
+      if (ends.isEmpty()) {
+        noted = stage == 0 ? System.currentTimeMillis() : noted;
+        ends = broker.offsets(topics, OffsetSpec.latest());
+      }
+      Map<TopicPartition, Long> positions = broker.positions(settings.application, topics);
+      ends.entrySet()
+          .removeIf(
+              end ->
+                  hasPassed(
+                      end.getKey(), positions.getOrDefault(end.getKey(), 0L), end.getValue()));
+      previous = positions;
+      if (!ends.isEmpty()) {
+        return;
+      }
+    }
+    reached = noted;
+    stage = 0;
+  }
+
+  /** A group can stay before the end for ever, if only markers and aborted records follow. */
+  private boolean hasPassed(TopicPartition partition, long position, long end) {
+    if (position >= end || position != previous.getOrDefault(partition, -1L)) {
+      return position >= end;
+    }
+    probe.assign(List.of(partition));
+    probe.seek(partition, position);
+    try {
+      for (long before = -1;
+          before < probe.position(partition) && probe.position(partition) < end; ) {
+        before = probe.position(partition);
+        List<ConsumerRecord<byte[], byte[]>> records =
+            probe.poll(Duration.ofMillis(500)).records(partition);
+        if (!records.isEmpty()) {
+          return records.get(0).offset() >= end;
+        }
+      }
+      return probe.position(partition) >= end;
+    } catch (OffsetOutOfRangeException e) {
+      // The group has moved on meanwhile, or else its own consumer reports the loss.
+      return false;
+    }
+  }
+}
