@@ -19,7 +19,7 @@ final class UsageEvents {
   static final String VIEW =
       """
       {"streams": ["usage"], "time": "/time", "key": "/customer", "period": "month", "fields": {"model": "/model"},
-       "values": {"calls": "count", "tokens": {"sum": "/tokens"}, "cost": {"sum": "/cost"}}}
+       "values": {"calls": {"count": true}, "tokens": {"sum": "/tokens"}, "cost": {"sum": "/cost"}}}
       """;
 
   /** The events lie, in no order, in the two hours on each side of the turn of these months. */
