@@ -36,6 +36,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.1</micrometer.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <gson.version>2.13.2</gson.version>
@@ -141,7 +142,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Only tests use Jackson. The schema validator and CloudEvents would otherwise mix two versions of it. -->
+      <!-- Only tests and Kafka Streams use Jackson. The schema validator and CloudEvents would otherwise mix two versions of it. -->
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
@@ -1713,6 +1714,22 @@
                 </configuration>
               </execution>
               <execution>
+                <id>compile-kafka</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${compiler.checks}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>compile-kafka-tests</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${compiler.checks.of.tests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
                 <id>compile-example</id>
                 <phase>test-compile</phase>
                 <configuration>
@@ -1872,6 +1889,128 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Builds target/parley-kafka.jar: mvn -Pkafka package
+           The scope "test" and folders of its own keep Kafka out of the WAR, the other jars and later builds. -->
+      <id>kafka</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <extras.skip>true</extras.skip>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-streams</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-streams-test-utils</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka_2.13</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-tools</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-kafka</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <compileSourceRoots>${project.basedir}/src/kafka/java</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/kafka/classes</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>compile-kafka-tests</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}/src/kafka/java,${project.basedir}/src/kafka-test/java</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/kafka/test-classes</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>kafka</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/kafka/build.xml" inheritRefs="true">
+                      <property name="version" value="${project.version}"/>
+                      <property name="build" value="${project.build.directory}"/>
+                    </ant>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Runs the tests of src/kafka-test and no others: mvn -Pkafka,kafka-test verify -->
+      <id>kafka-test</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <extras.skip>false</extras.skip>
+        <excludedGroups/>
+        <it.suites>*Test,*IT</it.suites>
+        <it.forks>1</it.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <testClassesDirectory>${project.build.directory}/kafka/test-classes</testClassesDirectory>
+              <additionalClasspathElements>${project.build.testOutputDirectory},${project.basedir}/src/kafka/resources</additionalClasspathElements>
+              <systemPropertyVariables>
+                <parley.kafka.jar>${project.build.directory}/parley-kafka.jar</parley.kafka.jar>
+              </systemPropertyVariables>
+            </configuration>
           </plugin>
         </plugins>
       </build>

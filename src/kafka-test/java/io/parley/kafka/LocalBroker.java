@@ -27,25 +27,12 @@ public final class LocalBroker implements AutoCloseable {
   private Process process;
 
   public LocalBroker(Path folder, Map<String, String> moreSettings) {
-    this(folder, Ports.reserved(), moreSettings);
-  }
-
-  LocalBroker(Path folder, int port, Map<String, String> moreSettings) {
     this.folder = folder;
-    this.address = "127.0.0.1:" + port;
+    this.address = "127.0.0.1:" + Ports.reserved();
     String controller = "127.0.0.1:" + Ports.reserved();
-    settings.put("process.roles", "broker,controller");
-    settings.put("node.id", "1");
     settings.put("listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller);
-    settings.put("controller.listener.names", "CONTROLLER");
     settings.put("controller.quorum.voters", "1@" + controller);
     settings.put("log.dirs", folder.resolve("data").toString());
-    settings.put("offsets.topic.replication.factor", "1");
-    settings.put("offsets.topic.num.partitions", "1");
-    settings.put("transaction.state.log.replication.factor", "1");
-    settings.put("transaction.state.log.min.isr", "1");
-    settings.put("transaction.state.log.num.partitions", "1");
-    settings.put("group.initial.rebalance.delay.ms", "0");
     settings.putAll(moreSettings);
   }
 
@@ -57,6 +44,7 @@ public final class LocalBroker implements AutoCloseable {
   public void start() throws IOException {
     Path file = Files.createDirectories(folder).resolve("server.properties");
     try (Writer out = Files.newBufferedWriter(file)) {
+      out.write(Files.readString(Path.of("src/kafka/broker.properties")));
       settings.store(out, null);
     }
     Path log = folder.resolve("broker.log");
