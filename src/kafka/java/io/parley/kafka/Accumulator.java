@@ -3,16 +3,12 @@ package io.parley.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.app.view.rows.Bytes;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.PunctuationType;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
@@ -23,14 +19,13 @@ import org.apache.kafka.streams.state.Stores;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops repeats, adds events up, and flushes the roll-ups to their topic. Its stores, its offsets
- * and its output commit in one transaction, so a crash neither loses nor doubles anything.
+ * Drops the repeats among the events whose ids belong to its task, and adds the others up. Its
+ * stores, its offsets and its output commit in one transaction, so a crash neither loses nor
+ * doubles anything.
  *
- * <p>No window ever closes. A <b>flush</b> takes the roll-ups out of the store, and a later event
- * of the same window begins a further one. A flush is due whenever the {@link Watermark} passes a
- * multiple of the interval, so an idle partition flushes too, and a backlog is not cut into many
- * parts. A {@link Progress} follows it in the same partition, and tells the {@link Sender} that
- * everything before that time is out.
+ * <p>It flushes its sums to the {@link Merger}s whenever the {@link Watermark} passes a multiple of
+ * the interval. So an idle partition flushes too, and a backlog is not cut into many parts. Each
+ * merger then gets its {@link Progress}.
  *
  * <p>It also remembers the last offset from each partition of the input, because Kafka's own
  * offsets can be reset or expire. A record that it has had is skipped, however old its id is.
@@ -39,11 +34,8 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
   private static final String OPEN = "open";
   private static final String STATE = "state";
   private static final String INPUT = "input/";
-  private static final Duration TICK = Duration.ofMillis(500);
-  private static final long REPORT_MILLIS = 10_000;
 
-  /** A flush takes several ticks, so that no transaction times out. */
-  private static final int TICK_ROLL_UPS = 5000;
+  private static final long REPORT_MILLIS = 10_000;
 
   private final Settings settings;
   private final LongSupplier watermark;
@@ -57,9 +49,7 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
   static List<StoreBuilder<?>> stores(Settings settings) {
     return List.of(
         SeenIds.store(settings.repeats),
-        Stores.keyValueStoreBuilder(
-                Stores.persistentKeyValueStore(OPEN), Serdes.ByteArray(), Serdes.ByteArray())
-            .withCachingEnabled(),
+        OpenRollUps.store(OPEN),
         Stores.keyValueStoreBuilder(
                 Stores.persistentKeyValueStore(STATE), Serdes.String(), Serdes.ByteArray())
             .withCachingEnabled());
@@ -69,7 +59,7 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
   public void init(ProcessorContext<byte[], byte[]> context) {
     super.init(context);
     task = new Task();
-    context.schedule(TICK, PunctuationType.WALL_CLOCK_TIME, task::tick);
+    context.schedule(OpenRollUps.TICK, PunctuationType.WALL_CLOCK_TIME, task::tick);
   }
 
   @Override
@@ -79,18 +69,16 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
 
   /** Kafka Streams begins a new one after each aborted transaction. */
   private final class Task {
-    private final KeyValueStore<byte[], byte[]> open = context().getStateStore(OPEN);
+    private final OpenRollUps open =
+        new OpenRollUps(
+            context().getStateStore(OPEN),
+            (group, part) -> forward(group, part, new RecordHeaders()));
     private final KeyValueStore<String, byte[]> state = context().getStateStore(STATE);
     private final SeenIds ids = new SeenIds(context(), state);
     private final byte[] partition =
         Integer.toString(context().taskId().partition()).getBytes(UTF_8);
     private Progress reported = Progress.NONE;
     private long reportedAt;
-
-    /** The time of the last flush, and the group at which it continues if it is under way. */
-    private long flushing;
-
-    private byte @Nullable [] next;
 
     void take(Record<byte[], byte[]> record) {
       Bytes.Reader in = new Bytes.Reader(record.value());
@@ -119,75 +107,35 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
       int content = (int) in.natural();
       Integer earlier = id == null ? null : ids.add(id, content);
       if (earlier == null) {
-        add(group, event);
+        open.add(group, event);
         return Counts.EVENT;
       }
       if (earlier == content) {
         return Counts.REPEAT;
       }
-      emit(
-          group,
-          event,
+      forward(
+          new byte[0],
+          RollUp.decode(event).json(RollUp.Group.decode(group)),
           place.headers(
               new RecordHeaders(),
-              "conflict: an earlier event has its id, with another time, field or value"));
+              "conflict: an earlier event has its id, with another key, time, field or value"));
       return Counts.DEAD_LETTER;
     }
 
-    private void add(byte[] group, byte[] event) {
-      byte[] stored = open.get(group);
-      if (stored != null) {
-        RollUp sum = RollUp.decode(stored);
-        if (sum.add(RollUp.decode(event), group)) {
-          open.put(group, sum.encode());
-          return;
-        }
-        emit(group, stored, new RecordHeaders());
-      }
-      open.put(group, event);
-    }
-
-    private void emit(byte[] group, byte[] rollUp, Headers headers) {
-      forward(RollUp.decode(rollUp).json(RollUp.Group.decode(group)), headers);
-    }
-
-    private void forward(byte[] value, Headers headers) {
-      context().forward(new Record<>(partition, value, context().currentSystemTimeMs(), headers));
+    private void forward(byte[] key, byte[] value, Headers headers) {
+      context().forward(new Record<>(key, value, context().currentSystemTimeMs(), headers));
     }
 
     void tick(long now) {
       long read = watermark.getAsLong();
       ids.expire(read, now, settings.repeats);
-      long due = read - read % settings.flush.toMillis();
-      if (next != null || due != flushing) {
-        flushing = next == null ? due : flushing;
-        flush(now);
-      }
-      if (next == null
-          && (flushing != reported.until() || Math.abs(now - reportedAt) >= REPORT_MILLIS)) {
-        report(now);
+      long flushed = open.flush(read - read % settings.flush.toMillis(), now);
+      if (flushed != reported.until() || Math.abs(now - reportedAt) >= REPORT_MILLIS) {
+        report(flushed, now);
       }
     }
 
-    private void flush(long now) {
-      List<KeyValue<byte[], byte[]>> found = new ArrayList<>();
-      try (var all = open.range(next, null)) {
-        while (all.hasNext() && found.size() < TICK_ROLL_UPS) {
-          found.add(all.next());
-        }
-        next = all.hasNext() ? all.next().key : null;
-      }
-      for (KeyValue<byte[], byte[]> one : found) {
-        long start = TimeUnit.MICROSECONDS.toMillis(RollUp.Group.decode(one.key).start());
-        // A window that has only just begun would get a needless part.
-        if (start < flushing || start > now) {
-          emit(one.key, one.value, new RecordHeaders());
-          open.put(one.key, null);
-        }
-      }
-    }
-
-    private void report(long now) {
+    private void report(long flushed, long now) {
       Counts counts = Counts.NONE;
       try (var inputs = state.prefixScan(INPUT, Serdes.String().serializer())) {
         while (inputs.hasNext()) {
@@ -196,10 +144,12 @@ final class Accumulator extends ContextualProcessor<byte[], byte[], byte[], byte
           counts = counts.plus(Counts.read(in));
         }
       }
-      Progress progress = new Progress(flushing, counts, 0, null);
+      Progress progress = new Progress(flushed, counts, 0, null);
       if (!progress.equals(reported)) {
         forward(
-            progress.json().getBytes(UTF_8), new RecordHeaders().add(Progress.HEADER, new byte[0]));
+            new byte[0],
+            progress.json().getBytes(UTF_8),
+            new RecordHeaders().add(Progress.HEADER, partition));
       }
       reported = progress;
       reportedAt = now;

@@ -68,8 +68,8 @@ final class Binding {
     if (settings.rollsUp()) {
       broker.create(settings.rollUps(), partitions);
       partitions = broker.describe(settings.rollUps()).partitions().size();
-      broker.create(settings.eventsByKey(), partitions);
-      topics.addAll(List.of(settings.rollUps(), settings.eventsByKey()));
+      broker.create(settings.eventsById(), partitions);
+      topics.addAll(List.of(settings.rollUps(), settings.eventsById()));
     }
     this.tasks = partitions;
     topics.forEach(topic -> topicIds.put(topic, broker.idOf(topic)));

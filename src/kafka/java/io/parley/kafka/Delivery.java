@@ -146,7 +146,7 @@ final class Delivery {
         new ProducerRecord<>(
             settings.deadLetters(),
             null,
-            record.key(),
+            Place.limitedKey(record.key()),
             Place.limited(record.value()),
             place.headers(record.headers(), reason)));
   }

@@ -22,7 +22,7 @@ import org.apache.kafka.streams.processor.api.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads each record by the view, and passes it to the {@link Accumulator} of its key. It keeps no
+ * Reads each record by the view, and passes it to the {@link Accumulator} of its id. It keeps no
  * state, so the topics may get more partitions.
  *
  * <p>What it passes on begins with the topic's id and the record's place. An event continues with
@@ -58,7 +58,10 @@ final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte
       next = event(record, place);
     } catch (IllegalArgumentException e) {
       byte[] letter =
-          begin(place).bytes(record.key()).bytes(Place.limited(record.value())).toBytes();
+          begin(place)
+              .bytes(Place.limitedKey(record.key()))
+              .bytes(Place.limited(record.value()))
+              .toBytes();
       next =
           Optional.of(
               new Record<>(
@@ -114,14 +117,17 @@ final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte
         identity == null
             ? null
             : new Bytes.Writer()
-                .text(reading.key())
                 .text(identity.source())
                 .text(identity.id())
                 .toHash(ID_BYTES)
                 .bytes();
     RollUp.Group group = RollUp.Group.of(view, settings.window, reading);
     int content =
-        Objects.hash(view.time() == null ? 0 : reading.time(), group.fields(), reading.values());
+        Objects.hash(
+            view.time() == null ? 0 : reading.time(),
+            reading.key(),
+            group.fields(),
+            reading.values());
     byte[] value =
         begin(place)
             .bytes(group.encode())
@@ -131,7 +137,7 @@ final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte
             .toBytes();
     // A record that is read again must reach the same task.
     byte[] key =
-        reading.key() == null && id != null
+        id != null
             ? id
             : Objects.requireNonNullElseGet(reading.key(), place::toString).getBytes(UTF_8);
     // Retention in our own topics goes by this timestamp, so it cannot be that of an old event.

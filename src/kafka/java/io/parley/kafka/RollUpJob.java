@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.commons.io.IOUtils;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.AutoOffsetReset;
@@ -27,12 +29,15 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the Kafka Streams application that turns the topics into roll-ups and dead letters. */
 final class RollUpJob implements AutoCloseable {
   static final String EVENTS = "events";
+  private static final String PARTS = "parts";
 
   private static final Map<String, String> DEFAULTS =
       Map.of(
@@ -98,35 +103,64 @@ final class RollUpJob implements AutoCloseable {
       Settings settings, Map<String, String> topicIds, int partitions, LongSupplier watermark) {
     var bytes = Serdes.ByteArray();
     StreamsBuilder builder = new StreamsBuilder();
-    List<StoreBuilder<?>> stores = Accumulator.stores(settings);
-    stores.forEach(builder::addStateStore);
+    Set<Integer> all = IntStream.range(0, partitions).boxed().collect(Collectors.toSet());
     // With a policy of its own, Kafka Streams makes its consumer report a lost offset; see Clients.
-    builder.stream(
-            settings.topics,
-            Consumed.with(bytes, bytes)
-                .withOffsetResetPolicy(AutoOffsetReset.earliest())
-                .withTimestampExtractor(
-                    (record, last) ->
-                        record.timestamp() < 0 ? System.currentTimeMillis() : record.timestamp()))
-        .process(() -> new EventMapper(settings, topicIds))
+    var results =
+        builder.stream(
+                settings.topics,
+                Consumed.with(bytes, bytes)
+                    .withOffsetResetPolicy(AutoOffsetReset.earliest())
+                    .withTimestampExtractor(
+                        (record, last) ->
+                            record.timestamp() < 0
+                                ? System.currentTimeMillis()
+                                : record.timestamp()))
+            .process(() -> new EventMapper(settings, topicIds))
+            .repartition(
+                Repartitioned.with(bytes, bytes)
+                    .withName(EVENTS)
+                    .withNumberOfPartitions(partitions))
+            .process(
+                () -> new Accumulator(settings, watermark),
+                added(builder, Accumulator.stores(settings)));
+    results
+        .process(() -> deadLetters(true))
+        .to(settings.deadLetters(), Produced.with(bytes, bytes));
+    results
+        .process(() -> deadLetters(false))
+        // Only a progress has an empty key.
         .repartition(
-            Repartitioned.with(bytes, bytes).withName(EVENTS).withNumberOfPartitions(partitions))
-        .process(
-            () -> new Accumulator(settings, watermark),
-            stores.stream().map(StoreBuilder::name).toArray(String[]::new))
+            Repartitioned.with(bytes, bytes)
+                .withName(PARTS)
+                .withNumberOfPartitions(partitions)
+                .withStreamPartitioner(
+                    (topic, key, value, count) -> Optional.of(all).filter(any -> key.length == 0)))
+        .process(() -> new Merger(partitions), added(builder, Merger.stores()))
         .to(
-            (key, value, record) ->
-                record.headers().lastHeader(Place.REASON) == null
-                    ? settings.rollUps()
-                    : settings.deadLetters(),
+            settings.rollUps(),
             Produced.with(
                 bytes,
                 bytes,
                 (topic, key, value, count) ->
-                    topic.equals(settings.rollUps())
-                        ? Optional.of(Set.of(Integer.valueOf(new String(key, UTF_8))))
-                        : Optional.empty()));
+                    Optional.of(Set.of(Integer.valueOf(new String(key, UTF_8))))));
     return builder.build();
+  }
+
+  private static String[] added(StreamsBuilder builder, List<StoreBuilder<?>> stores) {
+    stores.forEach(builder::addStateStore);
+    return stores.stream().map(StoreBuilder::name).toArray(String[]::new);
+  }
+
+  /** Passes only the dead letters, or only the other records. */
+  private static ContextualProcessor<byte[], byte[], byte[], byte[]> deadLetters(boolean wanted) {
+    return new ContextualProcessor<>() {
+      @Override
+      public void process(Record<byte[], byte[]> record) {
+        if (wanted == (record.headers().lastHeader(Place.REASON) != null)) {
+          context().forward(record);
+        }
+      }
+    };
   }
 
   @Override

@@ -55,7 +55,7 @@ final class Service {
   private void work(Binding binding, Reporter reporter) {
     Watermark watermark = new Watermark(settings, broker);
     Optional<RollUpJob> job =
-        Optional.ofNullable(binding.topicIds.get(settings.eventsByKey()))
+        Optional.ofNullable(binding.topicIds.get(settings.eventsById()))
             .map(
                 generation ->
                     new RollUpJob(

@@ -220,7 +220,7 @@ final class Settings {
   }
 
   /** Kafka Streams derives this name. */
-  String eventsByKey() {
+  String eventsById() {
     return application + "-" + RollUpJob.EVENTS + "-repartition";
   }
 
@@ -235,6 +235,6 @@ final class Settings {
 
   /** The topics that the application's group reads, in the order in which a record passes them. */
   List<List<String>> stages() {
-    return rollsUp() ? List.of(topics, List.of(eventsByKey())) : List.of(topics);
+    return rollsUp() ? List.of(topics, List.of(eventsById())) : List.of(topics);
   }
 }
