@@ -51,6 +51,7 @@ final class Binding {
   private final Broker broker;
   private final ParleyApi parley;
   private final String register;
+  private final Map<String, String> views = new TreeMap<>();
 
   /** Creates the topics that the program writes. */
   Binding(Settings settings, Broker broker, ParleyApi parley) {
@@ -63,6 +64,9 @@ final class Binding {
             .mapToInt(topic -> broker.describe(topic).partitions().size())
             .max()
             .orElseThrow();
+    if (settings.topics.stream().anyMatch(broker::isCompacted)) {
+      throw settings.wrong("topics", "no compacted topic, because that drops unread records");
+    }
     broker.create(settings.deadLetters(), 1);
     List<String> topics = new ArrayList<>(settings.topics);
     if (settings.rollsUp()) {
@@ -72,6 +76,9 @@ final class Binding {
       topics.addAll(List.of(settings.rollUps(), settings.eventsById()));
     }
     this.tasks = partitions;
+    settings.views.forEach(
+        (from, view) ->
+            views.put(from, Hash.sha256(view.forTables().stored().getBytes(UTF_8)).hex()));
     topics.forEach(topic -> topicIds.put(topic, broker.idOf(topic)));
   }
 
@@ -92,10 +99,7 @@ final class Binding {
    * @return the changes
    */
   List<String> renew(boolean accept) {
-    Map<String, String> views = new TreeMap<>();
-    settings.views.forEach(
-        (from, view) ->
-            views.put(from, Hash.sha256(view.forTables().stored().getBytes(UTF_8)).hex()));
+
     Stored now =
         new Stored(
             settings.application,
@@ -103,9 +107,14 @@ final class Binding {
             new TreeMap<>(topicIds),
             new TreeMap<>(),
             views);
-    Stored before =
-        parley.register(register, null).map(json -> GSON.fromJson(json, Stored.class)).orElse(null);
+    // In this order, a copy that starts at the same time is not taken for an earlier run.
+    boolean hasRun = !broker.committed(settings.senderGroup()).isEmpty();
+    Stored before = stored().orElse(null);
     List<String> changes = new ArrayList<>();
+    if (before == null && hasRun) {
+      changes.add(
+          "the application has run before, but Parley has no record of it for this stream, so earlier events would be missing. The command resend sends them");
+    }
     if (before != null) {
       compare(before, now, changes);
       before.topics().forEach(now.topics()::putIfAbsent);
@@ -120,7 +129,7 @@ final class Binding {
     if (!accept && !changes.isEmpty()) {
       throw new CommandException(
           Exit.REFUSED,
-          "stream %s could lose or double events: %s. Undo that or use another parley.stream. To go on all the same, stop all copies and run the command accept"
+          "stream %s could lose or double events: %s. Undo that or use another parley.stream and application.id. To go on all the same, stop all copies and run the command accept"
               .formatted(settings.stream, String.join("; ", changes)));
     }
     broker.move(settings.application, lost);
@@ -129,6 +138,20 @@ final class Binding {
       parley.put(register, GSON.toJson(now));
     }
     return changes;
+  }
+
+  private Optional<Stored> stored() {
+    return parley.register(register, null).map(json -> GSON.fromJson(json, Stored.class));
+  }
+
+  /** A copy that nobody has restarted would go on with the old price. */
+  void requireSameViews() {
+    if (stored()
+        .filter(other -> !views.entrySet().containsAll(other.views().entrySet()))
+        .isPresent()) {
+      throw new CommandException(
+          Exit.REFUSED, "another copy has started with other views. Start this one with the same");
+    }
   }
 
   private void compare(Stored before, Stored now, List<String> changes) {
@@ -195,6 +218,10 @@ final class Binding {
             changes.add(
                 "Kafka has deleted the offsets %s to %s of %s, which were not committed as read"
                     .formatted(next, first - 1, partition));
+            lost.put(partition, first);
+          }
+          if (!known && before != null && before.topics().containsKey(partition.topic())) {
+            // A running copy may have committed an offset of the topic that was deleted.
             lost.put(partition, first);
           }
           if (!known || next < first) {

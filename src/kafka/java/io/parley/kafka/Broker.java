@@ -19,9 +19,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -32,6 +37,18 @@ import org.apache.kafka.streams.errors.MissingSourceTopicException;
  * Asks Kafka about topics and offsets. Each call blocks, and may throw a {@link KafkaException}.
  */
 final class Broker implements AutoCloseable {
+  private static final List<Class<?>> PERMANENT =
+      List.of(
+          CommandException.class,
+          AuthenticationException.class,
+          AuthorizationException.class,
+          ConfigException.class,
+          InvalidConfigurationException.class,
+          InvalidTopicException.class,
+          MissingSourceTopicException.class,
+          PolicyViolationException.class,
+          RecordTooLargeException.class);
+
   private final Admin admin;
   private final Optional<Short> replicas;
 
@@ -51,13 +68,7 @@ final class Broker implements AutoCloseable {
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
     return causes.get(causes.size() - 1) instanceof KafkaException
         && causes.stream()
-            .noneMatch(
-                one ->
-                    one instanceof CommandException
-                        || one instanceof AuthenticationException
-                        || one instanceof AuthorizationException
-                        || one instanceof ConfigException
-                        || one instanceof MissingSourceTopicException);
+            .noneMatch(one -> PERMANENT.stream().anyMatch(kind -> kind.isInstance(one)));
   }
 
   private static <T> T await(KafkaFuture<T> result) {
@@ -77,6 +88,12 @@ final class Broker implements AutoCloseable {
     } catch (UnknownTopicOrPartitionException e) {
       throw new UnknownTopicOrPartitionException("there is no topic " + topic, e);
     }
+  }
+
+  boolean isCompacted(String topic) {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return await(admin.describeConfigs(List.of(resource)).all()).values().stream()
+        .anyMatch(config -> config.get("cleanup.policy").value().contains("compact"));
   }
 
   String idOf(String topic) {

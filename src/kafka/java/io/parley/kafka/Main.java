@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +169,12 @@ public final class Main {
     if (end.isAfter(now)) {
       throw new CommandException(
           Exit.NOT_READY, "%s ends at %s".formatted(period.orElseThrow(), end));
+    }
+    if (settings.rollsUp() && settings.flush.toSeconds() > 30) {
+      long flush = settings.flush.toMillis();
+      terminal.error(
+          "The next flush is at "
+              + now.truncatedTo(ChronoUnit.MILLIS).plusMillis(flush - now.toEpochMilli() % flush));
     }
     for (int seconds = 1; ; seconds++) {
       String state;

@@ -10,6 +10,7 @@ import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
 import io.parley.app.view.Window;
 import io.parley.app.view.aggregate.NumberAggregate;
+import io.parley.app.view.payload.Decimals;
 import io.parley.app.view.rows.Bytes;
 import jakarta.json.JsonObjectBuilder;
 import java.math.BigDecimal;
@@ -63,6 +64,9 @@ final class RollUp {
       return new Range(Math.min(first, other.first), Math.max(last, other.last));
     }
   }
+
+  /** A longer sum may have more digits than a view reads. */
+  private static final int SAFE_DIGITS = 38;
 
   private static final Value ONE = new Value(Measure.Kind.SUM, List.of("1"));
 
@@ -135,6 +139,12 @@ final class RollUp {
   private static boolean fits(Collection<Value> values, byte[] group) {
     int chars = group.length;
     for (Value value : values) {
+      String first = value.texts().get(0);
+      if (value.kind() == Measure.Kind.SUM
+          && first.length() > SAFE_DIGITS
+          && Decimals.orNull(first) == null) {
+        return false;
+      }
       if (value.texts().size() > 1) {
         chars += value.texts().stream().mapToInt(String::length).sum();
         if (chars > ViewLimits.ROW_CHARS || value.texts().size() > ViewLimits.ELEMENTS) {

@@ -94,7 +94,7 @@ final class RollUpView {
             .filter(value -> value.kind() == Measure.Kind.AVG)
             .map(
                 value ->
-                    "Statements have the sum and the count of %1$s. To get it in totals, run: parley views formula VIEW '%1$s=\"%1$s%2$s\" / \"%1$s%3$s\"'"
+                    "Statements have the sum and the count of %1$s. To get it in totals, run: parley views formula VIEW '%1$s=round(\"%1$s%2$s\" / \"%1$s%3$s\", 6)'"
                         .formatted(value.name(), SUM, COUNT));
     return Stream.concat(
             averages, view.texts().stream().limit(1).map(any -> "Roll-ups have no text to search."))

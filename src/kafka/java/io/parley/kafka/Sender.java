@@ -100,6 +100,7 @@ final class Sender implements AutoCloseable {
     if (producer == null) {
       Map<String, Object> config = settings.kafka("producer.");
       config.put("transactional.id", settings.application + "-" + UUID.randomUUID());
+      config.putIfAbsent("transaction.timeout.ms", "15000");
       producer = new Clients().getProducer(config);
       producer.initTransactions();
     }

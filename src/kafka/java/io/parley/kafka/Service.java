@@ -82,7 +82,13 @@ final class Service {
           binding.requireSameTopics(binding.topicIds.keySet());
           watermark.advance();
         });
-    repeat("reporter", Duration.ofSeconds(10), reporter::report);
+    repeat(
+        "reporter",
+        Duration.ofSeconds(10),
+        () -> {
+          reporter.report();
+          binding.requireSameViews();
+        });
     while (!ended.isDone()) {
       attempt(() -> send(binding, watermark));
     }

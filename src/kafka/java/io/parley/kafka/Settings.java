@@ -45,7 +45,9 @@ final class Settings {
           "enable.auto.commit",
           "false",
           "auto.offset.reset",
-          "earliest");
+          "earliest",
+          "group.protocol",
+          "classic");
 
   final String application;
   final List<String> topics;
@@ -119,6 +121,9 @@ final class Settings {
     if (fixed != null && !fixed.equals(value)) {
       throw CommandException.usage(
           "%s: got %s, want %s, so that each record counts once".formatted(name, value, fixed));
+    }
+    if (name.endsWith("exception.handler")) {
+      throw CommandException.usage(name + " cannot be set, because it could drop records");
     }
     if (name.startsWith(PREFIX)) {
       String ours = name.substring(PREFIX.length());

@@ -2,8 +2,8 @@
  * The program {@code parley-kafka.jar}. It copies records to Parley, or rolls them up first.
  *
  * <pre>
- * copy:     topics ─────────────────────────────────────────────────────▶ Sender ─▶ Parley
- * roll up:  topics ─▶ EventMapper ─▶ by key ─▶ Accumulator ─▶ roll-ups ─▶ Sender ─▶ Parley
+ * copy:     topics ──────────────────────────────────────────────────────────────▶ Sender ─▶ Parley
+ * roll up:  topics ─▶ EventMapper ── by id ─▶ Accumulator ── by group ─▶ Merger ─▶ Sender ─▶ Parley
  * </pre>
  */
 @NullMarked
