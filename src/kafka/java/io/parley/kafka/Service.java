@@ -55,7 +55,7 @@ final class Service {
   private void work(Binding binding, Reporter reporter) {
     Watermark watermark = new Watermark(settings, broker);
     Optional<RollUpJob> job =
-        Optional.ofNullable(binding.topicIds.get(settings.eventsByKey()))
+        Optional.ofNullable(binding.topicIds.get(settings.eventsById()))
             .map(
                 generation ->
                     new RollUpJob(
@@ -82,7 +82,13 @@ final class Service {
           binding.requireSameTopics(binding.topicIds.keySet());
           watermark.advance();
         });
-    repeat("reporter", Duration.ofSeconds(10), reporter::report);
+    repeat(
+        "reporter",
+        Duration.ofSeconds(10),
+        () -> {
+          reporter.report();
+          binding.requireSameViews();
+        });
     while (!ended.isDone()) {
       attempt(() -> send(binding, watermark));
     }
