@@ -1,0 +1,29 @@
+package io.parley.app.statement.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProducerProgressTest extends SalesFixture {
+  @ParameterizedTest
+  @CsvSource({
+    "2027-01-31T23:59:59Z, 2027-03-02, 1",
+    "2027-02-01T00:00:00Z, 2027-03-02, 0",
+    "2027-02-01T00:00:00Z, 2027-03-01, 1",
+    "another form, 2027-03-01, 0"
+  })
+  void aClosingWarnsOfAProducerThatIsBehind(String until, String due, int warnings) {
+    define(DATED);
+    sale("1", "2027-01-05", 1);
+    String json = "{\"completeUntil\":\"%s\",\"nextDue\":\"%sT00:00:00Z\"}".formatted(until, due);
+    a.node.local.write(
+        batch -> batch.put("producers/use.a", "application/json", json.getBytes(UTF_8)));
+    List<String> found = a.books().notes().ofTheMoment(a.close(JANUARY, true).statement());
+    assertEquals(warnings, found.size());
+    found.forEach(one -> assertTrue(one.contains("complete only until " + until), one));
+  }
+}
