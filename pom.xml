@@ -1826,74 +1826,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Builds the distribution, target/parley-VERSION.tar.gz: mvn -Pdist package -->
-      <id>dist</id>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>fetch-wildfly</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <artifact>org.wildfly:wildfly-dist:${wildfly.version}:zip</artifact>
-                  <outputDirectory>${servers}</outputDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <id>gather-licenses</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>unpack-dependencies</goal>
-                </goals>
-                <configuration>
-                  <includeScope>runtime</includeScope>
-                  <includes>**/*LICENSE*,**/*NOTICE*,**/THIRD-PARTY*</includes>
-                  <excludes>**/*.class</excludes>
-                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
-                  <stripVersion>true</stripVersion>
-                  <outputDirectory>${project.build.directory}/licenses</outputDirectory>
-                  <markersDirectory>${project.build.directory}/licenses/markers</markersDirectory>
-                  <silent>true</silent>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>distribution</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <ant antfile="src/dist/build.xml">
-                      <property name="name" value="parley-${project.version}"/>
-                      <property name="version" value="${project.version}"/>
-                      <reference refid="maven.compile.classpath"/>
-                      <property name="build" value="${project.build.directory}"/>
-                    </ant>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Builds target/parley-kafka.jar: mvn -Pkafka package
            The scope "test" and folders of its own keep Kafka out of the WAR, the other jars and later builds. -->
       <id>kafka</id>
@@ -1985,6 +1917,75 @@
       </build>
     </profile>
     <profile>
+      <!-- Builds the distribution, target/parley-VERSION.tar.gz: mvn -Pdist package -->
+      <id>dist</id>
+      <properties>
+        <extras.skip>false</extras.skip>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>fetch-wildfly</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.wildfly:wildfly-dist:${wildfly.version}:zip</artifact>
+                  <outputDirectory>${servers}</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>gather-licenses</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <includes>**/*LICENSE*,**/*NOTICE*,**/THIRD-PARTY*</includes>
+                  <excludes>**/*.class</excludes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <stripVersion>true</stripVersion>
+                  <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+                  <markersDirectory>${project.build.directory}/licenses/markers</markersDirectory>
+                  <silent>true</silent>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>distribution</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/dist/build.xml">
+                      <property name="name" value="parley-${project.version}"/>
+                      <property name="version" value="${project.version}"/>
+                      <reference refid="maven.compile.classpath"/>
+                      <property name="build" value="${project.build.directory}"/>
+                    </ant>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Runs the tests of src/kafka-test and no others: mvn -Pkafka,kafka-test verify -->
       <id>kafka-test</id>
       <properties>
@@ -1993,6 +1994,7 @@
         <excludedGroups/>
         <it.suites>*Test,*IT</it.suites>
         <it.forks>1</it.forks>
+        <parley.bench.events>2000000</parley.bench.events>
       </properties>
       <build>
         <plugins>
@@ -2010,6 +2012,18 @@
               <systemPropertyVariables>
                 <parley.kafka.jar>${project.build.directory}/parley-kafka.jar</parley.kafka.jar>
               </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <!-- The benchmark: mvn -Pdist,kafka,kafka-test package exec:exec -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>test</classpathScope>
+              <commandlineArgs>-Dit.distribution=target/parley-${project.version}.tar.gz "-Dparley.kafka.jar=${project.build.directory}/parley-kafka.jar"
+                -cp "${project.build.directory}/kafka/test-classes:${project.basedir}/src/kafka/resources:%classpath"
+                io.parley.kafka.KafkaBenchmark ${parley.bench.events}</commandlineArgs>
             </configuration>
           </plugin>
         </plugins>
