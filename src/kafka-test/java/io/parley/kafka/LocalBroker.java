@@ -27,8 +27,12 @@ public final class LocalBroker implements AutoCloseable {
   private Process process;
 
   public LocalBroker(Path folder, Map<String, String> moreSettings) {
+    this(folder, Ports.reserved(), moreSettings);
+  }
+
+  LocalBroker(Path folder, int port, Map<String, String> moreSettings) {
     this.folder = folder;
-    this.address = "127.0.0.1:" + Ports.reserved();
+    this.address = "127.0.0.1:" + port;
     String controller = "127.0.0.1:" + Ports.reserved();
     settings.put("listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller);
     settings.put("controller.quorum.voters", "1@" + controller);
