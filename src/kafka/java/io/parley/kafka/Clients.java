@@ -4,6 +4,7 @@ import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -12,6 +13,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.streams.KafkaClientSupplier;
+import org.apache.kafka.streams.errors.TaskMigratedException;
 
 /**
  * Makes Kafka's clients. The main consumer stops where the usual one would skip deleted records.
@@ -54,6 +56,12 @@ final class Clients implements KafkaClientSupplier {
         try {
           return super.poll(timeout);
         } catch (OffsetOutOfRangeException e) {
+          String internal = Pattern.quote(config.get("group.id") + "-") + ".*-repartition";
+          if (e.partitions().stream().allMatch(one -> one.topic().matches(internal))) {
+            // While this copy was paused, another has read and purged them. Rejoining skips
+            // nothing.
+            throw new TaskMigratedException("The next records are purged", e);
+          }
           throw new CommandException(
               Exit.REFUSED,
               "Kafka no longer has the records at %s, which were to be read next. Start again to see how many are lost"

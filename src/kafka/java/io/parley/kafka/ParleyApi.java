@@ -173,7 +173,7 @@ final class ParleyApi {
         problem ->
             problem.getString("detail", "HTTP " + response.statusCode())
                 + (problem.getString("type", "").endsWith("behind")
-                    ? " If Parley has lost entries in a restore, stop all copies and run the command resend."
+                    ? ". If Parley has lost entries in a restore, stop all copies and run the command resend."
                     : ""));
   }
 }
