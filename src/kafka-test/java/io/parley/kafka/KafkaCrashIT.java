@@ -36,7 +36,13 @@ class KafkaCrashIT extends KafkaFixture {
     crashCopy(0);
     crash(broker::kill, broker::start);
     crashCopy(1);
-    crash(node::kill, node::start);
+    String sent = usage.await().replaceFirst("(?s).*roll-ups", "roll-ups");
+    crash(
+        () -> {
+          eventually("a flush", () -> usage.command("status"), status -> !status.endsWith(sent));
+          node.kill();
+        },
+        node::start);
     assertStatements(1);
 
     // These events are late, and some repeat those that are billed.
@@ -71,10 +77,10 @@ class KafkaCrashIT extends KafkaFixture {
   }
 
   private void awaitWorking(int count) {
+    var group = List.of(usage.name);
     eventually(
         count + " copies with partitions",
-        () ->
-            admin.describeConsumerGroups(List.of(usage.name)).all().get().get(usage.name).members(),
+        () -> admin.describeConsumerGroups(group).all().get().get(usage.name).members(),
         all ->
             all.size() == count
                 && all.stream().noneMatch(one -> one.assignment().topicPartitions().isEmpty()));

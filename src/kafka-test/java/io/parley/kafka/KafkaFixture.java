@@ -54,11 +54,12 @@ abstract class KafkaFixture {
     broker.start();
     node = new SingleNode(folder);
     node.start();
-    Map<String, Object> config =
-        new HashMap<>(Map.of("bootstrap.servers", broker.bootstrapServers()));
+    var config =
+        new HashMap<String, Object>(Map.of("bootstrap.servers", broker.bootstrapServers()));
     admin = Admin.create(config);
-    config.putAll(
-        Map.of("max.block.ms", 600_000, "delivery.timeout.ms", 600_000, "compression.type", "lz4"));
+    config.putAll(Map.of("max.block.ms", 600_000, "delivery.timeout.ms", 600_000));
+    // At a new partition, a second batch could overtake the first, which then fails for ever.
+    config.put("max.in.flight.requests.per.connection", 1);
     producer = new Clients().getProducer(config);
   }
 
@@ -77,9 +78,8 @@ abstract class KafkaFixture {
 
   static void createTopic(String name, int partitions) {
     // A deleted topic lingers for a moment.
-    eventually(
-        name,
-        () -> admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get());
+    var topics = List.of(new NewTopic(name, partitions, (short) 1));
+    eventually(name, () -> admin.createTopics(topics).all().get());
   }
 
   static void assertHas(String wanted, String text) {
@@ -103,6 +103,7 @@ abstract class KafkaFixture {
           application.id=%2$s
           session.timeout.ms=6000
           heartbeat.interval.ms=500
+          transaction.timeout.ms=15000
           parley.url=%3$s
           parley.token-file=%2$s.token
           parley.topics=%4$s
@@ -130,8 +131,7 @@ abstract class KafkaFixture {
 
     String command(String words) {
       var out = new ByteArrayOutputStream();
-      Terminal terminal =
-          new Terminal(System.in, new PrintStream(out), System.err, Map.of(), false);
+      var terminal = new Terminal(System.in, new PrintStream(out), System.err, Map.of(), false);
       List<String> arguments = new ArrayList<>(List.of(words.split(" ")));
       arguments.add(0, file.toString());
       assertEquals(Exit.OK, Main.run(terminal, arguments), words);

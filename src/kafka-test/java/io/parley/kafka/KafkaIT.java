@@ -3,7 +3,6 @@ package io.parley.kafka;
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.parley.Program;
 import io.parley.cli.support.Exit;
@@ -41,9 +40,8 @@ class KafkaIT extends KafkaFixture {
     Map<String, String> more = new HashMap<>();
     more.put("listeners", listeners.formatted(port, port + 1, TLS));
     more.put("controller.quorum.voters", "1@127.0.0.1:" + (port + 1));
-    more.put(
-        "listener.security.protocol.map",
-        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL");
+    String protocols = "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL";
+    more.put("listener.security.protocol.map", protocols);
     more.put("auto.create.topics.enable", "false");
     more.put("sasl.enabled.mechanisms", "PLAIN");
     more.put("listener.name.sasl_ssl.plain.sasl.jaas.config", LOGIN + "user_ann=sesame;");
@@ -90,8 +88,7 @@ class KafkaIT extends KafkaFixture {
     for (Pipeline one : both) {
       one.drain();
       String mean = one.settings.rollsUp() ? "mean_sum / mean_count" : "mean";
-      assertIterableEquals(
-          direct.lines().toList(), node.run(totals, one.name, mean).lines().toList());
+      assertEquals(direct, node.run(totals, one.name, mean), one.name);
     }
   }
 
@@ -179,6 +176,7 @@ class KafkaIT extends KafkaFixture {
   @Test
   void aRestoredParleyStallsTheProgramUntilItResends() throws Exception {
     List<Pipeline> both = bothModes("restored", SUM, "");
+    both.get(1).drain();
     node.kill();
     node.run("cp -Rp data saved");
     node.start();
@@ -190,12 +188,12 @@ class KafkaIT extends KafkaFixture {
     node.run("rm -r data; mv saved data");
     node.start();
     send("restored", "{'n':10}");
-    for (Pipeline one : both) {
-      KafkaProgram stalled = one.start();
-      eventually("the advice", () -> assertHas("run the command resend", stalled.output()));
-      stalled.stop();
-      one.command("resend earliest");
-      assertEquals("acme,11", one.drain());
-    }
+    KafkaProgram stalled = both.get(1).start();
+    eventually("the advice", () -> assertHas("run the command resend", stalled.output()));
+    stalled.stop();
+    both.forEach(one -> one.command("resend earliest"));
+    assertEquals("acme,11", both.get(1).drain());
+    // The other had not run before the backup, so it finds Parley empty.
+    assertEquals("acme,11", accepted(both.get(0), "Parley has no record"));
   }
 }

@@ -91,21 +91,13 @@ final class UsageEvents {
     String customer = "customer-" + own.nextInt(customers);
     int seconds = own.nextInt(-7200, 7200);
     Sum sum = new Sum(1, own.nextInt(5000), own.nextInt(1000));
-    String json =
-        "{\"id\":\"e"
-            + number
-            + "\",\"time\":\""
-            + TURN.plusSeconds(seconds)
-            + "\",\"customer\":\""
-            + customer
-            + "\",\"model\":\""
-            + (own.nextBoolean() ? "large" : "small")
-            + "\",\"tokens\":"
-            + sum.tokens()
-            + ",\"cost\":"
-            + BigDecimal.valueOf(sum.cents(), 2)
-            + "}";
-    return new Event(customer, seconds < 0 ? JANUARY : FEBRUARY, sum, json);
+    StringBuilder json = new StringBuilder("{\"id\":\"e").append(number);
+    json.append("\",\"time\":\"").append(TURN.plusSeconds(seconds));
+    json.append("\",\"customer\":\"").append(customer);
+    json.append("\",\"model\":\"").append(own.nextBoolean() ? "large" : "small");
+    json.append("\",\"tokens\":").append(sum.tokens());
+    json.append(",\"cost\":").append(BigDecimal.valueOf(sum.cents(), 2));
+    return new Event(customer, seconds < 0 ? JANUARY : FEBRUARY, sum, json + "}");
   }
 
   private ProducerRecord<byte[], byte[]> record(String key, String value) {

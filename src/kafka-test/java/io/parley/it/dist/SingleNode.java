@@ -3,7 +3,6 @@ package io.parley.it.dist;
 import io.parley.it.server.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** One node of the distribution, whose files are in the folder {@code data}. */
 public final class SingleNode implements AutoCloseable {
@@ -34,8 +33,7 @@ public final class SingleNode implements AutoCloseable {
 
   /** Sends SIGKILL to the node, and ends its launcher, which would start it again. */
   public void kill() {
-    List<ProcessHandle> nodes = launcher.descendants().toList();
-    nodes.forEach(ProcessHandle::destroyForcibly);
+    launcher.descendants().forEach(ProcessHandle::destroyForcibly);
     launcher.destroy();
     launcher.onExit().join();
   }
