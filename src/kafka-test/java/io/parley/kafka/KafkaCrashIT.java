@@ -64,6 +64,7 @@ class KafkaCrashIT extends KafkaFixture {
   }
 
   /** Takes a fifth of the events. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed send shows in the sums.
   private void crash(Runnable kill, Executable restart) throws Throwable {
     awaitWorking(2);
     long before = usage.position();
@@ -90,8 +91,7 @@ class KafkaCrashIT extends KafkaFixture {
     usage.await();
     for (String month : List.of(UsageEvents.JANUARY, UsageEvents.FEBRUARY)) {
       node.run("parley close $1 $2", usage.name, month);
-      String csv =
-          node.run("parley statement $@ --csv --raw 2>warnings", usage.name, month, number);
+      String csv = node.run("parley statement $@ --csv --raw 2>err", usage.name, month, number);
       List<List<String>> rows = csv.lines().map(line -> List.of(line.split(","))).toList();
       Map<String, Sum> billed = new TreeMap<>();
       for (List<String> row : rows.subList(1, rows.size())) {

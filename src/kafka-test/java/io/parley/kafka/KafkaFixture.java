@@ -2,6 +2,7 @@ package io.parley.kafka;
 
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.kafka.clients.admin.OffsetSpec.latest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
@@ -108,8 +108,8 @@ abstract class KafkaFixture {
           parley.token-file=%2$s.token
           parley.topics=%4$s
           parley.stream=%2$s
-          """
-              + (rollsUp ? "parley.view=%2$s.json\nparley.flush=1s\n" : "");
+          """;
+      text += rollsUp ? "parley.view=%2$s.json\nparley.flush=1s\n" : "";
       file = folder.resolve(name + ".properties");
       Files.writeString(
           file, text.formatted(broker.bootstrapServers(), name, node.url(), topic) + more);
@@ -165,8 +165,7 @@ abstract class KafkaFixture {
 
     void assertDeadLetters(Stream<String> values) throws Exception {
       TopicPartition only = new TopicPartition(settings.deadLetters(), 0);
-      long end =
-          admin.listOffsets(Map.of(only, OffsetSpec.latest())).all().get().get(only).offset();
+      long end = admin.listOffsets(Map.of(only, latest())).all().get().get(only).offset();
       List<String> found = new ArrayList<>();
       try (var consumer = new Clients().getConsumer(Clients.consumerConfig(settings, "earliest"))) {
         consumer.assign(List.of(only));

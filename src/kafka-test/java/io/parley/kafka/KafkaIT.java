@@ -94,7 +94,7 @@ class KafkaIT extends KafkaFixture {
 
   @Test
   void aCloudEventCountsOnceInEitherModeOverSaslAndTls() throws Exception {
-    String secure =
+    String tls =
         """
         bootstrap.servers=127.0.0.1:%s
         security.protocol=SASL_SSL
@@ -103,8 +103,7 @@ class KafkaIT extends KafkaFixture {
         ssl.truststore.location=%s/tls.p12
         ssl.truststore.password=sesame
         """;
-    var both =
-        bothModes("cloud", SUM.replace("/n", "/data/n"), secure.formatted(TLS, LOGIN, folder));
+    var both = bothModes("cloud", SUM.replace("/n", "/data/n"), tls.formatted(TLS, LOGIN, folder));
     String event =
         "{'specversion':'1.0','source':'/till','type':'sale','id':'é %1$s','datacontenttype':'application/json','data':{'n':%1$s}}";
     for (int n : List.of(1, 10)) {

@@ -50,11 +50,10 @@ class RollUpJobTest {
   }
 
   private void start(String members, String... more) throws IOException {
-    var topology =
-        RollUpJob.topology(settings(members, more), Map.of("in", "1"), 1, () -> watermark);
+    var job = RollUpJob.topology(settings(members, more), Map.of("in", "1"), 1, () -> watermark);
     Properties config = new Properties();
     config.put("state.dir", folder.toString());
-    driver = new TopologyTestDriver(topology, config, now);
+    driver = new TopologyTestDriver(job, config, now);
   }
 
   private void send(int id, String time, int n) {
@@ -97,9 +96,8 @@ class RollUpJobTest {
   })
   void windowsFollowTheCalendar(String zone, String day, String window, Instant start, int minutes)
       throws IOException {
-    start(
-        SUM + ",'zone':'%s','periodStart':{'time':'%s'}".formatted(zone, day),
-        "parley.window=" + window);
+    String calendar = ",'zone':'%s','periodStart':{'time':'%s'}".formatted(zone, day);
+    start(SUM + calendar, "parley.window=" + window);
     Instant end = start.plusSeconds(60L * minutes);
     send(1, start.minusMillis(1).toString(), 1);
     send(2, start.toString(), 10);

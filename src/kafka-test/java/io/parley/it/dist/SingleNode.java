@@ -12,9 +12,8 @@ public final class SingleNode implements AutoCloseable {
 
   public SingleNode(Path folder) throws Exception {
     host = new Host(folder);
-    host.run(
-        "mkdir parley; tar -C parley --strip-components=1 -xf \"$1\"",
-        DistributionIT.archive(host));
+    String unpack = "mkdir parley; tar -C parley --strip-components=1 -xf \"$1\"";
+    host.run(unpack, DistributionIT.archive(host));
   }
 
   public String url() {
