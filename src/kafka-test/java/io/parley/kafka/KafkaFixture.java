@@ -2,6 +2,7 @@ package io.parley.kafka;
 
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.kafka.clients.admin.OffsetSpec.latest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
@@ -54,11 +54,12 @@ abstract class KafkaFixture {
     broker.start();
     node = new SingleNode(folder);
     node.start();
-    Map<String, Object> config =
-        new HashMap<>(Map.of("bootstrap.servers", broker.bootstrapServers()));
+    var config =
+        new HashMap<String, Object>(Map.of("bootstrap.servers", broker.bootstrapServers()));
     admin = Admin.create(config);
-    config.putAll(
-        Map.of("max.block.ms", 600_000, "delivery.timeout.ms", 600_000, "compression.type", "lz4"));
+    config.putAll(Map.of("max.block.ms", 600_000, "delivery.timeout.ms", 600_000));
+    // At a new partition, a second batch could overtake the first, which then fails for ever.
+    config.put("max.in.flight.requests.per.connection", 1);
     producer = new Clients().getProducer(config);
   }
 
@@ -77,9 +78,8 @@ abstract class KafkaFixture {
 
   static void createTopic(String name, int partitions) {
     // A deleted topic lingers for a moment.
-    eventually(
-        name,
-        () -> admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get());
+    var topics = List.of(new NewTopic(name, partitions, (short) 1));
+    eventually(name, () -> admin.createTopics(topics).all().get());
   }
 
   static void assertHas(String wanted, String text) {
@@ -103,12 +103,13 @@ abstract class KafkaFixture {
           application.id=%2$s
           session.timeout.ms=6000
           heartbeat.interval.ms=500
+          transaction.timeout.ms=15000
           parley.url=%3$s
           parley.token-file=%2$s.token
           parley.topics=%4$s
           parley.stream=%2$s
-          """
-              + (rollsUp ? "parley.view=%2$s.json\nparley.flush=1s\n" : "");
+          """;
+      text += rollsUp ? "parley.view=%2$s.json\nparley.flush=1s\n" : "";
       file = folder.resolve(name + ".properties");
       Files.writeString(
           file, text.formatted(broker.bootstrapServers(), name, node.url(), topic) + more);
@@ -130,8 +131,7 @@ abstract class KafkaFixture {
 
     String command(String words) {
       var out = new ByteArrayOutputStream();
-      Terminal terminal =
-          new Terminal(System.in, new PrintStream(out), System.err, Map.of(), false);
+      var terminal = new Terminal(System.in, new PrintStream(out), System.err, Map.of(), false);
       List<String> arguments = new ArrayList<>(List.of(words.split(" ")));
       arguments.add(0, file.toString());
       assertEquals(Exit.OK, Main.run(terminal, arguments), words);
@@ -165,8 +165,7 @@ abstract class KafkaFixture {
 
     void assertDeadLetters(Stream<String> values) throws Exception {
       TopicPartition only = new TopicPartition(settings.deadLetters(), 0);
-      long end =
-          admin.listOffsets(Map.of(only, OffsetSpec.latest())).all().get().get(only).offset();
+      long end = admin.listOffsets(Map.of(only, latest())).all().get().get(only).offset();
       List<String> found = new ArrayList<>();
       try (var consumer = new Clients().getConsumer(Clients.consumerConfig(settings, "earliest"))) {
         consumer.assign(List.of(only));
