@@ -36,7 +36,13 @@ class KafkaCrashIT extends KafkaFixture {
     crashCopy(0);
     crash(broker::kill, broker::start);
     crashCopy(1);
-    crash(node::kill, node::start);
+    String sent = usage.await().replaceFirst("(?s).*roll-ups", "roll-ups");
+    crash(
+        () -> {
+          eventually("a flush", () -> usage.command("status"), status -> !status.endsWith(sent));
+          node.kill();
+        },
+        node::start);
     assertStatements(1);
 
     // These events are late, and some repeat those that are billed.
@@ -58,6 +64,7 @@ class KafkaCrashIT extends KafkaFixture {
   }
 
   /** Takes a fifth of the events. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed send shows in the sums.
   private void crash(Runnable kill, Executable restart) throws Throwable {
     awaitWorking(2);
     long before = usage.position();
@@ -71,10 +78,10 @@ class KafkaCrashIT extends KafkaFixture {
   }
 
   private void awaitWorking(int count) {
+    var group = List.of(usage.name);
     eventually(
         count + " copies with partitions",
-        () ->
-            admin.describeConsumerGroups(List.of(usage.name)).all().get().get(usage.name).members(),
+        () -> admin.describeConsumerGroups(group).all().get().get(usage.name).members(),
         all ->
             all.size() == count
                 && all.stream().noneMatch(one -> one.assignment().topicPartitions().isEmpty()));
@@ -84,8 +91,7 @@ class KafkaCrashIT extends KafkaFixture {
     usage.await();
     for (String month : List.of(UsageEvents.JANUARY, UsageEvents.FEBRUARY)) {
       node.run("parley close $1 $2", usage.name, month);
-      String csv =
-          node.run("parley statement $@ --csv --raw 2>warnings", usage.name, month, number);
+      String csv = node.run("parley statement $@ --csv --raw 2>err", usage.name, month, number);
       List<List<String>> rows = csv.lines().map(line -> List.of(line.split(","))).toList();
       Map<String, Sum> billed = new TreeMap<>();
       for (List<String> row : rows.subList(1, rows.size())) {
