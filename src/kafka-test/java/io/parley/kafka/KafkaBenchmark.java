@@ -21,7 +21,6 @@ import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -65,11 +64,6 @@ public final class KafkaBenchmark extends KafkaFixture {
   private Topic fill(String name, long count, int customers) {
     UsageEvents usage = new UsageEvents(name, 6, customers);
     createTopic(name, 6);
-    // A batch that reaches a partition before it is ready is overtaken, and never stored.
-    for (int i = 0; i < 6; i++) {
-      var end = Map.of(new TopicPartition(name, i), OffsetSpec.latest());
-      eventually("a leader of " + name, () -> admin.listOffsets(end).all().get());
-    }
     usage.make(count, producer::send);
     producer.flush();
     Map<String, Sum> sums = new HashMap<>();
