@@ -162,6 +162,17 @@ public record Manifest(
             .add("started", started)
             .add("erased", erased)
             .add("entries", entries);
+    return entryOf(json);
+  }
+
+  /**
+   * What headquarters appends when a closing asks its sites. A verifier demands later manifests.
+   */
+  public static NewEntry request() {
+    return entryOf(Records.object().add("type", "request"));
+  }
+
+  private static NewEntry entryOf(JsonObjectBuilder json) {
     return new NewEntry(
         StatementStreams.MANIFESTS,
         Records.MEDIA_TYPE,

@@ -125,7 +125,9 @@ final class CompletenessCheck {
                 Entry copy = found.entry();
                 boolean settled =
                     hasRead && (logs.size() == 1 || EntryRef.of(copy).isCoveredBy(last.cursor()));
-                if (found.gap() == null && proofs.signerOf(copy) instanceof Signer.Site) {
+                if (found.gap() == null && copy.attributes().from() == null) {
+                  reports.forEach(report -> report.noteRequest(copy.timestamp()));
+                } else if (found.gap() == null && proofs.signerOf(copy) instanceof Signer.Site) {
                   Provenance from = Objects.requireNonNull(copy.attributes().from());
                   // An import brings a site's entries themselves, and the link then makes no
                   // copies.

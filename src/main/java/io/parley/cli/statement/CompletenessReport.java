@@ -8,12 +8,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** What the manifests show about one period. */
 final class CompletenessReport {
   /** The rest are only counted. */
   private static final int NAMED = 20;
+
+  /**
+   * A closing may have asked the sites this long before it opened its statement, but no earlier.
+   */
+  private static final long CLOSING = TimeUnit.MINUTES.toMicros(1);
 
   private static final class Named {
     final SortedSet<String> first = new TreeSet<>();
@@ -29,6 +35,7 @@ final class CompletenessReport {
   private final boolean hasTime;
   private final long closed;
   private final long start;
+  private long asked;
   private final Map<String, Map<Discrepancy, Named>> bySite = new HashMap<>();
   private final Map<String, Long> listed = new HashMap<>();
 
@@ -41,17 +48,22 @@ final class CompletenessReport {
     this.hasEnded = period.end() <= now;
     this.hasTime = last.heading().definition().time() != null;
     this.closed = last.summary().place().opened();
+    this.asked = closed - CLOSING;
     this.start = closed < period.start() ? 1 : Math.max(1, period.start());
   }
 
   /** Whether an entry whose body is absent may belong to the period. */
   boolean mayHave(long recorded, boolean corrects) {
-    return hasTime || corrects ? recorded >= start : period.has(recorded);
+    return (hasTime || corrects) ? recorded >= start : period.has(recorded);
   }
 
   /** Whether an entry was recorded too late for the period's statements to have left it out. */
   boolean isLater(long recorded) {
     return recorded > Math.max(closed, period.end());
+  }
+
+  void noteRequest(long time) {
+    asked = time <= closed ? Math.max(asked, time) : asked;
   }
 
   void countListed(String site) {
@@ -88,7 +100,7 @@ final class CompletenessReport {
           }
         });
 
-    long until = chains.completeUntil(start, hasEnded ? period.end() : 0, closed);
+    long until = chains.completeUntil(start, hasEnded ? period.end() : 0, asked);
     if (until == 0) {
       say.accept(Discrepancy.Level.UNPROVED, "not proved: " + chains.shortfall(start));
       return;
@@ -117,7 +129,7 @@ final class CompletenessReport {
             });
     say.accept(
         Discrepancy.Level.NOTE,
-        "its manifests%s reach %s, and list %s for this period, with any corrections%s"
+        "its manifests%s reach %s, and list %s for this period, corrections included%s"
             .formatted(
                 chains.began() > start
                     ? ", the first written at %s,".formatted(ManifestChains.time(chains.began()))

@@ -21,9 +21,6 @@ import java.util.concurrent.TimeUnit;
 final class ManifestChains {
   private record Link(long previous, long since, long until, long skew, boolean listsView) {}
 
-  /** A closing asks the sites before it opens its statement, and no signed entry says when. */
-  private static final long CLOSING = TimeUnit.MINUTES.toMicros(1);
-
   /** No site signs its skew. A clock that is further behind needs a later manifest. */
   private static final long MAX_SKEW = TimeUnit.MINUTES.toMicros(10);
 
@@ -54,18 +51,19 @@ final class ManifestChains {
   }
 
   /**
-   * Whether the site may have erased an entry that it had lost or let expire, and could not list.
+   * Whether an erasure that came down may be the site's own: of another version, or from before a
+   * restore.
    */
-  boolean mayHaveErased(long recorded) {
-    return erased > recorded || (starts.size() > 1 && starts.last() > recorded);
+  boolean mayHaveErased(long recorded, boolean hasVersions) {
+    return (hasVersions && erased > recorded) || (starts.size() > 1 && starts.last() > recorded);
   }
 
   /**
    * The time until which an unbroken chain lists all entries from a start on; or 0.
    *
-   * @param end and the time of the closing are what it must reach
+   * @param end and the time at which the closing has asked are what it must reach
    */
-  long completeUntil(long start, long end, long closed) {
+  long completeUntil(long start, long end, long asked) {
     Set<Long> whole = new HashSet<>();
     long until = 0;
     for (Map.Entry<Long, Link> one : byTime.entrySet()) {
@@ -75,8 +73,7 @@ final class ManifestChains {
           && link.since() < start
           && (link.previous() < start || whole.contains(link.previous()))) {
         whole.add(one.getKey());
-        if (link.until()
-            >= Math.max(end, closed + Math.max(-MAX_SKEW, Math.min(0, link.skew())) - CLOSING)) {
+        if (link.until() >= Math.max(end, asked + Math.max(-MAX_SKEW, Math.min(0, link.skew())))) {
           until = Math.max(until, link.until());
         }
       }
@@ -94,7 +91,7 @@ final class ManifestChains {
     return broken
         ? "no manifest covers the time after %s. One is absent or lists other streams, or entries expired before they were listed"
             .formatted(time(Math.max(start, until)))
-        : "its manifests end at %s. Close the period again while the site is connected, or take a site that has shut out of the policy"
+        : "its manifests end at %s. Close the period again while the site is connected. If it has ended for good, remove it from the policy"
             .formatted(time(until));
   }
 

@@ -169,7 +169,7 @@ final class SiteEvent {
     if (states.contains(Manifest.State.ERASED_BY_HQ) || gaps.contains(Gap.ERASED)) {
       // A site sends its erasure before the manifest that lists it.
       return !states.contains(Manifest.State.ERASED_BY_HQ)
-              || chainsOf(listings.get(0).site()).mayHaveErased(item.time())
+              || chainsOf(listings.get(0).site()).mayHaveErased(item.time(), stored.size() > 1)
           ? Discrepancy.ERASED_BY_EITHER
           : Discrepancy.ERASED;
     }

@@ -275,6 +275,22 @@ class ManifestSimulationTest {
   }
 
   @Test
+  void aShopThatIsRevokedJustBeforeTheClosingIsNotProved() {
+    try (Day day = new Day(0, 1, 1, 1)) {
+      Server hq = day.company.hq.first();
+      day.sell(100);
+      var unusedOther = day.company.close(hq, "2001-01-01", false);
+      day.company.run(6);
+      hq.commit(hq.transfers.sites().revoking("berlin"));
+      day.sell(-400);
+      var unused = day.company.close(hq, day.period(), true);
+      day.company.run(6);
+
+      has(day.check(), "NOT PROVED", "its manifests end at", "exit 1");
+    }
+  }
+
+  @Test
   void aManifestThatIsDroppedWithItsSalesBreaksTheChain() {
     try (Day day = new Day(0, 1, 1, 1)) {
       day.tamper(

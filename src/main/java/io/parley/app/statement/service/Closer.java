@@ -1,6 +1,7 @@
 package io.parley.app.statement.service;
 
 import io.parley.app.statement.Chain;
+import io.parley.app.statement.Manifest;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.service.Statements.Closed;
 import io.parley.app.view.EventTime;
@@ -15,6 +16,7 @@ import io.parley.node.state.DefinitionService;
 import io.parley.node.writer.Reports;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -150,10 +152,8 @@ final class Closer {
     List<String> nodes = reports.unreachable();
     if (nodes.isEmpty() || (order.force() && sent.stream().anyMatch(SiteReports.Sent::connected))) {
       if (barrier == null) {
-        barrier =
-            StatementWriter.commit(
-                parts.writer(),
-                batch -> DefinitionService.record(batch, Views.CLOSING, SiteReports.BARRIER, "0"));
+        boolean asksSites = parts.sites().hasManifests();
+        barrier = StatementWriter.commit(parts.writer(), batch -> writeBarrier(batch, asksSites));
       }
       deadline = deadline == 0 ? now + REPORTS_TIMEOUT : deadline;
       boolean unstable = nodes.isEmpty() && !reports.isStable(barrier);
@@ -180,6 +180,13 @@ final class Closer {
                 Missing.text(lacking),
                 sites.isEmpty() ? "Start or remove them" : "See why in /sites"),
         lacking);
+  }
+
+  private static Stamp writeBarrier(WriteBatch batch, boolean asksSites) {
+    if (asksSites) {
+      batch.append(Manifest.request());
+    }
+    return DefinitionService.record(batch, Views.CLOSING, SiteReports.BARRIER, "0");
   }
 
   private boolean close(Ledger ledger, Chain chain, List<String> without) {

@@ -58,4 +58,9 @@ public interface SiteReports {
   default List<String> omissions(ViewDefinition view, long from, long to) {
     return List.of();
   }
+
+  /** Whether any site has ever sent a manifest. */
+  default boolean hasManifests() {
+    return false;
+  }
 }

@@ -366,4 +366,10 @@ public final class Sites implements SiteReports {
   public List<String> omissions(ViewDefinition view, long from, long to) {
     return completeness.omissions(view, from, to);
   }
+
+  @Override
+  public boolean hasManifests() {
+    return senders.names().stream()
+        .anyMatch(site -> new ManifestReceiver(host).of(site).getLast() > 0);
+  }
 }
