@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param until the chain lists all entries from before this time; 0 if more manifests follow
  * @param started when the site's database wrote its first manifest, or was last restored
  * @param erased when the site itself last erased anything; or 0
+ * @param lost entries until this time may have expired before they could be sent; or 0
  */
 public record Manifest(
     String site,
@@ -43,6 +44,7 @@ public record Manifest(
     long until,
     long started,
     long erased,
+    long lost,
     List<Item> items) {
   /** The first protocol version whose feeds leave manifests out. */
   public static final int SINCE = 18;
@@ -161,6 +163,7 @@ public record Manifest(
             .add("until", until)
             .add("started", started)
             .add("erased", erased)
+            .add("lost", lost)
             .add("entries", entries);
     return entryOf(json);
   }
@@ -198,6 +201,7 @@ public record Manifest(
                 Records.number(json, "until"),
                 Records.number(json, "started"),
                 Records.number(json, "erased"),
+                Records.number(json, "lost"),
                 itemsIn(json)));
   }
 

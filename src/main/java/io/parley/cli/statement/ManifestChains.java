@@ -27,6 +27,7 @@ final class ManifestChains {
   private final NavigableMap<Long, Link> byTime = new TreeMap<>();
   private final NavigableSet<Long> starts = new TreeSet<>();
   private long erased;
+  private long lost;
 
   /** Whether the policy shows that the site has had more than one database. */
   final boolean replaced;
@@ -43,6 +44,7 @@ final class ManifestChains {
         new Link(manifest.previous(), manifest.since(), manifest.until(), from.skew(), listsView));
     starts.add(manifest.started());
     erased = Math.max(erased, manifest.erased());
+    lost = Math.max(lost, manifest.lost());
   }
 
   /** The time of the last manifest; or 0. */
@@ -55,7 +57,16 @@ final class ManifestChains {
    * restore.
    */
   boolean mayHaveErased(long recorded, boolean hasVersions) {
-    return (hasVersions && erased > recorded) || (starts.size() > 1 && starts.last() > recorded);
+    return (hasVersions && erased > recorded) || wasRestoredAfter(recorded);
+  }
+
+  /** Whether the site may have listed an entry, and then been unable to send it. */
+  boolean mayHaveLost(long recorded) {
+    return lost >= recorded || wasRestoredAfter(recorded);
+  }
+
+  private boolean wasRestoredAfter(long time) {
+    return starts.size() > 1 && starts.last() > time;
   }
 
   /**

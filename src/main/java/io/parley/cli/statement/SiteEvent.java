@@ -176,6 +176,9 @@ final class SiteEvent {
     if (!gaps.isEmpty() || states.contains(Manifest.State.GONE)) {
       return Discrepancy.GONE;
     }
+    if (chainsOf(listings.get(0).site()).mayHaveLost(item.time())) {
+      return Discrepancy.MAYBE_LOST;
+    }
     return listings.stream().anyMatch(Listed::certain)
         ? Discrepancy.MISSING
         : Discrepancy.NOT_IN_SOURCE;

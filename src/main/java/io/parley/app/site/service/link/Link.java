@@ -280,6 +280,11 @@ public final class Link {
     return Math.max(restored.getAsLong(), records.lost().getTime());
   }
 
+  /** Entries until this time may have been gone before they could be sent; or 0. */
+  long unsentUntil() {
+    return state().getProgress().getGap().getLatest();
+  }
+
   /** Those that go up, or once did. */
   Set<String> patterns() {
     Set<String> all = new TreeSet<>(Position.of(lanes()).patterns());

@@ -277,6 +277,7 @@ final class ManifestWriter {
                   ends ? until : 0,
                   started,
                   erased,
+                  link.unsentUntil(),
                   items)
               .entry();
       Stamp stored =
