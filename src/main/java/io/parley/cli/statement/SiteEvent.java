@@ -169,12 +169,15 @@ final class SiteEvent {
     if (states.contains(Manifest.State.ERASED_BY_HQ) || gaps.contains(Gap.ERASED)) {
       // A site sends its erasure before the manifest that lists it.
       return !states.contains(Manifest.State.ERASED_BY_HQ)
-              || chainsOf(listings.get(0).site()).mayHaveErased(item.time())
+              || chainsOf(listings.get(0).site()).mayHaveErased(item.time(), stored.size() > 1)
           ? Discrepancy.ERASED_BY_EITHER
           : Discrepancy.ERASED;
     }
     if (!gaps.isEmpty() || states.contains(Manifest.State.GONE)) {
       return Discrepancy.GONE;
+    }
+    if (chainsOf(listings.get(0).site()).mayHaveLost(item.time())) {
+      return Discrepancy.MAYBE_LOST;
     }
     return listings.stream().anyMatch(Listed::certain)
         ? Discrepancy.MISSING
