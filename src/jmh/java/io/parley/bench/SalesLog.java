@@ -105,7 +105,8 @@ final class SalesLog {
     started = started == 0 ? System.currentTimeMillis() * 1000 : started;
     int count = manifests.size();
     long previous = count == 0 ? 0 : manifests.get(count - 1).timestamp();
-    Manifest next = new Manifest(site, count + 1L, previous, patterns, 0, until, started, 0, items);
+    Manifest next =
+        new Manifest(site, count + 1L, previous, patterns, 0, until, started, 0, 0, items);
     manifests.add(append(next.entry()));
   }
 

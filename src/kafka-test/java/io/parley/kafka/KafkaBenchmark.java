@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.utils.Utils;
 
@@ -41,7 +42,7 @@ public final class KafkaBenchmark extends KafkaFixture {
     folder = Files.createTempDirectory("parley-kafka-benchmark");
     startServers(new LocalBroker(folder.resolve("broker"), Map.of()));
     try {
-      new KafkaBenchmark().run(args.length == 0 ? 2_000_000 : Long.parseLong(args[0]));
+      new KafkaBenchmark().run(args.length == 0 ? 4_000_000 : Long.parseLong(args[0]));
     } finally {
       stopServers();
     }
@@ -97,20 +98,17 @@ public final class KafkaBenchmark extends KafkaFixture {
 
     Job(String label, Topic topic) throws Exception {
       this.topic = topic;
-      // Both jobs read this file, so it repeats the program's defaults for Kafka.
+      // Both jobs read this file, so it has the program's defaults for Kafka.
       String text =
           """
           state.dir=%s/state
           processing.guarantee=exactly_once_v2
-          commit.interval.ms=1000
-          transaction.timeout.ms=30000
-          statestore.cache.max.bytes=33554432
-          batch.size=131072
-          compression.type=lz4
-          enable.transactional.statestores=true
           parley.topics=%s
           parley.id=/id
-          """;
+          """
+              + RollUpJob.DEFAULTS.entrySet().stream()
+                  .map(one -> one + "\n")
+                  .collect(Collectors.joining());
       settings =
           new Pipeline(label, true, UsageEvents.VIEW, text.formatted(folder, topic.name()))
               .settings;

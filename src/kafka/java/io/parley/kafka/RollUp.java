@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ final class RollUp {
   private static final Value ONE = new Value(Measure.Kind.SUM, List.of("1"));
 
   private final Map<String, Value> values = new LinkedHashMap<>();
-  private final Map<String, Range> offsets = new TreeMap<>();
+  private final Map<String, NavigableMap<Integer, Range>> offsets = new TreeMap<>();
   private long events;
   private long last;
 
@@ -82,8 +83,9 @@ final class RollUp {
 
   static RollUp of(ViewDefinition view, Reading reading, Place place) {
     RollUp single = new RollUp(1, reading.time());
-    single.offsets.put(
-        place.topic() + "/" + place.partition(), new Range(place.offset(), place.offset()));
+    single
+        .offsetsIn(place.topic())
+        .put(place.partition(), new Range(place.offset(), place.offset()));
     for (int i = 0; i < view.values().size(); i++) {
       Measure measure = view.values().get(i);
       List<String> texts = reading.values().get(i);
@@ -113,10 +115,17 @@ final class RollUp {
       return false;
     }
     values.putAll(merged);
-    more.offsets.forEach((partition, range) -> offsets.merge(partition, range, Range::span));
+    more.offsets.forEach(
+        (topic, ranges) ->
+            ranges.forEach(
+                (partition, range) -> offsetsIn(topic).merge(partition, range, Range::span)));
     events += more.events;
     last = Math.max(last, more.last);
     return true;
+  }
+
+  private Map<Integer, Range> offsetsIn(String topic) {
+    return offsets.computeIfAbsent(topic, first -> new TreeMap<>());
   }
 
   private static Value merge(Value own, Value other, boolean isLater) {
@@ -159,7 +168,12 @@ final class RollUp {
     Bytes.Writer out = new Bytes.Writer(256).natural(events).fixed(last).natural(values.size());
     values.forEach((name, value) -> out.text(name).text(value.kind().name()).texts(value.texts()));
     offsets.forEach(
-        (partition, range) -> out.text(partition).natural(range.first()).natural(range.last()));
+        (topic, ranges) -> {
+          out.text(topic).natural(ranges.size());
+          ranges.forEach(
+              (partition, range) ->
+                  out.natural(partition).natural(range.first()).natural(range.last()));
+        });
     return out.toBytes();
   }
 
@@ -170,7 +184,10 @@ final class RollUp {
       read.values.put(in.name(), new Value(Measure.Kind.valueOf(in.name()), in.texts()));
     }
     while (in.hasMore()) {
-      read.offsets.put(in.name(), new Range(in.natural(), in.natural()));
+      Map<Integer, Range> ranges = read.offsetsIn(in.name());
+      for (int left = in.count(); left > 0; left--) {
+        ranges.put(in.count(), new Range(in.natural(), in.natural()));
+      }
     }
     return read;
   }
@@ -185,8 +202,12 @@ final class RollUp {
     values.forEach((name, value) -> put(totals, name, value.texts()));
     JsonObjectBuilder ranges = JsonText.builder();
     offsets.forEach(
-        (partition, range) ->
-            ranges.add(partition, JsonText.array(List.of(range.first(), range.last()))));
+        (topic, all) ->
+            all.forEach(
+                (partition, range) ->
+                    ranges.add(
+                        topic + "/" + partition,
+                        JsonText.array(List.of(range.first(), range.last())))));
     return JsonText.object(
             "key",
             group.key(),

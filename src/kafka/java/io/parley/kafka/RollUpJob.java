@@ -39,8 +39,10 @@ final class RollUpJob implements AutoCloseable {
   static final String EVENTS = "events";
   private static final String PARTS = "parts";
 
-  private static final Map<String, String> DEFAULTS =
+  static final Map<String, String> DEFAULTS =
       Map.of(
+          "max.task.idle.ms",
+          "-1",
           "commit.interval.ms",
           "1000",
           "transaction.timeout.ms",
