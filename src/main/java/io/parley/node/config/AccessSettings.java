@@ -36,7 +36,7 @@ public final class AccessSettings {
   static final Setting<String> ISSUER =
       text(
           "parley.jwt.issuer",
-          "Who must have issued a bearer token. If unset, no token is accepted.");
+          "An outside issuer of bearer tokens. If unset, only Parley's own tokens are accepted.");
 
   static final Setting<String> AUDIENCE =
       text("parley.jwt.audience", "The audience that a bearer token must name.");
@@ -99,7 +99,7 @@ public final class AccessSettings {
           "parley.http.public-url",
           "",
           "an http or https URL without login or query; its path is /parley by default",
-          "The URL in customers' links and in a new site's settings. Its host counts as a name of this server. Left out: the URL that the caller used.",
+          "The URL in customer links and in a new site's settings. Its host counts as a name of this server. Left out: the URL that the caller used.",
           value -> value.isEmpty() ? Optional.empty() : Optional.of(publicUrl(value)),
           // Somebody may write a password into the URL, which is refused.
           true);

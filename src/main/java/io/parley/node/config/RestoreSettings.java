@@ -44,7 +44,7 @@ public final class RestoreSettings {
       Setting.flag(
           "parley.restore.copy",
           false,
-          "Pauses the restored sinks and the link, for a test system.");
+          "Pauses the restored sinks and the site link, for a test system.");
 
   public static final Setting<Boolean> ONLY =
       Setting.flag(

@@ -72,7 +72,7 @@ public final class SignOnSettings {
           "parley.oidc.lasting-links",
           "",
           "groups, separated by semicolons",
-          "Whose links outlast their session.",
+          "Whose customer links outlast their session.",
           text -> text.isBlank() ? List.of() : List.of(text.strip().split("\\s*;\\s*")));
 
   public static final Setting<Boolean> REQUIRE_AUTH_TIME =
