@@ -1994,7 +1994,7 @@
         <excludedGroups/>
         <it.suites>*Test,*IT</it.suites>
         <it.forks>1</it.forks>
-        <parley.bench.events>2000000</parley.bench.events>
+        <parley.bench.events>4000000</parley.bench.events>
       </properties>
       <build>
         <plugins>
