@@ -157,6 +157,9 @@ class KafkaIT extends KafkaFixture {
     assertEquals("acme,1111", accepted(one, "was made again"));
 
     if (rollsUp) {
+      admin.deleteTopics(List.of(one.name + "-open-changelog")).all().get();
+      assertHas("-open-changelog is gone", one.start().expect(Exit.REFUSED.code));
+
       // Kafka's reset tool deletes these topics.
       List<String> internal = new ArrayList<>(admin.listTopics().names().get());
       internal.removeIf(name -> !name.matches(one.name + "-.*-(changelog|repartition)"));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -34,13 +35,15 @@ final class Binding {
    * @param topics the ids of the input's topics and of our own, by name
    * @param starts the first offset that each partition had, unless that was 0
    * @param views a hash of each definition, by its first period
+   * @param accepted whether the user has accepted changes since the last start
    */
   private record Stored(
       String application,
       String id,
       Map<String, String> topics,
       Map<String, Long> starts,
-      Map<String, String> views) {}
+      Map<String, String> views,
+      boolean accepted) {}
 
   final Map<String, String> topicIds = new TreeMap<>();
 
@@ -106,11 +109,23 @@ final class Binding {
             settings.get("id").orElse(""),
             new TreeMap<>(topicIds),
             new TreeMap<>(),
-            views);
+            views,
+            accept);
     // In this order, a copy that starts at the same time is not taken for an earlier run.
     boolean hasRun = !broker.committed(settings.senderGroup()).isEmpty();
     Stored before = stored().orElse(null);
     List<String> changes = new ArrayList<>();
+    if (settings.rollsUp() && hasRun) {
+      // Kafka Streams would make them again without a word.
+      Set<String> present = broker.topics();
+      RollUpJob.stateTopics(settings)
+          .filter(topic -> !present.contains(topic))
+          .filter(topic -> before != null && !before.accepted())
+          .forEach(
+              topic ->
+                  changes.add(
+                      "the topic %s is gone, with its ids or unsent sums".formatted(topic)));
+    }
     if (before == null && hasRun) {
       changes.add(
           "the application has run before, but Parley has no record of it for this stream, so earlier events would be missing. The command resend sends them");

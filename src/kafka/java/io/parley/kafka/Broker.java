@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -96,13 +97,17 @@ final class Broker implements AutoCloseable {
         .anyMatch(config -> config.get("cleanup.policy").value().contains("compact"));
   }
 
+  Set<String> topics() {
+    return await(admin.listTopics().names());
+  }
+
   String idOf(String topic) {
     return describe(topic).topicId().toString();
   }
 
   /** Leaves a topic that exists as it is. Retention must not delete what nobody has read. */
   void create(String topic, int partitions) {
-    if (!await(admin.listTopics().names()).contains(topic)) {
+    if (!topics().contains(topic)) {
       NewTopic wanted =
           new NewTopic(topic, Optional.of(partitions), replicas)
               .configs(

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * state, so the topics may get more partitions.
  *
  * <p>What it passes on begins with the topic's id and the record's place. An event continues with
- * its group, its roll-up, and the hashes of its identity and content. A dead letter has its reason
- * in a header, and continues with the record's key and value.
+ * its group, its roll-up, its id and a hash of its content. A dead letter has its reason in a
+ * header, and continues with the record's key and value.
  */
 final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
   private static final int ID_BYTES = 16;
@@ -73,6 +73,13 @@ final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte
     next.ifPresent(context()::forward);
   }
 
+  /** A short id stays as it is, because numbered ids then lie together in the store. */
+  private static byte[] shortened(Identity identity) {
+    Bytes.Writer whole = new Bytes.Writer().text(identity.source()).text(identity.id());
+    byte[] bytes = whole.toBytes();
+    return bytes.length < ID_BYTES ? bytes : whole.toHash(ID_BYTES).bytes();
+  }
+
   private Bytes.Writer begin(Place place) {
     return new Bytes.Writer(256)
         .text(topicIds.get(place.topic()))
@@ -113,14 +120,7 @@ final class EventMapper extends ContextualProcessor<byte[], byte[], byte[], byte
 
   private Record<byte[], byte[]> encode(
       ViewDefinition view, Reading reading, @Nullable Identity identity, Place place) {
-    byte[] id =
-        identity == null
-            ? null
-            : new Bytes.Writer()
-                .text(identity.source())
-                .text(identity.id())
-                .toHash(ID_BYTES)
-                .bytes();
+    byte[] id = identity == null ? null : shortened(identity);
     RollUp.Group group = RollUp.Group.of(view, settings.window, reading);
     int content =
         Objects.hash(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.app.load.option.JsonText;
 import io.parley.app.view.EventTime;
 import io.parley.app.view.Measure;
+import io.parley.app.view.PeriodStart;
 import io.parley.app.view.Reading;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.ViewLimits;
@@ -33,10 +34,16 @@ final class RollUp {
       long start, long end, @Nullable String key, List<String> names, List<List<String>> fields) {
     static Group of(ViewDefinition view, Window window, Reading reading) {
       long time = reading.time();
-      // Every period begins with a day, which may begin in the middle of an hour.
+      long start = view.start(window, time);
+      long end = view.end(window, time);
+      if (!view.calendar().begins().equals(PeriodStart.USUAL)) {
+        // Every period begins with a day, which may then begin in the middle of an hour.
+        start = Math.max(start, view.start(Window.DAY, time));
+        end = Math.min(end, view.end(Window.DAY, time));
+      }
       return new Group(
-          Math.max(view.start(window, time), view.start(Window.DAY, time)),
-          Math.min(view.end(window, time), view.end(Window.DAY, time)),
+          start,
+          end,
           reading.key(),
           view.fields().stream().map(ViewDefinition.Field::name).toList(),
           reading.fields().subList(0, view.fields().size()));

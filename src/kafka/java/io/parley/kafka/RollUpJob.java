@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.AutoOffsetReset;
@@ -43,6 +44,8 @@ final class RollUpJob implements AutoCloseable {
       Map.of(
           "max.task.idle.ms",
           "-1",
+          "statestore.uncommitted.max.bytes",
+          "16777216",
           "commit.interval.ms",
           "1000",
           "transaction.timeout.ms",
@@ -146,6 +149,15 @@ final class RollUpJob implements AutoCloseable {
                 (topic, key, value, count) ->
                     Optional.of(Set.of(Integer.valueOf(new String(key, UTF_8))))));
     return builder.build();
+  }
+
+  /** The topics that Kafka Streams makes itself. */
+  static Stream<String> stateTopics(Settings settings) {
+    Stream<String> changelogs =
+        Stream.concat(Accumulator.stores(settings).stream(), Merger.stores().stream())
+            .map(store -> store.name() + "-changelog");
+    return Stream.concat(changelogs, Stream.of(PARTS + "-repartition"))
+        .map(name -> settings.application + "-" + name);
   }
 
   private static String[] added(StreamsBuilder builder, List<StoreBuilder<?>> stores) {
