@@ -111,7 +111,7 @@ final class Binding {
             new TreeMap<>(),
             views,
             accept);
-    // In this order, a copy that starts at the same time is not taken for an earlier run.
+    // In this order, an instance that starts at the same time is not taken for an earlier run.
     boolean hasRun = !broker.committed(settings.senderGroup()).isEmpty();
     Stored before = stored().orElse(null);
     List<String> changes = new ArrayList<>();
@@ -144,7 +144,7 @@ final class Binding {
     if (!accept && !changes.isEmpty()) {
       throw new CommandException(
           Exit.REFUSED,
-          "stream %s could lose or double events: %s. Undo that or use another parley.stream and application.id. To go on all the same, stop all copies and run the command accept"
+          "stream %s could lose or double events: %s. Undo the change or use another parley.stream and application.id. To go on all the same, stop all instances and run the command accept"
               .formatted(settings.stream, String.join("; ", changes)));
     }
     broker.move(settings.application, lost);
@@ -159,13 +159,14 @@ final class Binding {
     return parley.register(register, null).map(json -> GSON.fromJson(json, Stored.class));
   }
 
-  /** A copy that nobody has restarted would go on with the old price. */
+  /** An instance that nobody has restarted would go on with the old price. */
   void requireSameViews() {
     if (stored()
         .filter(other -> !views.entrySet().containsAll(other.views().entrySet()))
         .isPresent()) {
       throw new CommandException(
-          Exit.REFUSED, "another copy has started with other views. Start this one with the same");
+          Exit.REFUSED,
+          "another instance has started with other views. Start this one with the same");
     }
   }
 
@@ -193,7 +194,7 @@ final class Binding {
     if (before.views().isEmpty() != now.views().isEmpty()
         || !now.views().entrySet().containsAll(before.views().entrySet())) {
       changes.add(
-          "a view has changed, which would not reach the events so far. Add a new price as parley.view.PERIOD");
+          "a view has changed or is no longer set, which would not reach the events so far (a new price belongs in parley.view.PERIOD, at every instance)");
     }
     settings
         .views
@@ -236,7 +237,7 @@ final class Binding {
             lost.put(partition, first);
           }
           if (!known && before != null && before.topics().containsKey(partition.topic())) {
-            // A running copy may have committed an offset of the topic that was deleted.
+            // A running instance may have committed an offset of the topic that was deleted.
             lost.put(partition, first);
           }
           if (!known || next < first) {

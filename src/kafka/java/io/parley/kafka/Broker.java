@@ -123,7 +123,7 @@ final class Broker implements AutoCloseable {
       try {
         await(admin.createTopics(List.of(wanted)).all());
       } catch (TopicExistsException e) {
-        // Another copy has started at the same time.
+        // Another instance has started at the same time.
       }
     }
   }
@@ -167,7 +167,7 @@ final class Broker implements AutoCloseable {
     } catch (UnknownMemberIdException e) {
       throw new CommandException(
           Exit.REFUSED,
-          "the group %s has members. Stop all copies, and after a crash wait a minute"
+          "the group %s has members. Stop all instances, and after a crash wait a minute"
               .formatted(group),
           e);
     }

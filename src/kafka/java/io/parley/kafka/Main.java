@@ -168,7 +168,9 @@ public final class Main {
     Instant end = period.map(name -> EventTime.instant(period(name).end())).orElse(now);
     if (end.isAfter(now)) {
       throw new CommandException(
-          Exit.NOT_READY, "%s ends at %s".formatted(period.orElseThrow(), end));
+          Exit.NOT_READY,
+          "%s ends at %s. To wait for the events so far, leave the period out"
+              .formatted(period.orElseThrow(), end));
     }
     if (settings.rollsUp() && settings.flush.toSeconds() > 30) {
       long flush = settings.flush.toMillis();
@@ -191,7 +193,7 @@ public final class Main {
         state = e.getMessage();
       }
       if (seconds % 30 == 0) {
-        terminal.error("Waiting for the running copies: " + state);
+        terminal.error("Waiting for the running instances: " + state);
       }
       LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
     }

@@ -10,6 +10,7 @@ import io.parley.cli.support.UserFiles;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -141,9 +142,11 @@ final class ParleyApi {
       if (ours && (status == 200 || status == 201 || status == 204 || refusals.contains(status))) {
         return response;
       }
-      throw failed(index, reasonOf(response), null);
+      String advice = status == 401 || status == 403 ? " (see parley.token-file)" : "";
+      throw failed(index, reasonOf(response) + advice, null);
     } catch (IOException e) {
-      throw failed(index, CommandException.reason(e), e);
+      throw failed(
+          index, e instanceof ConnectException ? "cannot connect" : CommandException.reason(e), e);
     } catch (InterruptedException e) {
       throw new InterruptException(e);
     }
@@ -173,7 +176,7 @@ final class ParleyApi {
         problem ->
             problem.getString("detail", "HTTP " + response.statusCode())
                 + (problem.getString("type", "").endsWith("behind")
-                    ? ". If Parley has lost entries in a restore, stop all copies and run the command resend."
+                    ? ". If Parley has lost entries in a restore, stop all instances and run the command resend."
                     : ""));
   }
 }

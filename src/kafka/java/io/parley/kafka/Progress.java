@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How far one partition has reached Parley. The {@link Sender} commits it as the metadata of its
- * offset, so every copy can read that of all partitions.
+ * offset, so every instance can read that of all partitions.
  *
  * @param until Parley has the events that happened, and reached Kafka, before this time in
  *     milliseconds

@@ -85,7 +85,7 @@ final class RollUpJob implements AutoCloseable {
     streams.start();
   }
 
-  /** Copies on one machine share their settings, but each needs a folder of its own. */
+  /** Instances on one machine share their settings, but each needs a folder of its own. */
   private Path claim(Path parent) {
     try {
       for (int copy = 1; ; copy++) {

@@ -29,7 +29,7 @@ final class SeenIds {
   /** An epoch's length on the store's time axis, which has nothing to do with real time. */
   private static final Duration WINDOW = Duration.ofHours(1);
 
-  /** A copy that lacks the local store still finds all ids after an outage of this length. */
+  /** An instance that lacks the local store still finds all ids after an outage of this length. */
   private static final Duration OUTAGE = Duration.ofDays(7);
 
   private final WindowStore<byte[], Integer> ids;

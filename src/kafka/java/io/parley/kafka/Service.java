@@ -12,7 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 
 /**
- * One running copy. It waits out the outages of Kafka and Parley, and ends at any other failure.
+ * One running instance. It waits out the outages of Kafka and Parley, and ends at any other
+ * failure.
  */
 final class Service {
   private static final Logger LOG = Logger.getLogger(Service.class.getName());

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +84,8 @@ final class Settings {
         throw CommandException.usage("%s: %s is not set".formatted(file, name));
       }
     }
+    // Nothing is complete until the consumers have found a new partition.
+    kafka.putIfAbsent("metadata.max.age.ms", "20000");
     application = String.valueOf(kafka.get("application.id"));
     topics = list("topics");
     stream = value("stream", "", StreamPattern::requireName);
@@ -180,7 +183,7 @@ final class Settings {
   private <T> T value(String name, String otherwise, Function<String, T> parser) {
     try {
       return parser.apply(get(name).orElse(otherwise));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | DateTimeException e) {
       throw new CommandException(Exit.USAGE, PREFIX + name + ": " + e.getMessage(), e);
     }
   }

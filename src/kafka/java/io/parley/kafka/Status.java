@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How far all copies together have come.
+ * How far all instances together have come.
  *
  * @param lag the offsets that wait to be read, and for roll-ups also those that wait to be sent
  * @param until the least {@link Progress#until}
