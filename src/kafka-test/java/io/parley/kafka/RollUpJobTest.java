@@ -157,10 +157,15 @@ class RollUpJobTest {
 
   @ParameterizedTest
   @CsvSource({
-    "processing.guarantee, at_least_once", "consumer.isolation.level, read_uncommitted",
-    "auto.offset.reset, latest", "parley.topics, a-roll-ups",
-    "parley.window, month", "parley.flush, 0s",
-    "parley.stream, ''", "parley.windows, hour"
+    "processing.guarantee, at_least_once",
+    "consumer.isolation.level, read_uncommitted",
+    "auto.offset.reset, latest",
+    "parley.topics, a-roll-ups",
+    "parley.window, month",
+    "parley.flush, 0s",
+    "parley.flush, 5",
+    "parley.stream, ''",
+    "parley.windows, hour"
   })
   void aRefusedSettingIsNamed(String name, String value) {
     var refusal = assertThrows(CommandException.class, () -> settings(SUM, name + "=" + value));

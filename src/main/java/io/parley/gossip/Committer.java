@@ -61,7 +61,7 @@ public final class Committer {
    * @throws StoreException if the store fails; nothing of the batch is visible, nothing was sent
    */
   public void commit(WriteBatch batch) {
-    commit(batch, () -> {});
+    commitAndPublish(batch, () -> {});
   }
 
   /**
@@ -69,7 +69,7 @@ public final class Committer {
    *
    * @param publish makes the commit visible to readers, before any peer gets an acknowledgement
    */
-  public void commit(WriteBatch batch, Runnable publish) {
+  public void commitAndPublish(WriteBatch batch, Runnable publish) {
     ReplicaState before = replica.state();
     if (!batch.isEmpty()) {
       try {

@@ -176,7 +176,7 @@ public final class GroupCommit {
     long before = System.nanoTime();
 
     Changes changes = batch.changes();
-    committer.commit(batch, () -> publish(batch, changes, writes.size(), before));
+    committer.commitAndPublish(batch, () -> publish(batch, changes, writes.size(), before));
     if (again) {
       maintenance.set(work);
     }

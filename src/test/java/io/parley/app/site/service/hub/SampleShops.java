@@ -26,6 +26,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.IdWindow;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +148,10 @@ public final class SampleShops {
 
   private Entry delivered() {
     company.run(8);
-    return log().get(log().size() - 1);
+    return log().stream()
+        .filter(entry -> !entry.stream().equals(StatementStreams.MANIFESTS))
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
   }
 
   public List<Entry> log() {
