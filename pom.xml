@@ -5,7 +5,7 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley</artifactId>
-  <version>1.1.0-SNAPSHOT</version>
+  <version>1.1.0</version>
   <packaging>war</packaging>
 
   <name>Parley</name>
@@ -50,13 +50,13 @@
     <h2.version>2.2.224</h2.version>
     <!-- Also in server-config/wildfly/postgresql/module.xml. -->
     <postgresql.version>42.7.15</postgresql.version>
-    <postgresql.binaries.version>15.15.0</postgresql.binaries.version>
+    <postgresql.binaries.version>15.19.0</postgresql.binaries.version>
     <!-- The profiles "mac", "linux-arm" and "alpine" choose other binaries, as PostgresArchive does. -->
     <postgresql.platform>linux-amd64</postgresql.platform>
     <junit.version>5.13.4</junit.version>
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.5.6</surefire.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.4.2</archunit.version>
     <jazzer.version>0.28.0</jazzer.version>
     <cloudevents.version>4.0.1</cloudevents.version>
     <selenium.version>4.54.0</selenium.version>
@@ -146,7 +146,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.22.1</version>
+        <version>2.22.4</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -154,7 +154,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.1.Final</version>
+        <version>3.6.3.Final</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -475,7 +475,7 @@
     <dependency>
       <groupId>org.eclipse</groupId>
       <artifactId>yasson</artifactId>
-      <version>3.0.4</version>
+      <version>3.0.5</version>
       <scope>test</scope>
     </dependency>
     <!-- Compares today's jars with the released ones. -->
@@ -645,12 +645,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.6.4</version>
         </plugin>
       </plugins>
     </pluginManagement>

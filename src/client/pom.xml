@@ -4,14 +4,14 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.parley</groupId>
   <artifactId>parley-client</artifactId>
-  <version>1.1.0-SNAPSHOT</version>
+  <version>1.1.0</version>
   <name>Parley client</name>
   <dependencies>
     <!-- JSON-B, for Codec.json outside a Jakarta EE server. -->
     <dependency>
       <groupId>org.eclipse</groupId>
       <artifactId>yasson</artifactId>
-      <version>3.0.4</version>
+      <version>3.0.5</version>
       <scope>runtime</scope>
     </dependency>
     <!-- Yasson would bring a version that has CVE-2026-9563. -->
