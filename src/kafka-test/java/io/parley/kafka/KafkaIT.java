@@ -3,6 +3,7 @@ package io.parley.kafka;
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.Program;
 import io.parley.cli.support.Exit;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -116,6 +118,23 @@ class KafkaIT extends KafkaFixture {
       assertEquals("acme,111", one.drain(), one.name);
       one.assertDeadLetters(Stream.of("{}"));
     }
+  }
+
+  @Test
+  void aPartitionThatIsAddedIsReadWithoutARestart() throws Exception {
+    createTopic("grown", 1);
+    Pipeline one = new Pipeline("grown", true, SUM, "");
+    send("grown", "{'n':1}");
+    KafkaProgram program = one.start();
+    assertHas("events: 1", one.await());
+    assertFalse(program.output().contains("there is no topic"), program.output());
+
+    admin.createPartitions(Map.of("grown", NewPartitions.increaseTo(2))).all().get();
+    byte[] value = "{\"n\":10}".getBytes(UTF_8);
+    producer.send(new ProducerRecord<>("grown", 1, "acme".getBytes(UTF_8), value)).get();
+    assertHas("events: 2", one.await());
+    program.stop();
+    assertEquals("acme,11", one.drain());
   }
 
   @Test

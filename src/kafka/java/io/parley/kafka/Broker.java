@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -124,6 +126,10 @@ final class Broker implements AutoCloseable {
         await(admin.createTopics(List.of(wanted)).all());
       } catch (TopicExistsException e) {
         // Another instance has started at the same time.
+      }
+      // The brokers learn of a topic a moment after the controller, which is not worth a warning.
+      for (int polls = 0; polls < 50 && !topics().contains(topic); polls++) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
       }
     }
   }
