@@ -171,4 +171,13 @@ class ViewsCommandTest extends ViewFixture {
       piped(TEXT, command).expect(6, "release has no views");
     }
   }
+
+  @Test
+  void aFilterThatExcludesAValueWarnsOfEntriesWithoutOne() {
+    piped("{\"t\":1,\"n\":2}\n{\"t\":2}\n", "append gaps").expect(0);
+    String view = "{\"streams\":[\"gaps\"],\"filter\":\"n %s 7\",\"where\":{\"/t\":[%s]}}";
+    piped(view.formatted("<>", "1,2"), "views define g").expect(0, "skips 1", "is distinct from");
+    assertEquals("", piped(view.formatted("<>", "1"), "views define g").expect(0).err());
+    assertEquals("", piped(view.formatted("=", "1,2"), "views define g").expect(0).err());
+  }
 }

@@ -5,12 +5,17 @@ import io.parley.json.Pointer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the formulas of a definition that are valid, but may not do what was meant. */
 public final class FormulaWarnings {
   private static final String OVER_TOTALS =
       " row by row. For a ratio of totals, define a sum for each side, and use a formula over totals: parley totals VIEW --derive 'rate=round(tips / amount, 4)'";
+
+  /** A division by an exchange rate or a tax rate converts an amount, and amounts do add up. */
+  private static final Pattern CONVERSION =
+      Pattern.compile("(?i)(rate|factor)(?-i:(?![a-z]))|\\bfx|exchange");
 
   private FormulaWarnings() {}
 
@@ -42,7 +47,11 @@ public final class FormulaWarnings {
     for (int i = 0; i < formulas.computed().size(); i++) {
       Formulas.Computed one = formulas.computed().get(i);
       Traits traits = one.formula().traits();
-      if (summed.get(i) && readsPayload(formulas, traits.divisors())) {
+      List<Pointer> divisors =
+          traits.divisors().stream()
+              .filter(path -> !CONVERSION.matcher(path.text()).find())
+              .toList();
+      if (summed.get(i) && readsPayload(formulas, divisors)) {
         warnings.add(
             "computed." + one.name() + ": this ratio is computed and added up" + OVER_TOTALS);
       } else if (traits.dividesBySum()) {

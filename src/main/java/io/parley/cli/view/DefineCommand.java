@@ -102,15 +102,35 @@ final class DefineCommand extends OneView {
       view.texts("warnings").stream()
           .filter(one -> !accepted.contains(one))
           .forEach(terminal()::warn);
+      if (!ifAbsent || before.isEmpty()) {
+        warnOfAbsentValues(text, view.object("definition").text("filter"));
+      }
     }
+  }
+
+  /** Whoever excludes one value rarely means to exclude the entries that have none. */
+  private void warnOfAbsentValues(String text, String filter) {
+    if (filter.matches("(?is).*(<>|!=|\\bnot\\b).*")) {
+      try {
+        trial(text).texts("warnings").stream()
+            .filter(warning -> warning.startsWith("filter: it skips"))
+            .forEach(terminal()::warn);
+      } catch (CommandException e) {
+        // The view is stored, so the command has succeeded.
+      }
+    }
+  }
+
+  private Fields trial(String text) {
+    Query query = new Query();
+    query.add("dryRun", "true");
+    query.add("from", from);
+    return put(path() + "?" + query, text);
   }
 
   /** Returns the warnings that the user has accepted. */
   private List<String> confirmDrops(String text) {
-    Query query = new Query();
-    query.add("dryRun", "true");
-    query.add("from", from);
-    List<String> dropped = put(path() + "?" + query, text).texts("dropped");
+    List<String> dropped = trial(text).texts("dropped");
     dropped.forEach(terminal()::warn);
     if (!dropped.isEmpty() && !terminal().confirm("Change what these periods bill?")) {
       throw new CommandException(

@@ -459,6 +459,9 @@ class ViewRoutesTest {
       value = {
         "round(sum(Tip)/sum(Amount),4) # --derive",
         "round(Tip / nullif(Amount, 0), 4) # added up row by row",
+        "round(amount / exchange_rate, 2) #",
+        "round(gross / (1 + vatRate), 2) #",
+        "round(cost / generated, 2) # added up row by row",
         "case when coupon = '' then 10 else 8 end # can never be true",
         "case trim(coupon) when 'NULL' then 1 end # coupon is null",
         "case when coalesce(coupon, '') = '' then round(Amount / vat) end #"
