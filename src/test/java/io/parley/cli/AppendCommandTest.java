@@ -83,7 +83,12 @@ class AppendCommandTest extends CommandFixture {
     String both = first + "{\"id\":2}\n";
     piped(first, command).expect(0);
     piped(both, command).expect(0, "Appended 1", "skipped 1");
-    piped(both, command).expect(7, "has all entries", "--source");
+    piped(both, command).expect(0, "skipped 2");
+    cluster.next("/batch", problem(403, "forbidden", "no right"));
+    piped(both, command).expect(7, "has all entries", "append/s/");
+    cluster.split();
+    piped(both, command).expect(7, "not confirmed");
+    cluster.heal();
     piped(both, command + " --source till").expect(0, "skipped 2");
     assertEquals(both, payloads());
   }
@@ -196,5 +201,16 @@ class AppendCommandTest extends CommandFixture {
     parley("append s --growing --finished").expect(2, "--growing");
     parley("append a/b").expect(2, "a/b");
     parley("append s --text --key-field k").expect(2, "--key-field");
+  }
+
+  @Test
+  void aPipeWarnsWhereAnotherRunWouldDoubleIt() {
+    cluster.next("/batch", cluster::swallow);
+    piped("1\n2\n", "append s --retry 0s").expect(3, "may have stored the input up to line 2");
+    piped("1\n{]\n", "append s").expect(2, "up to line 1", "send only the rest");
+    piped("a,b\n1,2\n", "append s --csv").expect(0, "count twice");
+    assertEquals("", piped("a,b\n1,2\n", "append t --csv --source p").expect(0).err());
+    assertEquals("", piped("a,b\n1,2\n", "append u --csv --row-ids").expect(0).err());
+    assertEquals("", piped("1\n", "append s").expect(0).err());
   }
 }

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.remote.Fields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -242,5 +244,48 @@ class AppendSupersedeTest extends ExportsFixture {
     assertEquals("4 for 9", totals());
     parley("append t", write("d.csv", "k,n\nx,1\n"), write("e.csv", "k,n\ny,2\nx,1\n"))
         .expect(0, "never rewrites");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"eve", "eve bob ann", "ann bob joe eve"})
+  void anErasedRowThatGetsAnotherNumberIsNamed(String given) throws IOException {
+    String append =
+        "append s --id-field r --row-ids --key-field who --removed-rows skip --replace --batch 1 --header-line 1";
+    parley(append, write("a.csv", "r,who\nr1,ann\nr1,bob\nr1,eve\nr2,tom\n")).expect(0);
+    parley("erase --key eve --reason asked").expect(0);
+    assertEquals("", parley(append, write("b.csv", "r,who\nr2,tim\nr2,tom\n")).expect(0).err());
+    parley(append, write("c.csv", "r,who\n" + given.replaceAll("(\\w+) ?", "r1,$1\n")))
+        .expect(0, "must be removed again");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--csv", "--row-ids", "--id-field=Id"})
+  void theAdviceForASupersededRollingWindowBringsItsOldRowsBack(String ids) throws IOException {
+    defineView("Date", "Cost");
+    parley("append s", ids, costs("a.csv", "a11 b22")).expect(0);
+    Path next = costs("b.csv", "b22 c34");
+    parley("append s --supersede a.csv --dry-run", ids, next).expect(0, "begins later");
+    parley("append s --supersede a.csv", ids, next).expect(0, "begins later");
+    parley("append s --removed-rows restore", ids, costs("old.csv", "a11")).expect(0);
+    assertEquals("3 for 7", totals());
+    assertEquals("", parley("append s --supersede b.csv", ids, costs("c.csv", "c35")).err());
+  }
+
+  @Test
+  void rowsThatAnEarlierReleaseSkippedAreNamed() throws IOException {
+    parley("append s --id-field Id", costs("a.csv", "a11"), costs("b.csv", "b12 a11")).expect(0);
+    String names = parley("registers list append/ --json").expect(0).out();
+    for (MatchResult name : Pattern.compile("append/s/\\w{32}").matcher(names).results().toList()) {
+      Fields value = Fields.parse(parley("registers get", name.group()).out()).orElseThrow();
+      value.json().remove("ranges");
+      cluster.batch(Fields.of("op", "put", "name", name.group(), "json", value.json()).toString());
+    }
+    parley("append s --id-field Id --supersede b.csv", costs("c.csv", "b13"))
+        .expect(0, "1.0.0 skipped");
+    assertFalse(
+        parley("append s --id-field Id --supersede a.csv", costs("d.csv", "a13"))
+            .expect(0)
+            .err()
+            .contains("1.0.0"));
   }
 }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +33,8 @@ final class BatchSender {
   private final @Nullable Resumption resumption;
   private final LoadOptions options;
   private final RowCorrections corrections;
+  private final ShiftedRows shifts;
+  private final Bookmarks bookmarks;
   private final Report report;
   private final TimeCoverage coverage;
   private final boolean events;
@@ -66,6 +67,8 @@ final class BatchSender {
     this.resumption = resumption;
     this.options = input.options();
     this.corrections = new RowCorrections(target, input);
+    this.shifts = new ShiftedRows(corrections);
+    this.bookmarks = new Bookmarks(target, stream);
     this.pretended = pretended;
     this.report = report;
     this.coverage = coverage;
@@ -140,8 +143,8 @@ final class BatchSender {
               .filter(row -> !row.event.isEmpty() && row.standing != Standing.REPEATED)
               .toList());
     }
-    if (options.numbersIds() && options.replaces() && !options.restores()) {
-      warnOfShifts(batch);
+    if (options.numbersIds() && !options.restores()) {
+      shifts.warn(batch);
     }
     if (pretended != null) {
       batch.forEach(row -> pretend(row, pretended));
@@ -163,19 +166,11 @@ final class BatchSender {
     if (end < batch.size()) {
       throw LoadException.refusal(changed(batch.get(end)));
     }
-    if (last && unawaited) {
-      target.endedWithoutWrite();
-    }
-  }
-
-  private static void warnOfShifts(List<Row> batch) {
-    Function<Row, String> shared = row -> row.event.replaceFirst("(#[0-9]+)?\"$", "");
-    var removed = batch.stream().filter(row -> row.standing.isRemoved()).map(shared).toList();
-    for (Row row : batch) {
-      if (row.standing == Standing.CHANGED && removed.contains(shared.apply(row))) {
-        row.warning =
-            "it shares its id with an erased or voided row. If their order has changed, it is that row, and must be removed again";
+    if (last && unawaited && target.awaitsReplication()) {
+      if (options.has(Option.UNCHECKED) || !bookmarks.touch()) {
+        target.endedWithoutWrite();
       }
+      target.requireReplicated();
     }
   }
 
@@ -249,6 +244,12 @@ final class BatchSender {
     try {
       commit(batch, last);
     } catch (Target.Failure e) {
+      if (resumption == null && !options.hasIds() && e.mayHaveTakenEffect()) {
+        report.warning(
+            Problem.of(
+                "the node may have stored the input up to %s, and another run would append it again. Check with parley tail, and give a pipe --source NAME next time"
+                    .formatted(batch.get(batch.size() - 1).line.place())));
+      }
       if (!e.isCausedByALine()) {
         throw e.saying(e.reason());
       }

@@ -128,6 +128,19 @@ final class Bookmarks {
     }
   }
 
+  /** Makes a write that changes no value, so that there is one to wait for. False if refused. */
+  boolean touch() {
+    try {
+      var unused = target.retrying(() -> target.batch(put(RECENT, recent())));
+      return true;
+    } catch (Target.Failure e) {
+      if (e.status != 403 && e.status != 507) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   /** Fails unless the user may write these registers. It changes none of their values. */
   void requireWritable() {
     try {

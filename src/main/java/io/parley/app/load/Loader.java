@@ -51,7 +51,17 @@ public final class Loader {
     if (input.options().supersedes()) {
       supersede(input, report);
     } else {
-      run(input, identify(input, report, false), report, false);
+      Recognition.Result found = identify(input, report, false);
+      run(input, found, report, false);
+      // A table is an export, which people load again. Other pipes mostly carry live events.
+      if (found == null
+          && !input.options().hasIds()
+          && input.format().isTable()
+          && !report.isEmpty()) {
+        report.warning(
+            Problem.of(
+                "piped rows without ids count twice if you load them again, and --undo cannot take them back. Next time, name the file, or give --id-field or --source"));
+      }
     }
   }
 
@@ -168,6 +178,9 @@ public final class Loader {
     BatchSender sender =
         new BatchSender(
             target, stream, input, resumption, dryRun ? pretended : null, scan.coverage, report);
+    if (resumption != null) {
+      resumption.coverage = scan.coverage;
+    }
     boolean review = resumption != null && reviews(input.options(), resumption.start());
     try {
       Appending appending = new Appending(input, sender, scan, report, dryRun);

@@ -108,6 +108,15 @@ final class RecentFiles {
     return ChronoUnit.MICROS.between(Instant.EPOCH, time);
   }
 
+  /** The {@link TimeCoverage#summary} of a source; empty unless it is a recent one. */
+  JsonObject coverageOf(String source) {
+    return files.stream()
+        .filter(file -> file.source().equals(source))
+        .map(File::coverage)
+        .findFirst()
+        .orElse(JsonValue.EMPTY_JSON_OBJECT);
+  }
+
   /** Returns whether it knew the source. */
   boolean forget(String source) {
     return files.removeIf(file -> file.source().equals(source));

@@ -51,6 +51,9 @@ final class Resumption {
   /** Is saved with each batch; see {@link History#superseding}. */
   List<String> superseding;
 
+  /** The times of the rows that this run has read. */
+  TimeCoverage coverage = new TimeCoverage();
+
   private Kind kind;
   private Load load;
 

@@ -184,7 +184,15 @@ final class Supersession {
       predecessors.remove(tried.source());
     }
     predecessors.values().removeIf(file -> file.history().successor() != null);
-    predecessors.values().forEach(file -> survey(file, tried.found, report));
+    RecentFiles recent = new RecentFiles(bookmarks.recent());
+    for (Stored file : predecessors.values()) {
+      survey(file, tried.found, report);
+      if (lacking.size() > 0 && tried.coverage.hasMovedOnFrom(recent.coverageOf(file.source()))) {
+        report.note(
+            "begins later than %s, and voids the rows before its first day too. If those still count, load a file of only those rows with --removed-rows restore, and give a rolling export ids and --replace instead of --supersede"
+                .formatted(file.history().path()));
+      }
+    }
     if (predecessors.isEmpty() && input.options().has(Option.SUPERSEDE)) {
       report.note("is the named load or has superseded it already, so nothing is voided");
     }
@@ -202,6 +210,15 @@ final class Supersession {
     for (Load load : history.loads()) {
       entries.addAll(load.added);
       load.unconfirmed.forEach(voids::add);
+    }
+    // Release 1.0.0 recorded only the entries that a load had added.
+    if (!"".equals(history.ids())
+        && history.rows().size() == 0
+        && entries.size() < file.bookmark().lines()
+        && history.loads().stream().allMatch(load -> load.unconfirmed.isEmpty())) {
+      report.note(
+          "cannot void the rows of %s that version 1.0.0 skipped as known. If it lacks any of those, void them with parley correct"
+              .formatted(history.path()));
     }
     entries.forEachEvent(voids::add);
     voids.flush();

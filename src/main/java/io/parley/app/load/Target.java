@@ -32,6 +32,11 @@ public interface Target {
       return status == 400 || status == 409 || status == 413;
     }
 
+    /** Whether a write may be stored nonetheless, perhaps by an attempt before this one. */
+    boolean mayHaveTakenEffect() {
+      return status == 0 || (status >= 500 && status != 507);
+    }
+
     /** The detail without the line's number within the request, which means nothing to the user. */
     String reason() {
       return String.valueOf(getMessage())

@@ -143,6 +143,16 @@ final class TimeCoverage {
         || others.getValuesAs(JsonNumber::intValue).stream().anyMatch(owners::get);
   }
 
+  /**
+   * Whether it begins on a later day than the other file and ends later, as a rolling window does.
+   */
+  boolean hasMovedOnFrom(JsonObject summary) {
+    Times times = columns.get(summary.getString("column", ""));
+    return times != null
+        && times.span.getMin() / DAY > JsonText.number(summary, "from") / DAY
+        && times.span.getMax() > JsonText.number(summary, "to");
+  }
+
   boolean endsBefore(JsonObject summary) {
     Times times = columns.get(summary.getString("column", ""));
     return times != null && times.span.getMax() < JsonText.number(summary, "to");

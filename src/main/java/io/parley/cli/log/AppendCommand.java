@@ -324,7 +324,7 @@ public final class AppendCommand extends NodeCommand {
                           Units.entries(done.number("new")),
                           report.lastPlace(),
                           !done.has("source") && !input.options().hasIds()
-                              ? "Without --source, another run appends them again."
+                              ? "Another run appends them again, so send only the rest. Next time, give --source NAME."
                               : "The same command continues from there."));
         } else if (e instanceof BadLineException) {
           terminal().error(label(path) + "Nothing was appended.");

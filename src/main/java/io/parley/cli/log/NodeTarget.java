@@ -167,8 +167,8 @@ final class NodeTarget implements Target {
     if (nodes != null) {
       throw new CommandException(
           Exit.NOT_READY,
-          "the node has all entries, but --nodes %s is not confirmed, because the last ones needed no append. To confirm it, add --source NAME"
-              .formatted(nodes));
+          "the node has all entries, but --nodes %s is not confirmed, because the last ones needed no append. To confirm it, run it without --unchecked, as a user who may read and write names under append/%s/"
+              .formatted(nodes, stream));
     }
   }
 }

@@ -1,0 +1,94 @@
+package io.parley.app.load;
+
+import io.parley.app.load.option.JsonText;
+import io.parley.app.load.read.HashTable;
+import io.parley.app.load.read.Line;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Warns of rows that may bring an erased or voided row back. Rows that share an id are numbered by
+ * position, so a removed row gets another number if the exporter adds, drops or moves a neighbour.
+ *
+ * <p>The lower numbers of an id come earlier in the input. The higher ones may come in a later
+ * batch or not at all, so the node is asked about them, once for each id with a replaced row.
+ */
+final class ShiftedRows {
+  private final RowCorrections corrections;
+
+  /** The shared ids that have a removed row. */
+  private final HashTable removed = new HashTable();
+
+  /** The shared ids whose higher numbers have been looked up. */
+  private final HashTable searched = new HashTable();
+
+  private record NumberedId(String shared, long number) {
+    static NumberedId of(Row row) {
+      String id = String.valueOf(row.line.id());
+      String shared = id.replaceFirst("#[0-9]+\\z", "");
+      return new NumberedId(
+          shared, shared.equals(id) ? 1 : Long.parseLong(id.substring(shared.length() + 1)));
+    }
+
+    long hash() {
+      return HashTable.hash(shared);
+    }
+
+    /** A row that serves only to look up a higher number. */
+    Row after(int distance) {
+      String id = shared + "#" + (number + distance);
+      Line bare = new Line("", "", id, null, "\"json\":{}", null, "", false, null);
+      String event = BatchSender.OWN + "\"id\":" + JsonText.quote(id);
+      return new Row(bare, event, "?", Bookmark.START, Standing.UNCERTAIN);
+    }
+  }
+
+  ShiftedRows(RowCorrections corrections) {
+    this.corrections = corrections;
+  }
+
+  /** Takes the batches in the input's order, once their rows have been looked up. */
+  void warn(List<Row> batch) {
+    // A row that an earlier run has read from this very input has not moved.
+    List<Row> rows = batch.stream().filter(row -> !row.wasAppended()).toList();
+    noteRemoved(rows);
+    List<NumberedId> replaced = new ArrayList<>();
+    for (NumberedId id : rows.stream().filter(corrections::applies).map(NumberedId::of).toList()) {
+      if (searched.get(id.hash()) == 0) {
+        searched.put(id.hash(), 1);
+        replaced.add(id);
+      }
+    }
+    searchAbove(replaced);
+    for (Row row : rows) {
+      if ((row.needsAppending() || corrections.applies(row))
+          && removed.get(NumberedId.of(row).hash()) != 0) {
+        row.warning =
+            "it shares its id with an erased or voided row. If their order has changed, it is that row, and must be removed again";
+      }
+    }
+  }
+
+  /** Goes on until the stream lacks a number, in steps that grow to the size of a request. */
+  private void searchAbove(List<NumberedId> ids) {
+    for (int step = 1; !ids.isEmpty(); step = Math.min(2 * step, RowCorrections.MAX_LINES)) {
+      List<Row> asked = new ArrayList<>();
+      List<Row> highest = new ArrayList<>();
+      for (NumberedId id : ids) {
+        for (int distance = 1; distance <= step; distance++) {
+          asked.add(id.after(distance));
+        }
+        highest.add(asked.get(asked.size() - 1));
+      }
+      corrections.lookUp(asked);
+      noteRemoved(asked);
+      ids = highest.stream().filter(row -> !row.needsAppending()).map(NumberedId::of).toList();
+    }
+  }
+
+  private void noteRemoved(List<Row> rows) {
+    rows.stream()
+        .filter(row -> row.standing.isRemoved())
+        .forEach(row -> removed.put(NumberedId.of(row).hash(), 1));
+  }
+}
