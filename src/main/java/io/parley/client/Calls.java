@@ -322,7 +322,13 @@ final class Calls {
   static Exception failure(HttpResponse<byte[]> response) {
     return refusal(response)
         .map(Exception.class::cast)
-        .orElseGet(() -> new IOException(response.uri() + " responded " + response.statusCode()));
+        .orElseGet(
+            () ->
+                new IOException(
+                    response.uri()
+                        + " responded "
+                        + response.statusCode()
+                        + (response.statusCode() == 200 ? " without Parley's result" : "")));
   }
 
   /** Whether a node has refused a request that was meant for another. */

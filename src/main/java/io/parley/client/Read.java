@@ -28,7 +28,18 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
   }
 
   boolean isSuccess() {
-    return answer != null && answer.statusCode() / 100 == 2;
+    return answer != null && answer.statusCode() / 100 == 2 && !isFromServerOrProxy(answer);
+  }
+
+  /**
+   * A starting Payara can respond with an empty 200, and a proxy with a page of its own. Neither
+   * confirms a write. The value that a GET returns may well be empty or HTML.
+   */
+  private static boolean isFromServerOrProxy(HttpResponse<byte[]> response) {
+    return response.statusCode() == 200
+        && !response.request().method().equals("GET")
+        && (response.body().length == 0
+            || response.headers().firstValue("Content-Type").orElse("").startsWith("text/html"));
   }
 
   /** Whether the result is final, so that asking another node would not help. */

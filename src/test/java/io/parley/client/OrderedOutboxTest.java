@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the senders of batches and corrections step by step. A new sender is a restart, and has no
@@ -294,5 +295,25 @@ class OrderedOutboxTest {
     } finally {
       pool.dispose();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "<h1>Back soon</h1>"})
+  void aRowOutlivesA200ThatIsNotParleys(String page) throws Exception {
+    cluster.next(
+        "/batch",
+        exchange -> {
+          if (!page.isEmpty()) {
+            exchange.getResponseHeaders().set("Content-Type", "text/html");
+          }
+          LoopbackCluster.json(200, page).handle(exchange);
+        });
+    database.transaction().begin();
+    outbox.add(order(5));
+    database.transaction().commit();
+    drain();
+    drain();
+    assertEquals(List.of("5"), history());
+    assertEquals(0, rows());
   }
 }
