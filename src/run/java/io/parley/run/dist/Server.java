@@ -91,6 +91,7 @@ public final class Server {
         Secrets.file(Files.createDirectories(data.path().resolve("tls")).resolve("secret"));
       }
       Address.explain(settings, data, System.out);
+      backupWarning(settings).ifPresent(System.err::println);
       Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), forLauncher(settings));
     }
   }
@@ -112,7 +113,20 @@ public final class Server {
     prepare(settings, data, false);
     Cluster.check(forLauncher(settings), stopped);
     Address.explain(settings, data, System.err);
+    backupWarning(settings).ifPresent(System.err::println);
     System.out.print(ServiceUnit.of(home, data, settings));
+  }
+
+  /** Only a continuous backup has the node's keys. */
+  static Optional<String> backupWarning(Properties settings) {
+    boolean unencrypted =
+        Boolean.parseBoolean(settings.getProperty("parley.backup.continuous", "").strip())
+            && settings.getProperty("parley.backup.passphrase-file", "").isBlank()
+            && variable("PARLEY_BACKUP_PASSPHRASE_FILE").isEmpty();
+    return unencrypted
+        ? Optional.of(
+            "warning: the backup is not encrypted and has the node's keys, so whoever can read it can act as an administrator. To encrypt it, add --passphrase-file FILE")
+        : Optional.empty();
   }
 
   /** Completes and checks the settings, and returns the options of the node's JVM. */

@@ -121,4 +121,16 @@ class ServerTest {
         "new\n",
         Files.readString(Path.of(data.settings(Map.of()).getProperty("parley.link.token-file"))));
   }
+
+  @Test
+  void onlyABackupWithoutAPassphraseGetsAWarning() throws Exception {
+    DataFolder data = DataFolder.open(folder, HOME);
+    assertTrue(Server.backupWarning(data.settings(Map.of())).isEmpty());
+    save("--backup", folder.resolve("usb"));
+    assertTrue(Server.backupWarning(data.settings(Map.of())).isPresent());
+    save(
+        "--passphrase-file",
+        Files.writeString(folder.resolve("given"), "a long enough passphrase"));
+    assertTrue(Server.backupWarning(data.settings(Map.of())).isEmpty());
+  }
 }
