@@ -9077,6 +9077,8 @@ components:
           description: The billed entries that it takes, and that totals include again once their period has expired
           items: {$ref: '#/components/schemas/ErasedInPeriod'}
         dryRun: {type: boolean, description: 'Present if nothing was erased. `entries`, `more` and `skippedStreams` then say nothing'}
+        found: {type: integer, format: int64, description: 'In a dry run, the entries that it would erase at this node. Of a key, it counts up to 100,000 and does not search the archive'}
+        otherCases: {type: array, items: {type: string, enum: [lower, upper, title]}, description: 'Present if entries in the database have the key in these other cases, and so are not erased'}
         remaining:
           type: array
           description: For a key, the entries and statement lines that still have it as a view's key or as a field's value

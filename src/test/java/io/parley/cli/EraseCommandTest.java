@@ -183,4 +183,20 @@ class EraseCommandTest extends CommandFixture {
         json(200, "{'erasures':{'finished':true},'warnings':['erasure at site berlin: notices']}"));
     parley("erase --check").expect(0, "warning: erasure at site berlin: notices");
   }
+
+  @Test
+  void itCountsBeforehandAndPointsOutAKeyInAnotherCase() {
+    piped("1\n2\n", "append a --key emil").expect(0);
+    piped("3\n", "append b --key Emil").expect(0);
+    parley("erase --key EMIL --reason r --dry-run")
+        .expect(0, "Found 0 entries", "must match exactly", "in lower case", "in title case");
+    assertEquals(
+        "",
+        parley("erase --key emil --stream a --reason r --dry-run")
+            .expect(0, "Found 2 entries")
+            .err());
+    parley("erase --key emil --reason r").expect(0, "Erased 2 entries", "in title case");
+    assertEquals("", parley("erase --key Emil --reason r").expect(0, "Erased 1 entry").err());
+    parley("erase --key emil --reason r --mentions").expect(0, "must match exactly");
+  }
 }

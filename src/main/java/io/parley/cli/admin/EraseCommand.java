@@ -98,6 +98,13 @@ public final class EraseCommand extends NodeCommand {
           preview,
           () -> {
             terminal().print("Dry run: nothing was erased");
+            if (preview.has("found")) {
+              terminal()
+                  .print(
+                      "Found %s to erase at this node"
+                          .formatted(Units.entries(preview.number("found"))));
+              warnIfNone(preview.number("found"));
+            }
             ErasureImpact.warnings(preview, mentions, stream != null).forEach(terminal()::error);
           });
       return Exit.OK;
@@ -229,11 +236,7 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
-    if (key != null && !mentions && result.number("entries") == 0) {
-      terminal()
-          .error(
-              "note: archived entries are not counted. --key is an entry's own key (Parley-Key or partitionkey), which a view's key need not be");
-    }
+    warnIfNone(result.number("entries"));
     List<String> skipped = new ArrayList<>(result.texts("skippedPatterns"));
     skipped.addAll(result.texts("skippedStreams"));
     List<String> statements = skipped.stream().filter(StatementStreams::holdsStatements).toList();
@@ -249,6 +252,20 @@ public final class EraseCommand extends NodeCommand {
       terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
     }
     ErasureImpact.warnings(result, mentions, stream != null).forEach(terminal()::error);
+  }
+
+  private void warnIfNone(long entries) {
+    if (key == null || entries > 0) {
+      return;
+    }
+    terminal()
+        .warn(
+            "found no entry to erase, but archived ones are not counted. A key must match exactly, so check its spelling and case");
+    if (!mentions) {
+      terminal()
+          .error(
+              "note: --key is an entry's own key (Parley-Key or partitionkey), which a view's key need not be");
+    }
   }
 
   private Fields progress() {

@@ -58,6 +58,11 @@ final class ErasureImpact {
    */
   static List<String> warnings(Fields result, boolean mentions, boolean oneStream) {
     List<String> lines = new ArrayList<>();
+    for (String other : result.texts("otherCases")) {
+      lines.add(
+          "warning: entries that have this key in %s case are not erased. If it means the same, repeat this with that spelling"
+              .formatted(other));
+    }
     if (result.flag("copiesUnknown")) {
       lines.add(
           "warning: the entry had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site");

@@ -90,6 +90,10 @@ public final class ErasureWrites {
                 "remaining",
                 Json.array(List.copyOf(impact.remaining().entrySet()), ErasureWrites::remaining));
     erasures.numberReadAs(key).ifPresent(text -> members.add("numberReadAs", text));
+    List<String> otherCases = erasures.otherCases(key, stream.orElse(null));
+    if (!otherCases.isEmpty()) {
+      members.add("otherCases", Json.strings(otherCases));
+    }
     return prepared(erasure, members.build(), reason, request);
   }
 
@@ -99,7 +103,9 @@ public final class ErasureWrites {
         result -> RetentionJson.result(result).addAll(Json.PROVIDER.createObjectBuilder(impact));
     return new Prepared(
         new DataWrite<>(erasure.write(), json, request),
-        json.apply(data.retention().nothingErased(reason)).add("dryRun", true));
+        json.apply(data.retention().nothingErased(reason))
+            .add("dryRun", true)
+            .add("found", erasure.found()));
   }
 
   private static String reason(Optional<String> text) {

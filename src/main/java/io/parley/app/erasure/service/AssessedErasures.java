@@ -19,11 +19,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +40,14 @@ public record AssessedErasures(
   /** A request that erases what it finds is worth a longer search. */
   private static final Duration TO_ERASE = Duration.ofSeconds(15);
 
-  /** An erasure that is ready for the writer. */
-  public record Assessed(Write<Erasures.Result> write, Impact impact) {}
+  private static final Pattern INITIAL = Pattern.compile("(?<!\\S)\\p{L}");
+
+  /**
+   * An erasure that is ready for the writer.
+   *
+   * @param found how many of its entries this node has found; the archive may have more
+   */
+  public record Assessed(Write<Erasures.Result> write, Impact impact, long found) {}
 
   /** The erasure of an entry, its equal copies and all versions of its event. */
   public Assessed ofEntry(Target target, String reason, @Nullable String by) {
@@ -59,7 +68,8 @@ public record AssessedErasures(
                 }));
     return new Assessed(
         retention.erasing(target, reason, by),
-        impact(billing, Map.of(), search, target.hasUnknownCopies()));
+        impact(billing, Map.of(), search, target.hasUnknownCopies()),
+        entries.size());
   }
 
   /** The erasure of a key and, if the request says so, of its mentions. */
@@ -131,7 +141,31 @@ public record AssessedErasures(
             .toList();
     return new Assessed(
         later.isEmpty() ? write : followed(write, later),
-        impact(billing, mentions.remaining(further), search, false));
+        impact(billing, mentions.remaining(further), search, false),
+        Stream.concat(erased.keySet().stream(), further.stream().map(EntryRef::of))
+            .distinct()
+            .count());
+  }
+
+  /**
+   * The other cases in which entries have the key. It does not return those spellings, because a
+   * response can outlive the erasure.
+   */
+  public List<String> otherCases(String key, @Nullable String stream) {
+    String lower = key.toLowerCase(Locale.ROOT);
+    Map<String, String> cases = new LinkedHashMap<>();
+    cases.put(lower, "lower");
+    cases.putIfAbsent(key.toUpperCase(Locale.ROOT), "upper");
+    cases.putIfAbsent(
+        INITIAL.matcher(lower).replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT)),
+        "title");
+    cases.remove(key);
+    Predicate<String> searched =
+        name -> stream == null ? !StatementStreams.holdsStatements(name) : stream.equals(name);
+    cases
+        .keySet()
+        .removeIf(other -> retention.stored(other).stream().map(Entry::stream).noneMatch(searched));
+    return List.copyOf(cases.values());
   }
 
   /** The other text under which views have a key that a payload writes as a JSON number. */
