@@ -120,6 +120,11 @@ public interface Target {
     return Optional.empty();
   }
 
+  /** Says why the receiver may have dropped entries that it has accepted. Any thread may ask. */
+  default Optional<String> dropWarning() {
+    return Optional.empty();
+  }
+
   /** Tries the target with a message that is not in the log, and says what has happened. */
   String test(Message sample) throws TargetException;
 }

@@ -109,6 +109,7 @@ final class Sink {
                     notes.outage().filter(one -> !notes.paused()).map(SinkStatus.Failure::message))
             .or(notes::lossWarning)
             .or(this::blindSpot)
+            .or(() -> Optional.ofNullable(setup.target()).flatMap(Target::dropWarning))
             .or(() -> missedRows(group))
             .map(text -> "sink \"" + name + "\": " + text)
             .orElse(null);

@@ -13,6 +13,7 @@ import io.parley.replica.internal.Corrections;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,7 +35,11 @@ public final class WebhookTarget implements Target {
 
   private static final long MAX_PROBE_MICROS = TimeUnit.SECONDS.toMicros(2);
 
+  private static final long DATADOG_MAX_AGE = TimeUnit.HOURS.toMicros(18);
+  private static final long WARNING_MICROS = TimeUnit.DAYS.toMicros(1);
+
   private final int batch;
+  private final boolean isDatadog;
   private final Corrections corrections;
   private final Endpoint endpoint;
   private final LongSupplier time;
@@ -52,6 +57,9 @@ public final class WebhookTarget implements Target {
   /** How many of the later entries the previous tries have covered. */
   private int probed;
 
+  /** When Datadog last got an entry that is too old for it; or 0. */
+  private volatile long sentTooOld;
+
   /**
    * @param folder has the secret files
    * @param time in microseconds since the epoch
@@ -63,6 +71,9 @@ public final class WebhookTarget implements Target {
       Poster poster,
       LongSupplier time) {
     this.batch = webhook.batch();
+    this.isDatadog =
+        webhook.format() == SinkDefinition.Format.JSON
+            && webhook.headers().keySet().stream().anyMatch("DD-API-KEY"::equalsIgnoreCase);
     this.corrections = webhook.corrections() ? Corrections.SENT : Corrections.SKIPPED;
     this.endpoint = new Endpoint(webhook, folder, format, poster, time);
     this.time = time;
@@ -130,7 +141,20 @@ public final class WebhookTarget implements Target {
       run.clear();
       probed = 0;
     }
+    if (isDatadog
+        && taken.stream()
+            .anyMatch(one -> time.getAsLong() - one.entry().timestamp() > DATADOG_MAX_AGE)) {
+      sentTooOld = time.getAsLong();
+    }
     return reply;
+  }
+
+  @Override
+  public Optional<String> dropWarning() {
+    return sentTooOld > 0 && time.getAsLong() - sentTooOld < WARNING_MICROS
+        ? Optional.of(
+            "Within the last day it has sent entries that were over 18 hours old, which Datadog drops without an error. Read those in Parley instead")
+        : Optional.empty();
   }
 
   /** Throws an outage if the receiver seems to refuse every entry, and not only this one. */

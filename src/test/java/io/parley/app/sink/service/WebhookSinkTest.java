@@ -27,6 +27,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -356,5 +357,21 @@ class WebhookSinkTest {
         assertThrows(InvalidInputException.class, () -> a.put(SINK, json)).getMessage();
     assertTrue(message.contains(cause), message);
     assertEquals(List.of(), a.sinks.all());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DD-API-KEY, 19, true", "DD-API-KEY, 17, false", "Authorization, 19, false"})
+  void entriesThatAreTooOldForDatadogAreReportedForADay(String header, int hours, boolean warns)
+      throws IOException {
+    SinkNode.writeSecret(secrets, "token", "abc");
+    append(1);
+    network.advanceTo(network.time() + TimeUnit.HOURS.toMicros(hours));
+    a.put(SINK, definition(",'headers':{'%s':'token'}".formatted(header)));
+    run(4);
+    assertEquals(1, receiver.requests.size());
+    assertEquals(warns, a.sinks.warnings().toString().contains("Datadog drops"));
+    network.advanceTo(network.time() + TimeUnit.DAYS.toMicros(1));
+    run(1);
+    assertEquals(List.of(), a.sinks.warnings());
   }
 }
