@@ -200,6 +200,7 @@ class AdminCommandsTest extends CommandFixture {
     cluster.otherwise(LoopbackCluster.json(200, body.formatted(Json.write(settings.changed()))));
     cluster.next("/status", LoopbackCluster.problem(503, "not-running", "database PLANTED"));
     cluster.next("/backups", LoopbackCluster.problem(403, "forbidden", "PLANTED"));
+    cluster.next("/link", LoopbackCluster.problem(404, "unknown-name", "no link"));
     Path file = folder.resolve("support.zip");
     parley("status --bundle", file).expect(0, "without status, backups");
     StringBuilder all = new StringBuilder();
@@ -212,5 +213,25 @@ class AdminCommandsTest extends CommandFixture {
     for (String kept : List.of("crm", "disk full", "HTTP 503", "not-running", "sync\": \"true")) {
       assertTrue(all.toString().contains(kept), kept);
     }
+  }
+
+  @Test
+  void onlyWiderRightsWarnOfSkippedEntries() {
+    String user = "{'name':'ann','rights':{'readStreams':['%s']}}";
+    Map.of("a.b", false, "a.*", false, "a.**", true, "b", true)
+        .forEach(
+            (pattern, warns) -> {
+              cluster.next(
+                  "/users/ann",
+                  json(200, user.formatted("a.*")),
+                  json(200, user.formatted(pattern)));
+              assertEquals(
+                  warns,
+                  parley("users set ann --read-streams", pattern)
+                      .expect(0)
+                      .err()
+                      .contains("skipped"),
+                  pattern);
+            });
   }
 }

@@ -69,6 +69,10 @@ record SupportBundle(Api api) {
           if (name.equals("status") && (e.status == 0 || e.status == 401)) {
             throw e;
           }
+          // Only a site has a link.
+          if (name.equals("link") && e.status == 404) {
+            continue;
+          }
           missing.json().add(name, redacted("", e.problem.with("status", e.status).json()));
         }
       }

@@ -172,7 +172,7 @@ class CommandLineIT extends ApiTest {
     }
     server.awaitReady();
     parley("status").expect(0, "n1, ready", "DIGEST", "archive");
-    parley("status", "--bundle", folder.resolve("support.zip")).expect(0, "without link");
+    parley("status", "--bundle", folder.resolve("support.zip")).expect(0, "support.zip\n");
   }
 
   @Test
