@@ -11,7 +11,8 @@ groups:
           summary: "{{ $labels.instance }} does not answer."
 
       - alert: ParleyNotReady
-        expr: parley_ready == 0
+        # A node that is catching up needs nobody, as long as it gains on its peers.
+        expr: parley_ready == 0 unless (parley_behind_writes > 0 and delta(parley_behind_writes[3m]) < 0)
         for: 2m
         labels: {severity: page}
         annotations:

@@ -1,6 +1,21 @@
 # For `promtool test rules`; AlertsTest runs it.
 rule_files: [../../../server-config/monitoring/alerts.yml]
 tests:
+  - name: a join that stalls after twenty minutes
+    interval: 1m
+    input_series:
+      - series: parley_ready{instance="n1"}
+        values: 0x30
+      - series: parley_behind_writes{instance="n1"}
+        values: 900000-10000x20 700000x9
+    alert_rule_test:
+      - {eval_time: 20m, alertname: ParleyNotReady, exp_alerts: []}
+      - eval_time: 26m
+        alertname: ParleyNotReady
+        exp_alerts:
+          - exp_labels: {severity: page, instance: n1}
+            exp_annotations: {summary: "n1 is not ready. GET /status says why."}
+
   - name: a running node
     interval: 1m
     input_series:

@@ -74,6 +74,10 @@ export function cluster(view) {
 
 /** @type {(cluster: Cluster, problems: string[]) => HTMLElement} */
 function health({nodes}, problems) {
+  // Every new lone node has this warning, although nothing has failed.
+  if (problems.length > 0 && problems.every(text => text.startsWith('Backup: this node has no peer'))) {
+    return badge('warning', 'No backup');
+  }
   if (problems.length > 0) {
     return badge('bad', 'Degraded');
   }
