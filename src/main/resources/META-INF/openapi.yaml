@@ -10578,7 +10578,7 @@ components:
         by: {type: string, description: Who asked for it. Absent if it was due}
         forced: {type: boolean}
         missing: {type: array, items: {type: string}, description: The nodes and sites that had not reported when it was forced}
-        partial: {type: boolean, description: True if entries may have expired before it was made}
+        partial: {type: boolean, description: 'True if entries may have expired, been lost or been set aside before it was made'}
         entries: {type: integer, format: int64}
         credited: {type: integer, format: int64, description: 'The entries of earlier statements that it takes back. Counts and sums are less their values. Absent if there are none'}
         keys: {type: integer, format: int64}

@@ -62,7 +62,7 @@ export function marksOf({status, forced, missing, partial, warnings = []}, erase
     status === 'provisional' && {label: 'Provisional', tone: 'warning', text: 'Not all nodes have confirmed it. If another node has closed this period too, its statement may supersede this one.'},
     status === 'superseded' && {label: 'Superseded', tone: 'bad', text: 'Another statement has taken its place. Do not bill this one.'},
     forced && {label: 'Forced', tone: 'warning', text: `${without} Entries that arrive later go into a supplement.`},
-    partial && {label: 'Partial', tone: 'warning', text: 'Entries may have expired before it was made. They are not in its figures.'},
+    partial && {label: 'Partial', tone: 'warning', text: 'Entries may have expired, been lost or been set aside before it was made. They are not in its figures.'},
     warnings.length > 0 && {label: 'Check', tone: 'warning', text: `Note that ${warnings.join('. Also, ')}.`},
     erased > 0 && {label: 'Lines erased', tone: 'warning', text: `It lacks ${count(erased, 'erased or expired line')}. The totals of all keys still include those figures.`},
   ];

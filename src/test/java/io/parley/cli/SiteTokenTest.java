@@ -51,6 +51,7 @@ class SiteTokenTest extends ScriptedFixture {
             TOKEN,
             "parley.link.url=" + cluster.url("n1") + "/parley" + System.lineSeparator(),
             "parley.link.token-file=",
+            "parley-server --link " + cluster.url("n1") + "/parley --token-file",
             "needs an https URL");
     assertEquals(TOKEN, fields(parley(DEFINE, "--json").expect(0).out()).text("token"));
   }

@@ -75,6 +75,17 @@ class SitesCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void omissionsAreAProblemAndAFullListOfThemMayLackSome() {
+    String site =
+        "{'omissions':[%s{'cause':'erased','entries':5}]}"
+            .formatted("{'cause':'not-taken','entries':2},".repeat(199));
+    cluster.next("/sites", json(200, "{'items':[" + site + "]}"));
+    parley("sites").expect(0, "at least 398 entries left out");
+    cluster.next(SITE, json(200, site));
+    parley("sites show berlin").expect(0, "perhaps more");
+  }
+
+  @Test
   void atASiteTheEmptyListPointsToTheLink() {
     HttpHandler none = json(200, "{'items':[]}");
     cluster.next("/sites", none, none);

@@ -213,6 +213,32 @@ class StatementCommandsTest extends CommandFixture {
   }
 
   @Test
+  void aFileWarnsOfFormulasThatMayTellOfOtherCustomers() {
+    piped(
+            """
+            {"streams":["usage.*"],"time":"/at","period":"month","filter":"who <> 'test'",
+             "computed":{"price":"case who when 'zeta' then 1 else 2 end","cost":"tokens * price"},
+             "values":{"amount":{"sum":"cost"}}}""",
+            "views define priced")
+        .expect(0);
+    parley("close priced 2020-01").expect(0);
+    String save = "statement priced 2020-01 --key acme --receipt";
+    parley(save, folder.resolve("whole")).expect(0, "names or prices (price, filter)");
+    assertFalse(
+        parley(save, folder.resolve("bare"), "--totals-only").expect(0).err().contains("prices"));
+  }
+
+  @Test
+  void aSiteIsNotCalledMissingFromAPeriodThatHasNotEnded() {
+    String closed =
+        "{'missing':['site:berlin'],'partial':true,'end':'2020-02-01T00:00:00+01:00','opened':'2020-01-31THH:30:00.000000Z'}";
+    cluster.next(
+        STATEMENTS, json(201, closed.replace("HH", "22")), json(201, closed.replace("HH", "23")));
+    parley("close usage 2020-01 --force").expect(0, "before its period ended", "were set aside");
+    parley("close usage 2020-01 --force").expect(0, "closed without site berlin");
+  }
+
+  @Test
   void aFileThatIsNotWholeIsNotKept() {
     Path file = folder.resolve("acme.json");
     parley("close usage 2020-01").expect(0);

@@ -82,6 +82,19 @@ class TokensCommandTest extends ScriptedFixture {
   }
 
   @Test
+  void theIssuerIsToldWhatALinkShows() {
+    cluster.next("/tokens", json(201, ISSUED), json(201, ISSUED));
+    cluster.next(
+        "/views/a",
+        json(
+            200,
+            "{'definition':{'values':{'amount':{}},'fields':{'item':'/i'}},'earlier':[{'definition':{'values':{'amount':{},'margin':{}}}}]}"));
+    parley("tokens link --view a --key k --shows totals").expect(0, "(amount, item, margin)");
+    parley("tokens link --view a --key k --shows everything")
+        .expect(0, "prices of other customers");
+  }
+
+  @Test
   void mistakesAreUsageErrors() {
     parley("tokens create gateway").expect(2, "give --role");
     parley("tokens link --view sales").expect(2, "give --key or --site");

@@ -217,7 +217,8 @@ class VerifyStatementTest {
             SampleStatements.event("2020-01-05", "x", 7),
             SampleCopy.from("berlin", "beta"));
     sample.close(copy);
-    verify(sample.file("beta", copy)).expect(0, "tokens = 7", "yes: the file has all 1 entry");
+    verify(sample.file("beta", copy))
+        .expect(0, "tokens = 7", "yes: the file has the 1 entry, and it gives");
   }
 
   private Path saved(String name, JsonObject file) throws IOException {

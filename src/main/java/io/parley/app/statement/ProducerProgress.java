@@ -28,13 +28,14 @@ public final class ProducerProgress {
           value,
           json -> {
             Instant until = Instant.parse(Records.name(json, UNTIL));
-            boolean behind =
-                EventTime.micros(until) < periodEnd
-                    || EventTime.micros(Instant.parse(Records.name(json, DUE))) < now;
+            Instant due = Instant.parse(Records.name(json, DUE));
+            boolean overdue = EventTime.micros(due) < now;
+            boolean behind = overdue || EventTime.micros(until) < periodEnd;
             return Optional.of(
-                    "the producer of stream \"%s\" %s, so events may still follow in a supplement. See the register %s"
+                    "the producer of stream \"%s\" %s%s, so events may still follow in a supplement. See the register %s"
                         .formatted(
                             stream,
+                            overdue ? "has been overdue since " + due + " and " : "",
                             until.equals(Instant.EPOCH)
                                 ? "has not caught up yet"
                                 : "is complete only until " + until,

@@ -9,6 +9,9 @@ import java.util.List;
 
 /** Sites, their templates and a site's link as people read them. */
 final class SiteTables {
+  /** The API lists no more ranges than this. */
+  private static final int MAX_OMISSIONS = 200;
+
   private SiteTables() {}
 
   static Table list(Fields sites) {
@@ -115,6 +118,9 @@ final class SiteTables {
       facts.row("site's clock", seconds(Math.abs(skew)) + (skew > 0 ? " ahead" : " behind"));
     }
     end.objects("omissions").forEach(range -> facts.row("left out", range.text("message")));
+    if (end.objects("omissions").size() >= MAX_OMISSIONS) {
+      facts.row("left out", "perhaps more; parley recompute --require-complete counts all");
+    }
   }
 
   private static void addGaps(Table facts, Fields up, Fields down) {
@@ -168,9 +174,22 @@ final class SiteTables {
                 gap("up", site.object("gap")),
                 gap("down", site.object("downGap")),
                 LinkCommand.loss(site),
+                omitted(site),
                 unconfirmed(site.object("erasures"))));
     problems.removeIf(String::isEmpty);
     return String.join("; ", problems);
+  }
+
+  /** An erasure is meant to last, so it is no problem. A node keeps only the latest ranges. */
+  private static String omitted(Fields site) {
+    long count =
+        site.objects("omissions").stream()
+            .filter(range -> !range.text("cause").equals("erased"))
+            .mapToLong(range -> range.number("entries"))
+            .sum();
+    return count == 0
+        ? ""
+        : "at least %s left out (see parley sites show)".formatted(Units.entries(count));
   }
 
   private static String gap(String direction, Fields gap) {

@@ -95,6 +95,12 @@ abstract class TokenCommand extends OneSite {
     terminal().print("");
     terminal().print("  parley.link.url=" + url);
     terminal().print("  parley.link.token-file=/path/to/that/file");
+    terminal().print("");
+    terminal()
+        .print(
+            "Or start the distribution once with these options, and --cacert for a private certificate:");
+    terminal().print("");
+    terminal().print("  bin/parley-server --link " + url + " --token-file /path/to/that/file");
     if (!url.startsWith("https:")) {
       terminal()
           .error("note: a site on another machine needs an https URL; see parley.http.public-url");

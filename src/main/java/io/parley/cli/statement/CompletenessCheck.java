@@ -5,6 +5,7 @@ import io.parley.app.statement.Manifest;
 import io.parley.app.statement.Statement;
 import io.parley.app.statement.Summary;
 import io.parley.app.view.Correction;
+import io.parley.app.view.Period;
 import io.parley.app.view.Reading;
 import io.parley.app.view.Remarks;
 import io.parley.app.view.Sighting;
@@ -21,10 +22,12 @@ import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,7 @@ final class CompletenessCheck {
 
   private final Map<String, ManifestChains> sites = new TreeMap<>();
   private final List<CompletenessReport> reports = new ArrayList<>();
+  private final Set<Period> billable = new HashSet<>();
   private final SiteProofs proofs;
   private final ViewDefinition view;
   private final ExternalSort.Section events;
@@ -189,5 +193,17 @@ final class CompletenessCheck {
       }
     }
     event.judge();
+    long time = event.billableAt();
+    if (time != SiteEvent.NO_TIME && time < now) {
+      billable.add(view.periodAt(time));
+    }
+  }
+
+  /**
+   * The periods that have ended, and in which sites have something to bill. Call it after {@link
+   * #run}.
+   */
+  List<Period> duePeriods() {
+    return billable.stream().filter(one -> one.end() <= now && !view.excludes(one)).toList();
   }
 }

@@ -33,6 +33,7 @@ final class CreditSigners {
 
   private final List<Credited> credits = new ArrayList<>();
   private final Map<String, List<Cause>> causes = new HashMap<>();
+  private boolean hasReceipts;
 
   void add(Side side, Entry entry, Signer signer) {
     boolean replaces = Correction.in(entry).isPresent();
@@ -49,6 +50,7 @@ final class CreditSigners {
 
   /** A receipt under an unknown key shows nothing, as the policy need not have every site. */
   void addReceipt(String text, Receipts receipts) {
+    hasReceipts = true;
     Receipt receipt = Receipt.parse(text);
     receipts.ifSigned(StatementFile.CORRECTIONS, receipt).ifPresent(one -> addHeader(null, one));
     receipts.ofSites(StatementFile.CORRECTIONS, receipt).forEach(this::addHeader);
@@ -69,7 +71,8 @@ final class CreditSigners {
   }
 
   SignerCounts count(long all) {
-    SignerCounts counts = Side.causes(all);
+    SignerCounts counts =
+        Side.causes(all, hasReceipts ? "" : "; ask for a file made with --corrections");
     for (Credited credit : credits) {
       causes.getOrDefault(credit.event.subject(), List.of()).stream()
           .filter(one -> one.explains(credit))

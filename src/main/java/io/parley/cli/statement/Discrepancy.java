@@ -13,7 +13,9 @@ enum Discrepancy {
       Level.UNPROVED,
       "missing or erased, and recorded after the closing, so perhaps of a later period"),
   GONE(Level.UNPROVED, "expired or lost, and so not checked"),
-  MAYBE_LOST(Level.UNPROVED, "missing, which a restore or an expiry at the site may explain"),
+  MAYBE_LOST(
+      Level.UNPROVED,
+      "missing: set aside by headquarters, or lost in a restore or an expiry at the site"),
   NOT_IN_SOURCE(Level.UNPROVED, "not among the copies in this source, which may be cut or behind"),
   UNLISTED(Level.UNPROVED, "recorded after the last manifest; close the period again"),
   PENDING(Level.UNPROVED, "not yet billed or credited; close the period again"),

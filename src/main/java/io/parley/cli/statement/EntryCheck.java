@@ -166,7 +166,10 @@ final class EntryCheck implements StatementFile.Lists {
       Shares.compare(measures, line.groups(), found.groups());
       Shares.compare(measures, line.credits(), found.credits());
     }
-    return "yes: the file has all %s, and they give these values".formatted(Side.contents(line))
+    return (line.entries() + line.credited() == 1
+            ? "yes: the file has the %s, and it gives these values".formatted(Side.contents(line))
+            : "yes: the file has %s %s, and they give these values"
+                .formatted(line.entries() == 1 ? "the" : "all", Side.contents(line)))
         + (skipped.isEmpty()
             ? ""
             : ", except that %s cannot be checked: a supplement counts only new values"

@@ -218,7 +218,8 @@ public final class FileCheck {
     checked.signers().forEach(phrase -> add("sites", phrase));
     add("definition", heading.definition().json().toString());
     describeSignatures(line.totals());
-    report.add("This does not prove that no entry was left out; parley recompute checks that.");
+    report.add(
+        "This does not prove that no entry was left out; parley recompute checks that, and with --require-complete also for the entries of sites.");
   }
 
   private void describeStatus(StatementFile file, SignedTotals totals) {

@@ -119,7 +119,7 @@ final class PeriodRecount {
       countPending(row, copies, copies.lacksOriginal() ? nextForRepeats : next);
       if (completeness != null && rows.signerOf(row) instanceof Signer.Site site) {
         Discrepancy kind =
-            unbilled + uncredited > pending
+            unbilled + uncredited > pending && !isVoidedByHqAlone(row, copies, rows)
                 ? Discrepancy.PENDING
                 : discrepancy(row, copies, verdict);
         if (kind != null) {
@@ -160,6 +160,16 @@ final class PeriodRecount {
                         && other.sighting().content() == row.sighting().content())
         ? null
         : Discrepancy.CONFLICT;
+  }
+
+  /** {@link SiteEvent} reports such a row, and no supplement would put it right. */
+  private static boolean isVoidedByHqAlone(ViewRow row, Copies copies, LoggedRows rows) {
+    return !row.voidedBy().isEmpty()
+        && copies.corrections().stream()
+            .allMatch(one -> rows.signerOf(one) instanceof Signer.Headquarters)
+        && copies.corrections().stream()
+            .map(ViewRow::correction)
+            .anyMatch(one -> one != null && one.original() != null);
   }
 
   private void countPending(ViewRow row, Copies copies, Billing next) {
@@ -250,7 +260,8 @@ final class PeriodRecount {
       }
     }
     if (summary.partial()) {
-      findings.note("it says that entries may have expired before it was made");
+      findings.note(
+          "it says that entries may have expired, been lost or been set aside before it was made");
     }
     if (summary.figures().rejected() > 0) {
       findings.note(

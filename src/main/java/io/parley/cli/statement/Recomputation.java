@@ -15,6 +15,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.tlog.VerificationException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class Recomputation {
   private final SiteProofs proofs;
   private final Workspace workspace;
   private final LoggedStatements statements;
+  private final Set<Period> due = new TreeSet<>(Comparator.comparingLong(Period::start));
   private Exit exit = Exit.OK;
   private boolean several;
   private OptionalLong completeAt = OptionalLong.empty();
@@ -102,7 +104,20 @@ public final class Recomputation {
           });
     }
     passes.forEach((definition, closed) -> attempt(() -> pass(definition, closed, number)));
+    if (periods.isEmpty()) {
+      due.stream().filter(one -> !names.contains(one.name())).forEach(this::reportUnclosed);
+    }
     return exit;
+  }
+
+  /** A period after the last closed one may still be within its grace, which nothing signs. */
+  private void reportUnclosed(Period period) {
+    boolean skipped =
+        statements.chain().all().stream().anyMatch(one -> one.period().start() >= period.end());
+    terminal.print(
+        "%s %s has entries of sites, but no statement in this source; close it"
+            .formatted(skipped ? "NOT PROVED" : "note:", period.name()));
+    exit = exit.worst(skipped ? Exit.FAILED : Exit.OK);
   }
 
   /** A period that cannot be recomputed does not stop the others. */
@@ -156,6 +171,7 @@ public final class Recomputation {
         time -> wanted.stream().anyMatch(period -> period.has(time)), proofs, pass.completeness());
     if (pass.completeness() != null) {
       pass.completeness().run(logs, rows, statements.chain().last().orElseThrow().summary());
+      due.addAll(pass.completeness().duePeriods());
     }
     rows.forEach(
         pass.listed(),

@@ -62,7 +62,7 @@ enum Side {
   }
 
   /** Counts who has signed the corrections that cause credits. */
-  static SignerCounts causes(long credits) {
-    return new SignerCounts(credits, CREDITED::text, "whose correction is not shown");
+  static SignerCounts causes(long credits, String advice) {
+    return new SignerCounts(credits, CREDITED::text, "whose correction is not shown" + advice);
   }
 }

@@ -102,6 +102,23 @@ final class SiteEvent {
     }
   }
 
+  /**
+   * The time at which the event counts as its site has left it, or else at which a missing one was
+   * recorded. It is {@link #NO_TIME} if there is nothing to bill.
+   */
+  long billableAt() {
+    if (stored.isEmpty()) {
+      List<Listed> all = listed.values().stream().flatMap(List::stream).toList();
+      return absence(all) == Discrepancy.MISSING ? all.get(0).item().time() : NO_TIME;
+    }
+    return stored.stream()
+        .filter(one -> one.site() != null)
+        .reduce((earlier, later) -> later.correction() == null ? earlier : later)
+        .filter(one -> one.unread() == null)
+        .map(Stored::time)
+        .orElse(NO_TIME);
+  }
+
   private ManifestChains chainsOf(String site) {
     return Objects.requireNonNull(sites.get(site));
   }

@@ -44,7 +44,7 @@ final class StatementSigners {
     this.ofPeriod = ofPeriod;
     this.billed = Side.BILLED.signers(summary.figures().entries());
     this.credited = Side.CREDITED.signers(summary.figures().credited());
-    this.causes = Side.causes(summary.figures().credited());
+    this.causes = Side.causes(summary.figures().credited(), "");
   }
 
   void add(Side side, ViewRow row, LoggedRows rows) {

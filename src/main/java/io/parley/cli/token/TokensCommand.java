@@ -7,8 +7,10 @@ import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -132,11 +134,12 @@ public final class TokensCommand extends TokenList {
       Optional.ofNullable(customerName)
           .ifPresent(name -> body.json().addProperty("customerName", name));
       Exit exit = issue(() -> api().change("POST", "/tokens", body), "url");
-      if (shows == null) {
+      if (shows == null || shows.equals("everything")) {
         terminal()
             .error(
-                "note: the link shows whole payloads and the view's formulas; --shows fields hides them");
+                "note: the link shows whole payloads and the view's formulas, with any prices of other customers; --shows fields hides them");
       }
+      views.forEach(this::noteValues);
       try {
         for (String view : views) {
           keys.forEach(key -> warnIfUnknown(view, "key", key));
@@ -148,6 +151,25 @@ public final class TokensCommand extends TokenList {
             .error("warning: could not look for the link's entries: " + CommandException.reason(e));
       }
       return exit;
+    }
+
+    /** Even the narrowest link shows them, and one may be a margin. */
+    private void noteValues(String view) {
+      Set<String> names = new LinkedHashSet<>();
+      try {
+        Fields found = api().get("/views/" + Api.encode(view));
+        Stream.concat(Stream.of(found), found.objects("earlier").stream())
+            .map(version -> version.object("definition"))
+            .flatMap(one -> Stream.of(one.object("values"), one.object("fields")))
+            .forEach(some -> names.addAll(some.json().keySet()));
+      } catch (CommandException e) {
+        // The link is issued, so the command has succeeded.
+        names.add("which could not be read: " + CommandException.reason(e));
+      }
+      terminal()
+          .error(
+              "note: the link shows all values and fields of view %s (%s); keep internal ones in another view"
+                  .formatted(view, String.join(", ", names)));
     }
 
     /** A new customer may get a link before the first entry, so this is no error. */

@@ -326,7 +326,8 @@ public final class StatementCommand extends OnePeriod {
 
   private void saveReceipt(Path target) {
     OutputFile file = output.named(target);
-    Fields statement = selectOne(get(periodPath()));
+    Fields status = get(periodPath());
+    Fields statement = selectOne(status);
     Query query = query();
     query.add("entries", entries ? "true" : null);
     query.add("corrections", corrections ? "true" : null);
@@ -342,6 +343,9 @@ public final class StatementCommand extends OnePeriod {
             "entryReceipts", saved.entryReceipts()),
         "Saved the line of key \"%s\" in statement %s of %s as %s"
             .formatted(key, statement.text("number"), period, target));
+    if (!totalsOnly) {
+      StatementTables.disclosure(status.object("definition")).ifPresent(terminal()::warn);
+    }
     if (!saved.isSealed()) {
       terminal()
           .error("warning: the statement is provisional; save the file again once it is final");

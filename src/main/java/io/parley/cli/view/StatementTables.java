@@ -4,13 +4,20 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Table;
 import io.parley.cli.support.Units;
 import io.parley.cli.view.column.ValueColumn;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Periods and statements as people read them. */
 final class StatementTables {
+  /** A formula needs a choice or a comparison with a text to single out a customer. */
+  private static final Pattern SELECTIVE =
+      Pattern.compile("(?i)\\b(case|nullif)\\b|([=>]|\\b(in|i?like|from))[\\s(]*'");
+
   private StatementTables() {}
 
   static Table periods(List<Fields> periods) {
@@ -86,6 +93,28 @@ final class StatementTables {
             keys == 1 ? "key" : "keys");
   }
 
+  /** The warning for a customer's file with this definition, if it may tell of other customers. */
+  static Optional<String> disclosure(Fields definition) {
+    Fields computed = definition.object("computed");
+    return Stream.concat(
+            computed.json().keySet().stream()
+                .filter(name -> SELECTIVE.matcher(computed.text(name)).find()),
+            Stream.of("filter").filter(name -> SELECTIVE.matcher(definition.text(name)).find()))
+        .reduce((some, next) -> some + ", " + next)
+        .map(
+            names ->
+                "the file has formulas that may show other customers' names or prices (%s); --totals-only leaves them out"
+                    .formatted(names));
+  }
+
+  /** Even a connected site cannot report a period that has not ended. */
+  private static boolean isTooEarlyForSites(Fields statement) {
+    return statement.has("opened")
+        && statement.texts("missing").stream().allMatch(one -> one.startsWith("site:"))
+        && OffsetDateTime.parse(statement.text("opened"))
+            .isBefore(OffsetDateTime.parse(statement.text("end")));
+  }
+
   /** What a bookkeeper must know before using its figures. */
   static List<String> warnings(Fields statement) {
     List<String> warnings = new ArrayList<>();
@@ -94,10 +123,14 @@ final class StatementTables {
     }
     if (!statement.texts("missing").isEmpty()) {
       warnings.add(
-          "was closed without %s, whose entries go into a supplement".formatted(nodes(statement)));
+          isTooEarlyForSites(statement)
+              ? "was closed before its period ended, so further entries of %s go into a supplement"
+                  .formatted(nodes(statement))
+              : "was closed without %s, whose entries go into a supplement"
+                  .formatted(nodes(statement)));
     }
     if (statement.flag("partial")) {
-      warnings.add("may lack entries that expired before it was made");
+      warnings.add("may lack entries that expired, were lost or were set aside before it was made");
     }
     if (statement.number("rejected") > 0) {
       warnings.add(

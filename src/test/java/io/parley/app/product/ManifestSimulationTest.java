@@ -147,6 +147,15 @@ class ManifestSimulationTest {
       return check();
     }
 
+    String closeAndCheckAll(LocalDate period) {
+      company.rest();
+      var closing = company.close(company.hq.first(), period.toString(), false);
+      company.run(8);
+      company.rest();
+      closing.join();
+      return new Answers(company.hq.first()).recomputeComplete(List.of(), company);
+    }
+
     String check() {
       return new Answers(any(company.hq)).recomputeComplete(List.of(period()), company);
     }
@@ -333,6 +342,12 @@ class ManifestSimulationTest {
               day.correct(at, -400, day.payload(-400, Instant.parse("2001-01-01T00:00:00Z")));
           default -> day.erase(at, -400);
         }
+        if (billed && how.equals("voided")) {
+          day.company.rest();
+          String early = day.check();
+          has(early, "exit 1");
+          assertEquals(!byHq, early.contains("not yet billed or credited"), early);
+        }
 
         has(
             day.closeAndCheck(),
@@ -343,6 +358,41 @@ class ManifestSimulationTest {
         assertEquals(lacks ? List.of(refund) : List.of(), day.omitted(Omission.Cause.ERASED));
         assertEquals(lacks, day.warnings().contains(refund));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "1, false", "0, true", "1, true"})
+  void aPeriodThatWasNeverClosedIsNotProvedOnceALaterOneIs(int seed, boolean dropped) {
+    try (Day day = new Day(seed, 1, 1, 1)) {
+      day.tamper(dropped ? Page.Builder::clearItems : page -> page);
+      day.sell(-400);
+      day.company.rest();
+      day.company.clock.pass(Duration.ofDays(2));
+      LocalDate date = LocalDate.parse(day.period());
+      String unclosed = date + " has entries of sites";
+      has(day.closeAndCheckAll(date.minusDays(1)), "note: " + unclosed, dropped ? "" : "exit 0");
+      has(day.closeAndCheckAll(date.plusDays(1)), "NOT PROVED " + unclosed, "exit 1");
+      has(day.closeAndCheckAll(date), dropped ? "1 entry missing at" : "exit 0");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aClosingWarnsOfAShopThatHasLostWhatItSent(int seed) {
+    try (Day day = new Day(seed, 1, 1, 1)) {
+      String warning = "site berlin has lost entries";
+      Cluster.Backup backup = day.berlin.backup();
+      day.sell(100);
+      day.company.rest();
+      assertFalse(day.warnings().contains(warning));
+      day.berlin.restore(backup);
+      day.closeAndCheck();
+      has(day.warnings(), warning, "count twice");
+      String later = LocalDate.parse(day.period()).plusDays(3).toString();
+      assertFalse(new Answers(day.company.hq.first()).period(later).toString().contains(warning));
+      day.company.clock.pass(Duration.ofDays(36));
+      assertFalse(day.warnings().contains(warning));
     }
   }
 

@@ -81,7 +81,7 @@ class CreditFileTest {
             .report()
             .toString();
     assertTrue(report.contains("n = -72.00 (19.00 billed, 91.00 credited)"), report);
-    assertTrue(report.contains("yes: the file has all 1 entry and 1 credit"), report);
+    assertTrue(report.contains("yes: the file has the 1 entry and 1 credit"), report);
     assertFalse(file.contains("correctionReceipts"), file);
 
     String query = "/receipt?key=acme&entries=true&corrections=true";

@@ -12,17 +12,40 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Keeps a site's registers under some prefixes equal to those of headquarters. */
 public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
   private static final String STATE = "link/registers";
   private static final String PREFIXES = "link/prefixes";
   private static final int DELETIONS = 2048;
+  private static final String FORMER = "link/former-prefixes";
+  private static final int MAX_FORMER = 100;
+
+  /** A prefix that no longer comes down. What was written there until a time is a copy. */
+  private record Former(long until, String prefix) {
+    static Former parse(String text) {
+      String[] parts = text.split(" ", 2);
+      return new Former(Long.parseLong(parts[0]), parts[1]);
+    }
+
+    String text() {
+      return until + " " + prefix;
+    }
+
+    boolean hasCopied(String name, RegisterIndex.Value value) {
+      return name.startsWith(prefix) && value.stamp().timestamp() <= until;
+    }
+  }
 
   /** The prefixes whose registers are all from headquarters. */
   public List<String> accepted() {
+    return texts(PREFIXES);
+  }
+
+  private List<String> texts(String record) {
     return host.records()
-        .get(PREFIXES, Prefixes.parser())
+        .get(record, Prefixes.parser())
         .latest()
         .<List<String>>map(Prefixes::getAllList)
         .orElse(List.of());
@@ -35,12 +58,16 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
       return;
     }
     long now = host.now();
+    List<Former> former = formerAfter(prefixes);
     Set<String> own =
         index
             .select(
                 prefixes,
                 "",
-                (name, one) -> one.isLive(now) && before.stream().noneMatch(name::startsWith),
+                (name, one) ->
+                    one.isLive(now)
+                        && before.stream().noneMatch(name::startsWith)
+                        && former.stream().noneMatch(old -> old.hasCopied(name, one)),
                 1)
             .keySet();
     if (!own.isEmpty()) {
@@ -53,9 +80,25 @@ public record RegisterReceiver(ExchangeHost host, RegisterIndex index) {
         batch -> {
           SharedRecords.write(
               batch, STATE, RegisterState.newBuilder().addAllSeen(state().getSeenList()).build());
+          if (!former.isEmpty()) {
+            List<String> texts = former.stream().map(Former::text).toList();
+            SharedRecords.write(batch, FORMER, Prefixes.newBuilder().addAllAll(texts).build());
+          }
           return SharedRecords.write(
               batch, PREFIXES, Prefixes.newBuilder().addAllAll(prefixes).build());
         });
+  }
+
+  private List<Former> formerAfter(List<String> next) {
+    // The state is written after each page of copies.
+    long copied = host.records().written(STATE);
+    return Stream.concat(
+            accepted().stream()
+                .filter(one -> !next.contains(one))
+                .map(one -> new Former(copied, one)),
+            texts(FORMER).stream().map(Former::parse))
+        .limit(MAX_FORMER)
+        .toList();
   }
 
   private RegisterState state() {

@@ -112,6 +112,11 @@ public final class SharedRecords {
     return values(store.named(CELLS.kind(), name), parser);
   }
 
+  /** The timestamp of a record's last write; or 0. */
+  long written(String name) {
+    return store.named(CELLS.kind(), name).stream().mapToLong(NamedCell::timestamp).max().orElse(0);
+  }
+
   /** Includes staged writes. */
   public static <M> Values<M> read(WriteBatch batch, String name, Parser<M> parser) {
     return values(batch.named(CELLS.kind(), name), parser);

@@ -5,6 +5,7 @@ import io.parley.app.statement.OwedCredits;
 import io.parley.app.statement.ProducerProgress;
 import io.parley.app.statement.Statement;
 import io.parley.app.view.DroppedVersion;
+import io.parley.app.view.EventTime;
 import io.parley.app.view.Measure;
 import io.parley.app.view.Period;
 import io.parley.app.view.PeriodRange;
@@ -18,13 +19,16 @@ import io.parley.app.view.query.Selection;
 import io.parley.app.view.query.Total;
 import io.parley.app.view.query.TotalsQuery;
 import io.parley.app.view.service.DroppedVersions;
+import io.parley.app.view.service.SiteReports;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.StreamPattern;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,11 @@ public final class ClosingNotes {
 
   /** Each costs a query, and a view may read a stream for each customer. */
   private static final int MAX_PRODUCERS = 100;
+
+  private static final long DAY = TimeUnit.DAYS.toMicros(1);
+
+  /** Supplements warn of a site's loss for this long, which includes the next monthly closing. */
+  private static final long RESENDING = 35 * DAY;
 
   private final Ledger ledger;
   private final Chain chain;
@@ -140,17 +149,45 @@ public final class ClosingNotes {
                 .filter(one -> isDue(one, period.name(), opened))
                 .flatMap(one -> one.warning(ledger.definition()).stream()),
             skipped(period).stream().map(ClosingNotes::warning),
+            lossesAtSites(period, opened),
             omissions(period, opened))
         .flatMap(some -> some)
         .distinct()
         .toList();
   }
 
+  private Stream<String> lossesAtSites(Period period, long opened) {
+    return ledger.siteReports().losses(ledger.definition()).stream()
+        .filter(loss -> loss.noticed() < opened && mayHaveResent(loss, period, opened))
+        .map(
+            loss ->
+                "site %s has lost entries until %s that it had sent, as after a restore. Those that are sent again without an id count twice, so compare the totals at both ends and void any doubles"
+                    .formatted(
+                        loss.site(),
+                        EventTime.instant(loss.latest()).truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  /** Without a time of its own, an entry falls into the period in which it is sent again. */
+  private boolean mayHaveResent(SiteReports.Loss loss, Period period, long opened) {
+    boolean concerned =
+        ledger.definition().time() == null
+            ? loss.latest() < period.end() && period.start() <= loss.noticed() + DAY
+            : period.start() <= loss.latest();
+    boolean first =
+        chain.of(period).stream().noneMatch(one -> one.summary().place().opened() < opened);
+    return concerned
+        && (first || Math.min(opened, parts.time().getAsLong()) < loss.noticed() + RESENDING);
+  }
+
   /** With a time of its own, an entry that was recorded later may belong to the period too. */
   private Stream<String> omissions(Period period, long opened) {
     List<String> all =
-        ledger.omissions(
-            period.start(), ledger.definition().time() == null ? period.end() : opened);
+        ledger
+            .siteReports()
+            .omissions(
+                ledger.definition(),
+                period.start(),
+                ledger.definition().time() == null ? period.end() : opened);
     return Stream.concat(
         all.stream().limit(SHOWN),
         Stream.of(

@@ -204,8 +204,8 @@ final class Ledger {
     return sites.get().awaitsManifest(definition(), asked);
   }
 
-  List<String> omissions(long from, long to) {
-    return sites.get().omissions(definition(), from, to);
+  SiteReports siteReports() {
+    return sites.get();
   }
 
   /**

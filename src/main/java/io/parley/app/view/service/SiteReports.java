@@ -38,6 +38,14 @@ public interface SiteReports {
    */
   record Shortfall(String site, Cause cause, long count, long from, long to, long reported) {}
 
+  /**
+   * A site has lost entries that it had sent, as in a restore.
+   *
+   * @param latest the time of the last of them, by the site's clock
+   * @param noticed when the site found that out, by this cluster's clock
+   */
+  record Loss(String site, long latest, long noticed) {}
+
   /** By name. */
   List<Sent> of(ViewDefinition view);
 
@@ -56,6 +64,11 @@ public interface SiteReports {
 
   /** Describes the entries that sites have recorded between two times, and this cluster lacks. */
   default List<String> omissions(ViewDefinition view, long from, long to) {
+    return List.of();
+  }
+
+  /** The latest loss of each site that feeds the view. */
+  default List<Loss> losses(ViewDefinition view) {
     return List.of();
   }
 

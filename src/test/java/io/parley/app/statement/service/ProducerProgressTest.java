@@ -25,5 +25,6 @@ class ProducerProgressTest extends SalesFixture {
     List<String> found = a.books().notes().ofTheMoment(a.close(JANUARY, true).statement());
     assertEquals(warnings, found.size());
     found.forEach(one -> assertTrue(one.contains("complete only until " + until), one));
+    found.forEach(one -> assertEquals(due.endsWith("01"), one.contains("overdue since " + due)));
   }
 }

@@ -89,6 +89,19 @@ record Completeness(
                         && sent(site, credentials.of(site.name())).connected());
   }
 
+  /** See {@link SiteReports#losses}. */
+  List<SiteReports.Loss> losses(ViewDefinition view) {
+    List<SiteReports.Loss> all = new ArrayList<>();
+    for (Site site : directory.all()) {
+      Report report = contacts.last(site.name()).contact().getReport();
+      if (report.hasLost() && hasSent(site.name(), view.streams())) {
+        long noticed = report.getLost().getTime() - report.getSkew();
+        all.add(new SiteReports.Loss(site.name(), report.getLost().getLatest(), noticed));
+      }
+    }
+    return all;
+  }
+
   /** See {@link SiteReports#omissions}. */
   List<String> omissions(ViewDefinition view, long from, long to) {
     return senders.names().stream()

@@ -86,6 +86,7 @@ final class Contacts {
         (returned && !isShared(site, now))
             || next.getPaused() != before.getPaused()
             || !next.getFailure().getType().equals(before.getFailure().getType())
+            || !next.getLost().equals(before.getLost())
             || !refused(next).equals(refused(before))
             || !next.getErased().equals(before.getErased());
     due.merge(shard(site), now + (changed ? SHARE_CHANGE : SHARE), Math::min);

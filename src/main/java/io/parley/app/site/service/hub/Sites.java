@@ -368,6 +368,11 @@ public final class Sites implements SiteReports {
   }
 
   @Override
+  public List<Loss> losses(ViewDefinition view) {
+    return completeness.losses(view);
+  }
+
+  @Override
   public boolean hasManifests() {
     return senders.names().stream()
         .anyMatch(site -> new ManifestReceiver(host).of(site).getLast() > 0);

@@ -109,6 +109,27 @@ class SiteRegistersTest {
   }
 
   @Test
+  void aPrefixThatIsAddedAgainReplacesItsOldCopiesButNotWhatTheShopWroteSince() {
+    List.of("price/cake", "price/tea").forEach(name -> hq.put(name, "1"));
+    company.run(5);
+    Secret token = company.shops.get(0).token;
+    hq.node.write(hq.sites().putting(token, "{\"up\":{\"streams\":[\"sales.berlin\"]}}"));
+    company.settle();
+    hq.delete("price/cake");
+    hq.put("price/tea", "2");
+    shop.put("price/own", "3");
+    shop.restart();
+    hq.node.write(hq.sites().putting(token, "{\"down\":{\"registers\":[\"price/\"]}}"));
+    company.settle();
+    assertTrue(shop.link().failure().getMessage().contains("price/own"));
+
+    shop.delete("price/own");
+    company.settle();
+    assertEquals(Map.of("price/tea", "2"), shop.registers(""));
+    assertEquals(LinkStatus.State.CONNECTED, shop.link().state());
+  }
+
+  @Test
   void aPollWaitsForWhatConcernsItsSiteAndEndsWithARevocation() {
     company.run(5);
     company.offline.add("berlin");
