@@ -8350,7 +8350,7 @@ components:
         expiresIn: {type: string, example: 1h, description: 'By default 90d for an API token and 1h for a link, and at most 3650d and 90d'}
     Disclosure:
       type: string
-      description: What a link shows, by default `everything`. With `fields`, entries have an empty payload and no identity, `q` gives 403, and a statement's file is a totals file. With `totals`, entries and filters by a value give 403 too
+      description: What a link shows, by default `everything`, which includes payloads, and formulas with any prices of other customers. Every link shows all values of its views. With `fields`, entries have an empty payload and no identity, `q` gives 403, and a statement's file is a totals file. With `totals`, entries and filters by a value give 403 too
       enum: [totals, fields, everything]
 
     IssuedToken:

@@ -155,7 +155,7 @@ function sectionLinks(query, {definition, rejected, conflicts}) {
 /** @type {(tab: View, status: Status) => HTMLElement[]} */
 function adminTools(tab, {name, definition}) {
   async function remove() {
-    const content = [el('p', {}, 'All nodes delete the view’s definition and totals. The entries stay in their streams.'), definition.period && (await unbilledWarning(name, tab.signal))];
+    const content = [el('p', {}, 'All nodes delete the view’s definition, totals and thresholds. The entries stay in their streams.'), definition.period && (await unbilledWarning(name, tab.signal))];
     tab.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
       await send('DELETE', path('views', name));
       location.hash = '#views';

@@ -20,6 +20,14 @@ import {readable, wallTime} from './times.js';
 /** @import {Mark, Statement} from './marks.js' */
 /** @typedef {Statement & {definition: Definition, hash: string, opened?: string, repeats: number, items: Line[], erased: number, next?: string}} Whole */
 
+const FORMULAS = 'The files have formulas that may show other customers’ names or prices. Only the signed totals leave them out.';
+
+/**
+ * A formula needs a choice or a comparison with a text to single out a customer.
+ * @param {Definition} definition
+ */
+const isSelective = ({computed = {}, filter = ''}) => [...Object.values(computed), filter].some(text => /\b(case|nullif)\b|([=>]|\b(in|i?like|from))[\s(]*'/i.test(text));
+
 const POLL_MILLIS = 2000;
 
 /**
@@ -131,6 +139,7 @@ export function statementPage(tab, query) {
     const none = key ? empty('No line for this key', 'The statement has no entry with this key, or its line was erased.') : empty('No lines');
     return panel(
       {title: 'Lines', tools: el('div', {class: 'toolbar screen-only'}, files, csvTools(tab, query, true))},
+      files && isSelective(definition) && el('div', {class: 'screen-only'}, notice('warning', FORMULAS)),
       items.length > 0 ? rows : none,
       lineNotes(statement, by),
     );

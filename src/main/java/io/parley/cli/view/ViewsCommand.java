@@ -84,14 +84,27 @@ public final class ViewsCommand extends ViewList {
     @Override
     void execute() {
       Optional<String> warning = unbilled();
+      boolean hadThresholds = hasThresholds();
       api().delete(path());
       print(Fields.of("name", name), "Deleted the view " + name);
+      if (hadThresholds) {
+        terminal().warn("its thresholds are deleted too, so set them again if you define it again");
+      }
       warning.ifPresent(
           one ->
               terminal()
                   .warn(
                       one
                           + ". Retention no longer waits for them, unless you define the view again"));
+    }
+
+    private boolean hasThresholds() {
+      try {
+        return !api().get(path() + "/thresholds?limit=1").objects("items").isEmpty();
+      } catch (ApiException e) {
+        // An earlier release has no thresholds, and a failing view must still be deletable.
+        return false;
+      }
     }
 
     private Optional<String> unbilled() {

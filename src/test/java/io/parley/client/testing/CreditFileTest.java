@@ -96,6 +96,8 @@ class CreditFileTest {
     Run.of("verify", whole, "--policy", policy, "--includes", till)
         .expect(1, "1 credit signed only by headquarters", "till: replaced");
     Run.of("verify", whole, till, "--policy", policy).expect(0, "--includes");
+    Run.of("verify", Files.writeString(folder.resolve("bare"), file), "--policy", policy)
+        .expect(0, "made with --corrections", "--require-complete");
 
     String move = "{'id':'1','reason':'typo','key':'zeta',%s}".formatted(sale.formatted("19.00"));
     call("POST", "streams/sales/corrections", move);
