@@ -81,7 +81,7 @@ class CreditFileTest {
             .report()
             .toString();
     assertTrue(report.contains("n = -72.00 (19.00 billed, 91.00 credited)"), report);
-    assertTrue(report.contains("yes: the file has all 1 entry and 1 credit"), report);
+    assertTrue(report.contains("yes: the file has the 1 entry and 1 credit"), report);
     assertFalse(file.contains("correctionReceipts"), file);
 
     String query = "/receipt?key=acme&entries=true&corrections=true";
@@ -96,6 +96,8 @@ class CreditFileTest {
     Run.of("verify", whole, "--policy", policy, "--includes", till)
         .expect(1, "1 credit signed only by headquarters", "till: replaced");
     Run.of("verify", whole, till, "--policy", policy).expect(0, "--includes");
+    Run.of("verify", Files.writeString(folder.resolve("bare"), file), "--policy", policy)
+        .expect(0, "made with --corrections", "--require-complete");
 
     String move = "{'id':'1','reason':'typo','key':'zeta',%s}".formatted(sale.formatted("19.00"));
     call("POST", "streams/sales/corrections", move);
