@@ -139,7 +139,7 @@ class AdminCommandsTest extends CommandFixture {
   void aDrainSucceedsOnlyWhenItIsSafeToStop() {
     var waiting = json(200, "{'state':'draining','waitingFor':['n2: unreachable']}");
     cluster.next("/drain", waiting, waiting, json(200, "{'state':'drained','safeToStop':true}"));
-    parley("drain --wait 0s").expect(7, "n2: unreachable");
+    parley("drain --wait 0s").expect(7, "n2: unreachable", "until parley drain --cancel");
     parley("drain").expect(0, "n1 is drained");
   }
 

@@ -43,6 +43,9 @@ public final class DrainCommand extends NodeCommand {
           terminal()
               .print("%s is %s: %s".formatted(node, drain.text("state"), drain.text("message")));
           drain.texts("waitingFor").forEach(reason -> terminal().print("  " + reason));
+          if (drain.text("state").equals("draining")) {
+            terminal().error("note: it refuses writes until parley drain --cancel, or a restart");
+          }
         });
     return cancel || drain.flag("safeToStop") ? Exit.OK : Exit.NOT_READY;
   }

@@ -93,8 +93,8 @@ record Completeness(
   List<SiteReports.Loss> losses(ViewDefinition view) {
     List<SiteReports.Loss> all = new ArrayList<>();
     for (Site site : directory.all()) {
-      Report report = contacts.last(site.name()).contact().getReport();
-      if (report.hasLost() && hasSent(site.name(), view.streams())) {
+      Report report = contacts.withLoss(site.name()).orElse(null);
+      if (report != null && hasSent(site.name(), view.streams())) {
         long noticed = report.getLost().getTime() - report.getSkew();
         all.add(new SiteReports.Loss(site.name(), report.getLost().getLatest(), noticed));
       }

@@ -86,10 +86,20 @@ final class Contacts {
         (returned && !isShared(site, now))
             || next.getPaused() != before.getPaused()
             || !next.getFailure().getType().equals(before.getFailure().getType())
-            || !next.getLost().equals(before.getLost())
             || !refused(next).equals(refused(before))
             || !next.getErased().equals(before.getErased());
-    due.merge(shard(site), now + (changed ? SHARE_CHANGE : SHARE), Math::min);
+    // A closing at any node must be able to warn of a loss.
+    long delay = !next.getLost().equals(before.getLost()) ? 0 : changed ? SHARE_CHANGE : SHARE;
+    due.merge(shard(site), now + delay, Math::min);
+  }
+
+  /** The report of a site's latest loss. It reads only what is shared, so all nodes agree. */
+  Optional<Report> withLoss(String site) {
+    return nodes().stream()
+        .flatMap(node -> stored(node, site).stream())
+        .map(Contact::getReport)
+        .filter(Report::hasLost)
+        .max(Comparator.comparingLong(report -> report.getLost().getTime()));
   }
 
   /** The entry that stops a site's link. */
