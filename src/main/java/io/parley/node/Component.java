@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class Component {
   Consumer<WriteBatch> imported = unused -> {};
   BiFunction<Origin, Long, Optional<String>> senders = (origin, size) -> Optional.empty();
   @Nullable StatementHolds holds;
+  Predicate<String> rereading = group -> false;
   final List<ErasureStep> erasureSteps = new ArrayList<>();
 
   /**
@@ -88,6 +90,12 @@ public final class Component {
    */
   public Component senders(BiFunction<Origin, Long, Optional<String>> step) {
     senders = step;
+    return this;
+  }
+
+  /** See {@link StatementHolds#mayReread}. */
+  public Component rereading(Predicate<String> groups) {
+    rereading = groups;
     return this;
   }
 

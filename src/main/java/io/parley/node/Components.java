@@ -84,7 +84,8 @@ public final class Components {
             (one, other) -> {
               throw new IllegalStateException("Retention can wait for only one component");
             })
-        .orElse(StatementHolds.NONE);
+        .orElse(StatementHolds.NONE)
+        .withRereading(group -> all.stream().anyMatch(one -> one.rereading.test(group)));
   }
 
   public List<ErasureStep> erasureSteps() {

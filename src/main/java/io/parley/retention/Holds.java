@@ -104,12 +104,14 @@ final class Holds {
     return readers;
   }
 
-  private static Optional<Hold.Kind> need(Group group, Entry entry) {
+  private Optional<Hold.Kind> need(Group group, Entry entry) {
     Partition partition = group.partition(Partitions.of(entry, group.definition().partitions()));
     EntryRef ref = EntryRef.of(entry);
     // An entry before the group's start is needed only if a rewind has left it parked.
     boolean delivered = entry.timestamp() >= group.definition().from();
-    if (delivered && !ref.isCoveredBy(partition.latest().cursor())) {
+    if (delivered
+        && (!ref.isCoveredBy(partition.latest().cursor())
+            || step.statements().mayReread(group.name()))) {
       return Optional.of(Hold.Kind.GROUP);
     }
     if (partition.parked().stream().anyMatch(one -> one.ref().equals(ref))) {

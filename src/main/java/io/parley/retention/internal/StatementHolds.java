@@ -4,6 +4,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Port: tells retention which entries are in no final statement yet. The writer calls it. */
 public interface StatementHolds {
@@ -29,4 +30,30 @@ public interface StatementHolds {
 
   /** Records that a hard limit has expired entries up to a timestamp, which a view needed. */
   void overrun(WriteBatch batch, String view, long timestamp);
+
+  /** Whether a group may need billed entries again that its cursor has passed. */
+  default boolean mayReread(String group) {
+    return false;
+  }
+
+  /** The same holds, with this answer to {@link #mayReread}. */
+  default StatementHolds withRereading(Predicate<String> groups) {
+    StatementHolds own = this;
+    return new StatementHolds() {
+      @Override
+      public List<String> views(Entry entry, Set<String> corrected) {
+        return own.views(entry, corrected);
+      }
+
+      @Override
+      public void overrun(WriteBatch batch, String view, long timestamp) {
+        own.overrun(batch, view, timestamp);
+      }
+
+      @Override
+      public boolean mayReread(String group) {
+        return groups.test(group);
+      }
+    };
+  }
 }

@@ -63,6 +63,7 @@ final class Delivery {
   private VersionVector cursor = VersionVector.EMPTY;
   private boolean overrun;
   private boolean progressed;
+  private boolean caughtUp;
   private int delivered;
   private @Nullable String obstacle;
   private SinkStatus.@Nullable Blocker blocker;
@@ -207,9 +208,17 @@ final class Delivery {
     if (stale.behind()) {
       awaitWrites(parts.writer().state().version());
     }
-    return !sendInBatches(
-            stale.entries().stream().map(entry -> new Item(entry, 0, false, true)).toList())
-        || stale.more();
+    boolean more =
+        !sendInBatches(
+                stale.entries().stream().map(entry -> new Item(entry, 0, false, true)).toList())
+            || stale.more();
+    caughtUp = !more && !stale.behind();
+    return more;
+  }
+
+  /** Whether the target has got all the entries that it needed again. */
+  boolean hasCaughtUp() {
+    return caughtUp;
   }
 
   /** Returns false if it has stopped early. */

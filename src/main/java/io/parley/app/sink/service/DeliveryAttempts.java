@@ -38,6 +38,7 @@ final class DeliveryAttempts {
   private final BooleanSupplier retired;
   private final AtomicLong delivered = new AtomicLong();
   private final AtomicLong failures = new AtomicLong();
+  private volatile boolean caughtUp;
   private long nextIdle;
 
   /** The first and the latest of the runs in a row that could not go on; 0 without any. */
@@ -60,6 +61,11 @@ final class DeliveryAttempts {
 
   long failures() {
     return failures.get();
+  }
+
+  /** Whether any run {@linkplain Delivery#hasCaughtUp has caught up}. Any thread may ask. */
+  boolean hasCaughtUp() {
+    return caughtUp;
   }
 
   /** Also if the clock has gone back. */
@@ -89,6 +95,9 @@ final class DeliveryAttempts {
     Delivery delivery = new Delivery(parts, name, group, notes, target, wanted);
     try {
       boolean more = delivery.run(storeIdle);
+      if (delivery.hasCaughtUp()) {
+        caughtUp = true;
+      }
       idleAt = more ? List.of() : seen;
       if (delivery.obstacle().isPresent() && delivery.delivered() == 0) {
         stalled(delivery.obstacle().get(), outage);

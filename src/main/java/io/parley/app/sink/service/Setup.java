@@ -2,6 +2,7 @@ package io.parley.app.sink.service;
 
 import io.parley.app.sink.SinkDefinition;
 import io.parley.app.sink.Target;
+import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.service.Views;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.Group;
@@ -61,6 +62,12 @@ record Setup(
   /** A definition that this node cannot read may have a table too. */
   boolean mayHaveTable() {
     return definition == null || definition.destination() instanceof SinkDefinition.Sql;
+  }
+
+  /** Whether it fills a table from a view with periods. */
+  boolean hasBilledTable() {
+    ViewDefinition view = definition == null ? null : definition.reads();
+    return mayHaveTable() && view != null && view.period() != null;
   }
 
   /** Why this node must not deliver; null if it may. */

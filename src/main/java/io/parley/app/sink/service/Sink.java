@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +31,14 @@ final class Sink {
 
   private static final long HEAD_START = 3 * SECOND;
 
+  /** After so many supervisions without a failure, another node is taken to have caught up. */
+  private static final int ROUNDS_OF_ANOTHER_SENDER = 20;
+
   private final Sinks.Parts parts;
   private final String name;
   private final SerialTask task;
   private final DeliveryAttempts attempts;
+  private final AtomicInteger roundsToWait = new AtomicInteger(ROUNDS_OF_ANOTHER_SENDER);
   private volatile Setup setup;
   private volatile boolean sending;
   private volatile boolean retired;
@@ -117,9 +122,24 @@ final class Sink {
         group != null
             && lease.keep(
                 group, parts.self(), problem == null && !notes.paused() && isMyTurn(group, notes));
+    if (mayReread()
+        && group != null
+        && notes.outage().isEmpty()
+        && group.placement().owner(0).filter(node -> !node.equals(parts.self())).isPresent()) {
+      roundsToWait.decrementAndGet();
+    }
     if (sending || needsUpkeep()) {
       task.ask();
     }
+  }
+
+  /**
+   * Whether the table has yet to be compared with its view, after a start or a new definition. A
+   * restore can bring back a billed entry whose row a lost correction has replaced. If that entry
+   * expired first, the totals would keep it, and the table could never get it.
+   */
+  boolean mayReread() {
+    return !attempts.hasCaughtUp() && roundsToWait.get() > 0 && setup.hasBilledTable();
   }
 
   /** Only a table that has rows of expired entries can keep one that an erasure concerns. */

@@ -34,6 +34,7 @@ public final class SinkTask {
                 "sinks",
                 "The node is deleting rows from the tables of sinks. Its status names a sink that fails.",
                 sinks::hasApplied))
+        .rereading(sinks::mayReread)
         .warnings(sinks::warnings)
         .stop(
             deadline -> {

@@ -105,6 +105,7 @@ public final class Sinks {
   private final Targets targets;
   private final Executor threads;
   private volatile Map<String, Sink> sinks = Map.of();
+  private volatile boolean loaded;
   private boolean stopped;
 
   /**
@@ -150,6 +151,7 @@ public final class Sinks {
     }
     sinks.values().stream().filter(one -> !next.containsValue(one)).forEach(Sink::retire);
     sinks = next;
+    loaded = true;
     return next;
   }
 
@@ -167,6 +169,19 @@ public final class Sinks {
    */
   public void supervise() {
     refresh().values().forEach(Sink::supervise);
+  }
+
+  /**
+   * Whether retention must wait for a sink's group; see {@link Sink#mayReread}. It never blocks.
+   */
+  public boolean mayReread(String group) {
+    if (!group.startsWith(GroupService.OF_SINK)) {
+      return false;
+    }
+    return !loaded
+        || Optional.ofNullable(sinks.get(group.substring(GroupService.OF_SINK.length())))
+            .filter(Sink::mayReread)
+            .isPresent();
   }
 
   /** By name. It reads the store. */

@@ -31,7 +31,13 @@ record Unseen(
             .map(
                 one ->
                     new Shortfall(
-                        one.site(), one.cause(), -1, one.from(), one.to(), one.reported()))
+                        one.site(),
+                        one.cause(),
+                        -1,
+                        one.from(),
+                        one.to(),
+                        one.reported(),
+                        one.mayCorrect()))
             .toList();
     return new Unseen(views, view, traces, uncounted, expiredBefore);
   }
@@ -70,7 +76,7 @@ record Unseen(
     for (Shortfall one : shortfalls) {
       if (one.reported() > heard
           && one.to() >= period.start()
-          && (dated || one.from() < period.end())
+          && (dated || one.mayCorrect() || one.from() < period.end())
           && (open || heard < opened || missing.contains(Missing.name(one.site())))) {
         Fate fate = one.cause() == SiteReports.Cause.LOST ? Fate.LOST : Fate.ERASED;
         boolean exact =

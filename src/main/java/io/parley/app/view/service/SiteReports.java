@@ -35,8 +35,16 @@ public interface SiteReports {
    * @param from the site appended none of them before this time
    * @param to the site appended none of them after this time
    * @param reported when this cluster learnt of it, by its own clock
+   * @param mayCorrect whether one may be a correction, whose event can be of an earlier period
    */
-  record Shortfall(String site, Cause cause, long count, long from, long to, long reported) {}
+  record Shortfall(
+      String site,
+      Cause cause,
+      long count,
+      long from,
+      long to,
+      long reported,
+      boolean mayCorrect) {}
 
   /**
    * A site has lost entries that it had sent, as in a restore.

@@ -276,7 +276,13 @@ class AgreementTest extends SalesFixture {
     pass(Duration.ofMinutes(1));
     lost.add(
         new SiteReports.Shortfall(
-            "york", SiteReports.Cause.LOST, 3, network.time(), network.time(), network.time()));
+            "york",
+            SiteReports.Cause.LOST,
+            3,
+            network.time(),
+            network.time(),
+            network.time(),
+            false));
     complete[0] = Long.MAX_VALUE;
 
     assertEquals(

@@ -183,8 +183,8 @@ record Completeness(
       for (Missed one : Shortfalls.of(host.records(), site).all()) {
         // A correction belongs to the period of its original, or to none. An erased one arrives as
         // a void.
-        boolean counted =
-            one.getCount() > 0 && (one.getErased() || one.getOnlyOriginals() || sendsOnlyOriginals);
+        boolean mayCorrect = !(one.getErased() || one.getOnlyOriginals() || sendsOnlyOriginals);
+        boolean counted = one.getCount() > 0 && !mayCorrect;
         SiteReports.Shortfall next =
             new SiteReports.Shortfall(
                 site,
@@ -192,7 +192,8 @@ record Completeness(
                 counted ? one.getCount() : -1,
                 one.getFrom(),
                 one.getTo(),
-                one.getReported());
+                one.getReported(),
+                mayCorrect);
         if (view.streams().stream()
             .anyMatch(read -> Patterns.intersection(read.text(), one.getStream()).isPresent())) {
           all.add(next);
