@@ -39,6 +39,14 @@ final class Host implements AutoCloseable {
       return this;
     }
 
+    /** Sends SIGKILL, first to the process itself, so that it cannot restart a child. */
+    void kill() throws InterruptedException {
+      List<ProcessHandle> children = process.descendants().toList();
+      process.destroyForcibly();
+      children.forEach(ProcessHandle::destroyForcibly);
+      process.waitFor();
+    }
+
     /** Sends SIGTERM, which must also end all of its children. */
     void stop() throws Exception {
       List<ProcessHandle> children = process.descendants().toList();
@@ -60,6 +68,10 @@ final class Host implements AutoCloseable {
     if (root) {
       run("chown -R nobody 'my home'");
     }
+  }
+
+  void unpack(Path distribution, String name) throws Exception {
+    run("mkdir \"$1\"; tar -C \"$1\" --strip-components=1 -xf \"$2\"", name, distribution);
   }
 
   Map<String, String> environment() {

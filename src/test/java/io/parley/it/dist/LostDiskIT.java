@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,9 +57,8 @@ shop() { PARLEY_DATA=shop parley "$@"; }
   void theStatementsHaveTheSumOfTheTill() throws Exception {
     try (Host opened = new Host(folder)) {
       host = opened;
-      host.run(
-          "mkdir parley hq shop; tar -C parley --strip-components=1 -xf \"$1\"; echo sesame > phrase",
-          DistributionIT.archive(host));
+      host.unpack(DistributionIT.archive(host), "parley");
+      host.run("mkdir hq shop; echo sesame > phrase");
       configure(
           "hq",
           DistributionIT.ports(hqPort)
@@ -133,11 +131,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
       sell(day, "guest", ++sales);
     }
     for (String name : lost) {
-      Process launcher = running.get(name).process();
-      List<ProcessHandle> all =
-          Stream.concat(launcher.descendants(), Stream.of(launcher.toHandle())).toList();
-      all.forEach(ProcessHandle::destroyForcibly);
-      launcher.waitFor();
+      running.get(name).kill();
     }
     for (String name : lost) {
       run(

@@ -66,9 +66,7 @@ class StarterIT {
         StockServer second = new StockServer("wildfly")) {
       payara = first;
       wildfly = second;
-      host.run(
-          "mkdir parley; tar -C parley --strip-components=1 -xf \"$1\"",
-          DistributionIT.archive(host));
+      host.unpack(DistributionIT.archive(host), "parley");
       List<String> readme = commands("starter/README.md");
       build(host, readme.get(0));
       String login = joinServers();
@@ -92,7 +90,6 @@ class StarterIT {
     }
   }
 
-  /** The local repository shares the user's artifacts, except for Parley's. */
   private void build(Host host, String command) throws Exception {
     for (String name :
         List.of(
@@ -101,26 +98,30 @@ class StarterIT {
       Path file = folder.resolve("parley/starter/src/" + name);
       Files.writeString(file, localized(Files.readString(file)));
     }
-    String output =
-        host.run(
-            """
-            mkdir -p m2/io
-            find "$1"/* -prune ! -name io -exec ln -s {} m2 ';'
-            find "$1"/io/* -prune ! -name parley -exec ln -s {} m2/io ';'
-            export PATH="$2/bin:$PATH" MAVEN_OPTS="-Dmaven.repo.local=$PWD/m2" JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
-            for name in client core testing; do
-              for file in .pom .jar -sources.jar -javadoc.jar; do
-                ls "parley/repository/io/parley/parley-$name/$3/parley-$name-$3$file"
-              done
-            done
-            cd parley/starter
-            """
-                + command,
-            System.getProperty("it.maven.repository"),
-            System.getProperty("it.maven.home"),
-            System.getProperty("it.version"));
+    String output = maven(host, command);
     Pattern passed = Pattern.compile("Failures: 0, Errors: 0, Skipped: 0, .*(SalesTest|ShopIT)");
     assertEquals(2, passed.matcher(output).results().count(), output);
+  }
+
+  /** Builds the starter. Its local repository shares the user's artifacts, except for Parley's. */
+  static String maven(Host host, String command) throws Exception {
+    return host.run(
+        """
+        mkdir -p m2/io
+        find "$1"/* -prune ! -name io -exec ln -s {} m2 ';'
+        find "$1"/io/* -prune ! -name parley -exec ln -s {} m2/io ';'
+        export PATH="$2/bin:$PATH" MAVEN_OPTS="-Dmaven.repo.local=$PWD/m2" JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+        for name in client core testing; do
+          for file in .pom .jar -sources.jar -javadoc.jar; do
+            ls "parley/repository/io/parley/parley-$name/$3/parley-$name-$3$file"
+          done
+        done
+        cd parley/starter
+        """
+            + command,
+        System.getProperty("it.maven.repository"),
+        System.getProperty("it.maven.home"),
+        System.getProperty("it.version"));
   }
 
   /** Returns the recipe's last commands, which set up the shell. */

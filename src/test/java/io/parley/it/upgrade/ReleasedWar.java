@@ -12,11 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.condition.OS;
 
-/** Builds the WAR of a released commit from the Git history, unless it is in the user's cache. */
+/** Builds a released WAR or distribution from the Git history, unless it is in the user's cache. */
 public final class ReleasedWar {
   private static final String WAR = "parley.war";
   private static final List<String> JARS = List.of("parley-cli.jar", "parley-client.jar");
@@ -41,9 +42,10 @@ public final class ReleasedWar {
   public static Path file(Released release, String name) throws IOException, InterruptedException {
     Path file = release.cache().resolve(name);
     if (Files.notExists(file)) {
-      Path builds = Files.createDirectories(Path.of("target", "released").toAbsolutePath());
-      Path folder = Files.createTempDirectory(builds, release + "-");
-      Path built = build(release, folder);
+      Path folder = buildFolder(release);
+      // The Javadoc and the bill of materials take much time. The testing jar is one of the extras.
+      String extras = "-Dextras.skip=" + !Released.withBuiltJars().contains(release);
+      Path built = build(release, folder, "-Dcyclonedx.skip", extras);
       keep(built.resolve(WAR), release.cache());
       if (Released.withCommandLine().contains(release)) {
         for (String jar : JARS) {
@@ -60,8 +62,33 @@ public final class ReleasedWar {
     return file;
   }
 
+  /** Returns the distribution's archive, unless {@code it.released.distribution} names one. */
+  public static Path distribution(Released release) throws IOException, InterruptedException {
+    String given = System.getProperty("it.released.distribution");
+    if (given != null) {
+      return Path.of(given).toAbsolutePath();
+    }
+    Path file = release.cache().resolve("parley.tar.gz");
+    if (Files.notExists(file)) {
+      Path folder = buildFolder(release);
+      try (var built =
+          Files.newDirectoryStream(build(release, folder, "-Pdist"), "parley-*.tar.gz")) {
+        keep(
+            Files.move(built.iterator().next(), folder.resolve(file.getFileName())),
+            release.cache());
+      }
+      Server.delete(folder);
+    }
+    return file;
+  }
+
+  private static Path buildFolder(Released release) throws IOException {
+    Path builds = Files.createDirectories(Path.of("target", "released").toAbsolutePath());
+    return Files.createTempDirectory(builds, release + "-");
+  }
+
   /** Returns the build's target folder. */
-  private static Path build(Released release, Path folder)
+  private static Path build(Released release, Path folder, String... options)
       throws IOException, InterruptedException {
     Path log = folder.resolve("build.log");
     Path archive = folder.resolve("sources.zip");
@@ -75,18 +102,12 @@ public final class ReleasedWar {
     Path pom = sources.resolve("pom.xml");
     Files.writeString(pom, Files.readString(pom).replace("<arg>-Werror</arg>", ""));
     String maven = OS.WINDOWS.isCurrentOs() ? "mvn.cmd" : "mvn";
-    // The linters, the Javadoc and the bill of materials change no class, and take much time.
-    String[] build = {
-      Path.of(System.getProperty("it.maven.home"), "bin", maven).toString(),
-      "-B",
-      "-Dmaven.test.skip",
-      "-Dcompiler.checks=-proc:none",
-      "-Dcyclonedx.skip",
-      // The testing jar is one of the extras.
-      "-Dextras.skip=" + !Released.withBuiltJars().contains(release),
-      "package"
-    };
-    assertEquals(0, run(sources, log, build), "see " + log);
+    List<String> build = new ArrayList<>();
+    build.add(Path.of(System.getProperty("it.maven.home"), "bin", maven).toString());
+    // The linters change no class, and take much time.
+    build.addAll(List.of("-B", "-Dmaven.test.skip", "-Dcompiler.checks=-proc:none", "package"));
+    build.addAll(List.of(options));
+    assertEquals(0, run(sources, log, build.toArray(String[]::new)), "see " + log);
     return sources.resolve("target");
   }
 
@@ -111,7 +132,8 @@ public final class ReleasedWar {
             .redirectOutput(output.toFile())
             .start();
     try {
-      return process.waitFor(Eventually.DEADLINE_MINUTES, TimeUnit.MINUTES)
+      // A distribution's build can outlast the usual deadline on a busy machine.
+      return process.waitFor(3L * Eventually.DEADLINE_MINUTES, TimeUnit.MINUTES)
           ? process.exitValue()
           : -1;
     } finally {
