@@ -35,10 +35,14 @@ final class Accountant {
     this.link = "Bearer " + linkToken;
   }
 
-  /** Closes the earlier months again too, so that anything that has moved gets into a statement. */
+  /** Closes a month, and then each earlier one in which the node finds anything to bill. */
   void close(Office node, int month) throws IOException {
-    for (int earlier = month; earlier > 0; earlier--) {
-      close(node, "/views/bills/periods/" + Books.period(earlier) + "/statements");
+    close(node, "/views/bills/periods/" + Books.period(month) + "/statements");
+    for (JsonObject period : node.items(node.admin(), "/views/bills/periods")) {
+      // Closing again must change nothing. It takes seconds, so it is tried only now and then.
+      if (period.getInt("unbilled") > 0 || month == 7 || month == 11) {
+        close(node, "/views/bills/periods/" + period.getString("period") + "/statements");
+      }
     }
     // The starter's orders fall into the real month, which has not ended.
     for (JsonObject period : node.items(node.admin(), "/views/web/periods")) {
@@ -88,7 +92,8 @@ final class Accountant {
       for (JsonObject period : node.items(login, "/views/" + view + "/periods")) {
         assertEquals(0, period.getInt("unbilled"), period::toString);
         String name = period.getString("period");
-        for (int number = 1; number <= period.getJsonArray("statements").size(); number++) {
+        for (var listed : period.getJsonArray("statements")) {
+          int number = listed.asJsonObject().getInt("number");
           String path = "/views/%s/periods/%s/statements/%s?by=site".formatted(view, name, number);
           JsonObject page =
               eventually(

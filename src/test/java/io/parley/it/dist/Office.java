@@ -63,9 +63,9 @@ final class Office {
     server.stop();
   }
 
-  /** Follows the manual's procedure, and turns on the continuous backup. */
+  /** Follows the manual's procedure for a lone node, and turns on the continuous backup. */
   void upgrade(String options) throws Exception {
-    run("parley backup; parley drain");
+    run("parley backup");
     stop();
     distribution = TODAY;
     start("--backup " + name + "-backup " + options).ready();

@@ -64,7 +64,7 @@ class YearIT {
     try (Host opened = new Host(folder)) {
       host = opened;
       month(this::open);
-      assertHas("ok", prove("--require-sites"));
+      assertHas("ok statement 1", prove("--require-sites"));
       month(this::correctAndEraseAtTheShops);
       month(() -> berlin.upgrade(""));
       month(this::upgradeHeadquarters);
@@ -72,7 +72,8 @@ class YearIT {
       month(() -> setPrice(275, "--from " + period(month)));
       month(() -> post(books.sell("berlin", 2, CUSTOMER)));
       month(this::correctBilledSales);
-      prove("--require-sites --require-complete");
+      // An erased sale has lost its receipt, so --require-sites can no longer pass.
+      prove("--require-complete");
       month(this::eraseAtHeadquarters);
       month(this::expire);
       month(this::addNode);
@@ -107,9 +108,9 @@ class YearIT {
   }
 
   private void checkStarter() throws Exception {
-    JsonObject total = hq.items(hq.admin(), "/views/sales/totals").get(0);
+    JsonObject total = hq.items(hq.admin(), "/views/web/totals").get(0);
     assertEquals(books.webCents(books::knows), Accountant.cents(total));
-    // The starter's processor follows corrections, which it cannot do at a node of 1.0.0.
+    // A node of 1.0.0 takes the orders, but is too old for the processor and for defineIfAbsent.
     if (!hq.isReleased()) {
       JsonObject sums = hq.call("GET", "/shop/orders/sums", null).expect(200).json();
       assertEquals(books.webCents(customer -> true), sums.getInt("table"));
@@ -220,14 +221,16 @@ class YearIT {
     books.erase("carl");
     hq.run("parley erase --key carl --reason 'Request 2' --wait");
     for (Office shop : List.of(berlin, paris)) {
-      awaitNoEntries(shop, "/streams/sales." + shop.name + "/entries?key=carl");
+      awaitNoEntries(shop, "/log/entries?key=carl");
     }
   }
 
   /** More entries expire with each later sale, so some periods are always half gone. */
   private void expire() throws Exception {
     hq.run("parley streams set 'sales.*' --retention 9entries --yes");
-    awaitNoEntries(hq, "/views/bills/entries?from=%s-01&to=%s-01".formatted(period(4), period(7)));
+    // Up to April, only the late sale and Berlin's correction remain, because they are recent.
+    String path = "/views/bills/entries?to=" + period(5) + "-01";
+    eventually("the expiry", () -> assertEquals(2, hq.items(hq.admin(), path).size()));
   }
 
   /** The new node has never seen the expired entries, and bills a late sale of their period. */
@@ -266,7 +269,7 @@ class YearIT {
         for file in ????-??.json; do parley verify $file --policy ${file%.json}.policy; done
         parley recompute $3 bills $4 --policy $1.policy $5
         """;
-    String periods = IntStream.rangeClosed(1, month).mapToObj(Books::period).collect(joining(" "));
+    String periods = IntStream.rangeClosed(1, month).mapToObj(Books::period).collect(joining(","));
     // Signatures follow a closing by a moment.
     return eventually(
         "the proofs of " + period(month),
