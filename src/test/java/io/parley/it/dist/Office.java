@@ -2,6 +2,7 @@ package io.parley.it.dist;
 
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.it.openapi.ResponseCheck;
@@ -78,8 +79,8 @@ final class Office {
     start("").ready();
   }
 
-  String run(String script, Object... arguments) throws Exception {
-    return host.run(shell(script), arguments);
+  String run(String script, Object... arguments) {
+    return assertDoesNotThrow(() -> host.run(shell(script), arguments), script + " for " + data);
   }
 
   private String shell(String script) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -48,7 +49,10 @@ class YearIT {
       {"streams": ["sales.*"], "time": "/day", "period": "month",
        "computed": {"amount": "quantity * %s"}, "values": {"cents": {"sum": "amount"}}}""";
 
-  @TempDir private Path folder;
+  /** It stays after a failure, because it has the nodes' logs and data. */
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path folder;
+
   private final Books books = new Books();
   private final List<Office> headquarters = new ArrayList<>();
   private Host host;
