@@ -122,7 +122,7 @@ final class DeliveryAttempts {
         stalled(e.getMessage() + ", or has writes that this node lacks", outage);
       }
     } catch (ViewBehindException e) {
-      stalled("It waits for its view, whose status says why", outage);
+      stalled("It waits for its view to catch up, or for a statement to become final", outage);
     } catch (GroupRefusedException e) {
       // The group has changed meanwhile.
       throw e;

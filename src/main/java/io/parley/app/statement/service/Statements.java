@@ -178,11 +178,24 @@ public final class Statements implements BilledPeriods, StatementHolds {
   @Override
   public List<ViewRow> lackingCredit(View view, ViewReader rows, List<ViewRow> corrections) {
     Ledger ledger = ledger(view);
+    Chain chain = chain(ledger);
     Billing billing =
         ledger
-            .history(chain(ledger).sealed())
+            .history(chain.sealed())
             .billing(new PeriodRows(rows), each -> each.accept(corrections), view.cursor());
-    return corrections.stream().filter(row -> billing.owing(row).isPresent()).toList();
+    List<ViewRow> lacking = new ArrayList<>();
+    for (ViewRow row : corrections) {
+      Period owing = billing.owing(row).orElse(null);
+      if (owing != null) {
+        if (!chain.of(owing).stream().allMatch(Statement::isSealed)) {
+          throw new ViewBehindException(
+              "a statement of period %s may have a credit, but is not final yet"
+                  .formatted(owing.name()));
+        }
+        lacking.add(row);
+      }
+    }
+    return lacking;
   }
 
   @Override

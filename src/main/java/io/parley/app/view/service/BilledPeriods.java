@@ -31,6 +31,8 @@ public interface BilledPeriods {
   /**
    * Those of some corrections whose event stays in the totals, because it was billed and is gone
    * without its credit. Call it within {@link #read}, for a view with a period.
+   *
+   * @throws ViewBehindException while a statement that is not final may still bring such a credit
    */
   List<ViewRow> lackingCredit(View view, ViewReader rows, List<ViewRow> corrections);
 
