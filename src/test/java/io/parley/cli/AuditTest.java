@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -251,7 +252,7 @@ class AuditTest extends AuditFixture {
   void aLogWhoseHashesExceedTheHeapIsAudited() throws Exception {
     log.growTo(400_000, "a");
     String classPath =
-        Stream.of(Main.class, CommandLine.class, Gson.class)
+        Stream.of(Main.class, CommandLine.class, Gson.class, IOUtils.class)
             .map(
                 type ->
                     Path.of(
