@@ -163,6 +163,10 @@ final class Mirror {
             .forEach(this::giveUp);
       }
       ViewRow version = event.versions().get(ref);
+      if (version != null && version.isVoidedAt(cursor)) {
+        // The entry has come again after a restore, and a rewind may have skipped its correction.
+        retained.stream().filter(kept -> kept.isLostCopyOf(message)).toList().forEach(this::giveUp);
+      }
       if (version != null && !Verdicts.isLeftOut(version)) {
         leftOut.put(ref, false);
         if (version.status() == ViewRow.Status.COUNTED && !message.voidsOnly()) {

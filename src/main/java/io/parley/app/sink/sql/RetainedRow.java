@@ -86,6 +86,11 @@ record RetainedRow(Rows rows, Stored row) {
             .anyMatch(reading -> reading.rejection() == null && rows.isSameEvent(row, reading));
   }
 
+  /** Whether the log has lost this row's entry, and now has an equal one of the same event. */
+  boolean isLostCopyOf(Message message) {
+    return row.isDetached() && row.id().equals(message.idInView()) && hasContentOf(message.entry());
+  }
+
   /** As {@link Correction#covers}. */
   private boolean isCopyOf(Correction event) {
     long written = row.number(row.number(Rows.WRITTEN) > 0 ? Rows.WRITTEN : Rows.APPENDED);
