@@ -158,7 +158,10 @@ final class Mirror {
         Map<ViewRow, Entry> voided = event.voidedBy(ref, log);
         retained.stream()
             .filter(kept -> !event.staysBilled(kept.row(), ref))
-            .filter(kept -> kept.isVoidedBy(message.entry(), voided))
+            .filter(
+                kept ->
+                    kept.isVoidedBy(message.entry(), voided)
+                        || kept.isRivalReplacementBefore(message.entry(), log))
             .toList()
             .forEach(this::giveUp);
       }

@@ -1,9 +1,11 @@
 package io.parley.app.sink.sql;
 
 import io.parley.app.sink.Message;
+import io.parley.app.sink.NodeLog;
 import io.parley.app.view.Correction;
 import io.parley.app.view.Sighting;
 import io.parley.app.view.ViewDefinition;
+import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.ViewRow;
 import io.parley.replica.Entry;
 import io.parley.retention.Erasures;
@@ -84,6 +86,21 @@ record RetainedRow(Rows rows, Stored row) {
         || voided.keySet().stream()
             .map(ViewRow::reading)
             .anyMatch(reading -> reading.rejection() == null && rows.isSameEvent(row, reading));
+  }
+
+  /**
+   * Whether this row is an earlier replacement of a conflicting copy of the corrected event. Its id
+   * does not show that, but its header does until the cut.
+   */
+  boolean isRivalReplacementBefore(Entry entry, NodeLog log) {
+    ViewRow later = ViewRow.ofCorrection(entry);
+    return Rows.isReplacement(row)
+        && row.ref()
+            .flatMap(log::header)
+            .filter(header -> Correction.in(header).isPresent())
+            .map(ViewRow::ofCorrection)
+            .filter(own -> own.event().equals(later.event()) && Revision.voids(later, own))
+            .isPresent();
   }
 
   /** Whether the log has lost this row's entry, and now has an equal one of the same event. */
