@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class EventLookup {
   private final MovedRanges moved;
   private final boolean corrected;
+  private final boolean mayHaveOutdatedIds;
   private final long expiredUpTo;
 
   // Each has the position of the event that asks for it.
@@ -34,10 +35,14 @@ final class EventLookup {
 
   /**
    * @param corrected whether the table can have rows of replacements
+   * @param hasLostRows whether it has rows of entries that a restore has taken from the log
    */
-  EventLookup(Rows rows, RemovalSet removals, MovedRanges moved, boolean corrected) {
+  EventLookup(
+      Rows rows, RemovalSet removals, MovedRanges moved, boolean corrected, boolean hasLostRows) {
     this.moved = moved;
     this.corrected = corrected;
+    // A lost row is not mirrored for a new definition, so its further id may be of an earlier one.
+    this.mayHaveOutdatedIds = hasLostRows && Objects.requireNonNull(rows.view).period() != null;
     this.expiredUpTo =
         removals.expiries().latestOf(Objects.requireNonNull(rows.view), stream -> true);
   }
@@ -76,7 +81,10 @@ final class EventLookup {
               }
               if (message.isCorrection()) {
                 addOriginals(position, message.entry());
-              } else if (version == null || stale.contains(ref) || mayHaveExpiredRival(version)) {
+              } else if (version == null
+                  || stale.contains(ref)
+                  || mayHaveOutdatedIds
+                  || mayHaveExpiredRival(version)) {
                 prefixes.put(message.idInView(), position);
               } else {
                 addCopies(position, message.idInView(), event);

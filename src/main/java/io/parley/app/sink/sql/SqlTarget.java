@@ -319,7 +319,8 @@ public final class SqlTarget implements Target {
     return (session, state) -> {
       Positions positions = access.positions(session);
       Mirror mirror = new Mirror(access.table(session), rows, log, removals, cursor, start);
-      mirror.write(events, new EventLookup(rows, removals, past.moved(), corrected), positions);
+      mirror.write(
+          events, new EventLookup(rows, removals, past.moved(), corrected, detached), positions);
       if (mirror.hasMetRetainedRival()
           && !Upkeep.isDone(state, new Past(past.moved(), removals.erasures()))) {
         throw new TargetException(
