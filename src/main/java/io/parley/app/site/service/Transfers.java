@@ -60,7 +60,7 @@ public final class Transfers {
         .retention()
         .describeWith(
             entry ->
-                sites.isEmpty() && !Link.hasRules(host)
+                sites.isEmpty() && !Link.hasRules(host) && !mayHaveForgottenRules()
                     ? batch -> {}
                     : erasures.describing(entry, isSent(entry.stream())));
     if (link != null) {
@@ -71,7 +71,14 @@ public final class Transfers {
   }
 
   private boolean isSent(String stream) {
-    return sites.sends(stream) || Link.sends(host, stream);
+    return sites.sends(stream) || Link.sends(host, stream) || mayHaveForgottenRules();
+  }
+
+  /** A site's backup can be older than the rules under which it has sent entries. */
+  private boolean mayHaveForgottenRules() {
+    return link != null
+        && (!Link.hasRules(host) || link.restored() > 0)
+        && host.writer().status().protocol() >= Provenance.SINCE;
   }
 
   public Sites sites() {

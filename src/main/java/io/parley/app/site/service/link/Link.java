@@ -276,7 +276,7 @@ public final class Link {
   }
 
   /** When this site was last restored, or found that it has lost entries; or 0. */
-  long restored() {
+  public long restored() {
     return Math.max(restored.getAsLong(), records.lost().getTime());
   }
 
