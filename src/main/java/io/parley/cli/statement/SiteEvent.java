@@ -171,6 +171,31 @@ final class SiteEvent {
             || (item.content() != 0 && item.content() == copy.content()));
   }
 
+  /**
+   * A site's erasure of a replacement also takes the repeats of its original that are recorded
+   * while the erasure is on its way. So an erased entry is as old as the first one that it may
+   * repeat.
+   */
+  private long firstRecorded(List<Listed> listings) {
+    boolean corrected = stored.stream().anyMatch(one -> one.correction() != null);
+    return listed.values().stream()
+        .filter(other -> corrected && mayBeEqual(listings, other))
+        .flatMap(List::stream)
+        .map(Listed::item)
+        .filter(item -> item.state() == Manifest.State.ERASED_BY_HQ && !item.corrects())
+        .mapToLong(Manifest.Item::time)
+        .reduce(listings.get(0).item().time(), Math::min);
+  }
+
+  private static boolean mayBeEqual(List<Listed> some, List<Listed> others) {
+    return Stream.concat(some.stream(), others.stream())
+            .map(one -> one.item().content())
+            .filter(content -> content != 0)
+            .distinct()
+            .count()
+        <= 1;
+  }
+
   private Discrepancy absence(List<Listed> listings) {
     Manifest.Item item = listings.get(0).item();
     Set<Manifest.State> states =
@@ -186,7 +211,8 @@ final class SiteEvent {
     if (states.contains(Manifest.State.ERASED_BY_HQ) || gaps.contains(Gap.ERASED)) {
       // A site sends its erasure before the manifest that lists it.
       return !states.contains(Manifest.State.ERASED_BY_HQ)
-              || chainsOf(listings.get(0).site()).mayHaveErased(item.time(), stored.size() > 1)
+              || chainsOf(listings.get(0).site())
+                  .mayHaveErased(firstRecorded(listings), stored.size() > 1)
           ? Discrepancy.ERASED_BY_EITHER
           : Discrepancy.ERASED;
     }
