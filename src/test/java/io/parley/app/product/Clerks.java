@@ -133,6 +133,7 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
       copy.state = State.EITHER;
     }
     model.copies.add(copy);
+    model.corrected(original);
     tills.places.put(
         copy, new Appended(entry.origin(), entry.sequence(), entry.timestamp(), false));
     if (cluster.equals(company.hq)) {

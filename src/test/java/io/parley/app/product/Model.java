@@ -257,6 +257,15 @@ final class Model {
     }
   }
 
+  /** A node that corrects an entry before it hears of its erasure ties the rivals to it as well. */
+  void corrected(Copy original) {
+    if (original.takesCorrections) {
+      eventOf(original).stream()
+          .filter(one -> !one.sale.equals(original.sale))
+          .forEach(one -> take(one, false));
+    }
+  }
+
   /**
    * The erasure of a key takes the earlier versions of an event that was moved to that key. It
    * never takes a replacement that has moved an event away.
