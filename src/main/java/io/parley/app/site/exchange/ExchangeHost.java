@@ -16,6 +16,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.RowQuery;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,9 @@ public interface ExchangeHost {
 
   /** In microseconds since the epoch. */
   long now();
+
+  /** How long a repeat of an id belongs to the first entry's event. */
+  Duration identityRetention();
 
   Store store();
 

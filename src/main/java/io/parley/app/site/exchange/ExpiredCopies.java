@@ -4,10 +4,12 @@ import io.parley.app.site.Wire;
 import io.parley.app.site.proto.EntryErasure;
 import io.parley.app.site.proto.Written;
 import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.LogIndex;
 import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.Originals;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -114,6 +116,25 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * The erased copies of earlier entries that this entry has repeated. A restored sender has
+   * forgotten those entries, so only the repeat can lead to the corrections of their event.
+   */
+  List<Entry> erasedPredecessors(Duration identityRetention) {
+    Written written = erasure.getWritten();
+    long end = earliest(written.getTime());
+    long start = end - TimeUnit.MICROSECONDS.convert(identityRetention);
+    return copies.stream()
+        .filter(one -> isErased(one) && fits(one, written))
+        .filter(one -> start <= one.timestamp() && one.timestamp() < end)
+        .toList();
+  }
+
+  static boolean isErased(Entry entry) {
+    Absence absence = entry.absence();
+    return absence != null && absence.cause() == Absence.Cause.ERASED;
   }
 
   /** Where the copy was, if there was one and its header is gone. */

@@ -10,7 +10,6 @@ import io.parley.crdt.Origin;
 import io.parley.entry.ErasureReach;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
-import io.parley.replica.Absence;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -155,8 +154,7 @@ final class ExpiredCopyErasure {
    * has erased is added too if its whole event must go, which may have moved to another key.
    */
   private boolean addHeader(Entry header, EntryErasure erasure) {
-    Absence absence = header.absence();
-    boolean erased = absence != null && absence.cause() == Absence.Cause.ERASED;
+    boolean erased = ExpiredCopies.isErased(header);
     ErasedEntry named = ErasedEntry.namedBy(erasure, header);
     if (erased
         && named.reach() == ErasureReach.EVENT
@@ -186,6 +184,9 @@ final class ExpiredCopyErasure {
         continue;
       }
       Entry header = copies.header().filter(found -> !arrivedAfter(found, one)).orElse(null);
+      if (header == null) {
+        copies.erasedPredecessors(host.identityRetention()).forEach(first -> addHeader(first, one));
+      }
       if (header == null && mayHaveRowsWithoutBodies(host)) {
         addScoped(
             identity,

@@ -10,7 +10,6 @@ import io.parley.app.site.proto.Missed;
 import io.parley.crdt.Origin;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
-import io.parley.node.config.LimitSettings;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -18,7 +17,6 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.Provenance;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -196,8 +194,7 @@ final class Arrivals {
             .mapToLong(LogStart::timestamp)
             .max()
             .orElse(0);
-    Duration retention = host.data().settings().get(LimitSettings.IDENTITY_RETENTION);
-    return Math.min(cut, host.now() - TimeUnit.MICROSECONDS.convert(retention));
+    return Math.min(cut, host.now() - TimeUnit.MICROSECONDS.convert(host.identityRetention()));
   }
 
   private boolean isAmong(NewEntry copy, Map<Hash, List<LogIndex.Location>> found) {

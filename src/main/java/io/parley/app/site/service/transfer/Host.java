@@ -12,6 +12,7 @@ import io.parley.entry.ErasureReach;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.node.DataServices;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.CorrectionLocks;
 import io.parley.node.state.WholeLog;
@@ -29,6 +30,7 @@ import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.internal.RowQuery;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -77,6 +79,11 @@ public record Host(
   @Override
   public long now() {
     return time.getAsLong();
+  }
+
+  @Override
+  public Duration identityRetention() {
+    return data.settings().get(LimitSettings.IDENTITY_RETENTION);
   }
 
   public WholeLog log() {
