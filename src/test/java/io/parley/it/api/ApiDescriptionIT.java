@@ -12,11 +12,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** The server's {@code /openapi}, into which it merges the descriptions of all applications. */
 @Tag(Tier.FULL)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApiDescriptionIT extends ApiTest {
   private static final Pattern REFERENCE = Pattern.compile("\"\\$ref\":\"#([^\"]*)\"");
 
@@ -37,7 +41,11 @@ class ApiDescriptionIT extends ApiTest {
     assertValid(api.openApi());
   }
 
+  /**
+   * Payara merges a neighbour's version into Parley's cached description, and never undoes that.
+   */
   @Test
+  @Order(1)
   void theDescriptionAndTheStatusHaveTheVersion() throws Exception {
     String version = System.getProperty("it.version");
     // WildFly describes its whole host, under a version from settings that outlive each WAR.
