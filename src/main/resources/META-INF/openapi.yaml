@@ -9079,6 +9079,7 @@ components:
         dryRun: {type: boolean, description: 'Present if nothing was erased. `entries`, `more` and `skippedStreams` then say nothing'}
         found: {type: integer, format: int64, description: 'In a dry run, the entries that it would erase at this node. Of a key, it counts up to 100,000 and does not search the archive'}
         otherCases: {type: array, items: {type: string, enum: [lower, upper, title]}, description: 'Present if entries in the database have the key in these other cases, and so are not erased'}
+        otherDecimals: {type: array, items: {type: integer}, description: 'Present if the key is a whole number, and entries in the database have it with these other numbers of decimals, such as 1 for `501.0`. They are not erased'}
         remaining:
           type: array
           description: For a key, the entries and statement lines that still have it as a view's key or as a field's value

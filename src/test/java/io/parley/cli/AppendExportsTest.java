@@ -126,6 +126,7 @@ class AppendExportsTest extends ExportsFixture {
     Path file = export("retail.csv");
     parley("append s --key-field CustomerID", file)
         .expect(0, "the key is 501.0", "--plain-keys", "applies to 4 rows");
+    parley("erase --key 501.00 --reason asked --dry-run").expect(0, "the key 501.0 are not");
     parley("erase --key 501 --reason asked").expect(0, "Erased 0", "repeat this with --key 501.0");
     parley("append t --key-field CustomerID --plain-keys", file).expect(0);
     assertFalse(

@@ -105,6 +105,7 @@ public final class EraseCommand extends NodeCommand {
                           .formatted(Units.entries(preview.number("found"))));
               warnIfNone(preview.number("found"));
             }
+            warnOfOtherDecimals(preview);
             ErasureImpact.warnings(preview, mentions, stream != null).forEach(terminal()::error);
           });
       return Exit.OK;
@@ -117,9 +118,7 @@ public final class EraseCommand extends NodeCommand {
       progress();
     }
     Fields result = erase();
-    if (key != null) {
-      KeySpellings.warnings(api(), key, stream).forEach(terminal()::error);
-    }
+    warnOfOtherDecimals(result);
     if (!wantsJson()) {
       showErased(result);
     }
@@ -252,6 +251,12 @@ public final class EraseCommand extends NodeCommand {
       terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
     }
     ErasureImpact.warnings(result, mentions, stream != null).forEach(terminal()::error);
+  }
+
+  private void warnOfOtherDecimals(Fields result) {
+    if (key != null) {
+      ErasureImpact.ofOtherDecimals(result, key).forEach(terminal()::error);
+    }
   }
 
   private void warnIfNone(long entries) {

@@ -1,6 +1,7 @@
 package io.parley.cli.admin;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Units;
 import java.util.ArrayList;
@@ -95,6 +96,21 @@ final class ErasureImpact {
               + String.join(", ", incomplete));
     }
     return lines;
+  }
+
+  /** The warnings about other spellings of a whole number, such as 501.0 for 501. */
+  static List<String> ofOtherDecimals(Fields result, String key) {
+    if (!result.has("otherDecimals")) {
+      return List.of();
+    }
+    String whole = key.replaceFirst("\\.0+$", "");
+    return result.json().getAsJsonArray("otherDecimals").asList().stream()
+        .map(JsonElement::getAsInt)
+        .map(decimals -> decimals == 0 ? whole : whole + "." + "0".repeat(decimals))
+        .map(
+            "warning: entries with the key %1$s are not erased. If it means the same, repeat this with --key %1$s"
+                ::formatted)
+        .toList();
   }
 
   /** The warnings about figures that the erasure leaves too high. */

@@ -94,6 +94,10 @@ public final class ErasureWrites {
     if (!otherCases.isEmpty()) {
       members.add("otherCases", Json.strings(otherCases));
     }
+    List<Integer> otherDecimals = erasures.otherDecimals(key, stream.orElse(null));
+    if (!otherDecimals.isEmpty()) {
+      members.add("otherDecimals", Json.PROVIDER.createArrayBuilder(otherDecimals));
+    }
     return prepared(erasure, members.build(), reason, request);
   }
 

@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,10 @@ public record AssessedErasures(
   private static final Duration TO_ERASE = Duration.ofSeconds(15);
 
   private static final Pattern INITIAL = Pattern.compile("(?<!\\S)\\p{L}");
+  private static final Pattern WHOLE = Pattern.compile("(-?[0-9]+)(\\.0+)?");
+
+  /** How exports end a whole number, by its number of decimals. */
+  private static final List<String> FRACTIONS = List.of("", ".0", ".00");
 
   /**
    * An erasure that is ready for the writer.
@@ -160,12 +166,34 @@ public record AssessedErasures(
         INITIAL.matcher(lower).replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT)),
         "title");
     cases.remove(key);
-    Predicate<String> searched =
-        name -> stream == null ? !StatementStreams.holdsStatements(name) : stream.equals(name);
-    cases
-        .keySet()
-        .removeIf(other -> retention.stored(other).stream().map(Entry::stream).noneMatch(searched));
+    cases.keySet().removeIf(other -> !isUsed(other, stream));
     return List.copyOf(cases.values());
+  }
+
+  /**
+   * The other numbers of decimals with which entries have a whole number as their key, such as 1
+   * for 501.0. Like {@link #otherCases}, it returns no spelling.
+   */
+  public List<Integer> otherDecimals(String key, @Nullable String stream) {
+    Matcher number = WHOLE.matcher(key);
+    if (!number.matches()) {
+      return List.of();
+    }
+    return IntStream.range(0, FRACTIONS.size())
+        .filter(
+            decimals -> {
+              String other = number.group(1) + FRACTIONS.get(decimals);
+              return !other.equals(key) && isUsed(other, stream);
+            })
+        .boxed()
+        .toList();
+  }
+
+  private boolean isUsed(String key, @Nullable String stream) {
+    return retention.stored(key).stream()
+        .map(Entry::stream)
+        .anyMatch(
+            name -> stream == null ? !StatementStreams.holdsStatements(name) : stream.equals(name));
   }
 
   /** The other text under which views have a key that a payload writes as a JSON number. */
