@@ -201,7 +201,25 @@ public final class ClosingNotes {
   }
 
   private Stream<String> ofTheMoment(Period period, long opened) {
-    return Stream.concat(afterRestore(period, opened), producers(period));
+    SiteReports sites = ledger.siteReports();
+    return Stream.of(
+            afterRestore(period, opened),
+            producers(period),
+            notAwaited("are revoked", sites.revoked(ledger.definition())),
+            notAwaited("have never enrolled", sites.unenrolled(ledger.definition())))
+        .flatMap(some -> some);
+  }
+
+  private static Stream<String> notAwaited(String reason, List<String> sites) {
+    if (sites.isEmpty()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        "a closing does not wait for sites that %s, so their entries may be missing: %s%s"
+            .formatted(
+                reason,
+                String.join(", ", sites.subList(0, Math.min(sites.size(), SHOWN))),
+                sites.size() > SHOWN ? " and " + (sites.size() - SHOWN) + " more" : ""));
   }
 
   /** A stream that has no entries yet is found only if the view names it. */

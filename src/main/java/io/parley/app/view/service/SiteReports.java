@@ -57,6 +57,16 @@ public interface SiteReports {
   /** By name. */
   List<Sent> of(ViewDefinition view);
 
+  /** The revoked sites whose rules feed the view, by name. */
+  default List<String> revoked(ViewDefinition view) {
+    return List.of();
+  }
+
+  /** The sites whose rules feed the view, but which have never used their token, by name. */
+  default List<String> unenrolled(ViewDefinition view) {
+    return List.of();
+  }
+
   /** Only those that concern the view's streams. */
   default List<Shortfall> shortfalls(ViewDefinition view) {
     return List.of();

@@ -16,6 +16,7 @@ import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Provenance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * How far the sites have sent their entries, and which never arrived. Headquarters names a time,
@@ -122,15 +123,25 @@ record Completeness(
         .toList();
   }
 
-  /**
-   * Those that have enrolled and are not revoked. One whose rules are unknown may feed any view.
-   */
+  /** A site whose rules are unknown may feed any view. */
+  private List<Site> feeding(ViewDefinition view) {
+    return directory.all().stream()
+        .filter(site -> site.problem() != null || site.feeds(view.streams()))
+        .toList();
+  }
+
+  /** The names of the view's sites whose access passes a test. */
+  List<String> feeding(ViewDefinition view, Predicate<SiteAccess> test) {
+    return feeding(view).stream()
+        .map(Site::name)
+        .filter(name -> test.test(credentials.of(name)))
+        .toList();
+  }
+
+  /** Those that have enrolled and are not revoked. */
   List<SiteReports.Sent> of(ViewDefinition view) {
     List<SiteReports.Sent> all = new ArrayList<>();
-    for (Site site : directory.all()) {
-      if (site.problem() == null && !site.feeds(view.streams())) {
-        continue;
-      }
+    for (Site site : feeding(view)) {
       SiteAccess access = credentials.of(site.name());
       if (access.getEnrolled() > 0 && !access.getRevoked()) {
         all.add(sent(site, access));

@@ -353,6 +353,16 @@ public final class Sites implements SiteReports {
   }
 
   @Override
+  public List<String> revoked(ViewDefinition view) {
+    return completeness.feeding(view, SiteAccess::getRevoked);
+  }
+
+  @Override
+  public List<String> unenrolled(ViewDefinition view) {
+    return completeness.feeding(view, access -> !access.getRevoked() && access.getEnrolled() == 0);
+  }
+
+  @Override
   public List<Shortfall> shortfalls(ViewDefinition view) {
     return completeness.shortfalls(view);
   }
