@@ -77,7 +77,8 @@ final class Restores {
       // After a rewind, the table has rows beyond its cursor, which this node may yet receive.
       if (!last.isEmpty() && isAwaited(origin, last.get(0).version(), reached(state))) {
         due.remove(origin);
-        last = List.of();
+        // Its other rows are compared now, because a new row would hide a lost one before it.
+        last = table.marks(origin, log.state().version(origin), 1);
       }
       if (repair(origin, last, table, positions)) {
         long erased = state.owner().times().get(origin);

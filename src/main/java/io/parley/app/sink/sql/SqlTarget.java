@@ -137,7 +137,8 @@ public final class SqlTarget implements Target {
               uniqueIds = !rows.areOfView() && Schema.primaryKey(session, sql.table()).size() == 1;
               state = keepUp(session, state, past);
               if (!state.cursors().containsKey(epoch)) {
-                state = beginEpoch(session, past);
+                // The earlier cursor may have put off a comparison, which new rows would mislead.
+                state = keepUp(session, beginEpoch(session, past), past);
               }
               staleEntries.markChangedPeriods(session);
               Cursor cursor = Objects.requireNonNull(state.cursors().get(epoch));
