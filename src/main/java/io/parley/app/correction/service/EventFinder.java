@@ -7,6 +7,7 @@ import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
@@ -197,7 +198,35 @@ final class EventFinder {
     List<Version> named =
         headers.stream().map(header -> Objects.requireNonNull(known.read(header))).toList();
     readRelated(named, thorough);
+    if (thorough) {
+      scanOtherOrigins(named);
+    }
     return named.stream().map(one -> Event.versionsOf(one, related(List.of(one)))).toList();
+  }
+
+  /**
+   * Each origin has its own cut, so the database can still have an entry whose later correction it
+   * has forgotten. That is usual for the last entries of an origin that has ended.
+   */
+  private void scanOtherOrigins(List<Version> named) {
+    long latestCut =
+        state.cuts().asMap().keySet().stream()
+            .flatMap(origin -> store.start(origin).stream())
+            .mapToLong(LogStart::timestamp)
+            .max()
+            .orElse(0);
+    if (latestCut == 0) {
+      return;
+    }
+    List<Version> related = related(named);
+    Set<Hash> corrections = new HashSet<>();
+    related.forEach(one -> corrections.addAll(one.corrections()));
+    related.stream()
+        .map(Version::header)
+        .filter(one -> one.timestamp() < latestCut && !EntryRef.of(one).isCoveredBy(state.cuts()))
+        .mapToLong(Entry::timestamp)
+        .min()
+        .ifPresent(from -> complete &= known.scan(corrections, from, state.cuts()));
   }
 
   /** The event of each entry, for a consumer. */
