@@ -133,6 +133,8 @@ final class Cluster {
     nodes.clear();
     backups.clear();
     isolated = null;
+    // A restore takes time, so it is later than every write in its backup.
+    clock.pass(Duration.ofMillis(1));
     backup.disks().forEach((id, disk) -> boot(id, disk.restored(clock.now())));
     join();
   }
