@@ -161,7 +161,8 @@ final class Mirror {
             .filter(
                 kept ->
                     kept.isVoidedBy(message.entry(), voided)
-                        || kept.isRivalReplacementBefore(message.entry(), log))
+                        || kept.isRivalReplacementBefore(message.entry(), log)
+                        || event.isOvertaken(kept.row()))
             .toList()
             .forEach(this::giveUp);
       }

@@ -4,6 +4,7 @@ import io.parley.app.sink.Message;
 import io.parley.app.sink.NodeLog;
 import io.parley.app.view.ViewDefinition;
 import io.parley.app.view.index.RemovalSet;
+import io.parley.app.view.index.Revision;
 import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
@@ -100,10 +101,25 @@ record ViewEvent(
 
   /** Whether the totals keep a retained row in spite of a delivered correction. */
   boolean staysBilled(Stored row, EntryRef correction) {
-    return uncredited.contains(correction)
-        && row.position()
-            .filter(at -> verdicts.isSettled(row.ref().orElseThrow(), at.getValue()))
-            .isPresent();
+    return uncredited.contains(correction) && isSettled(row);
+  }
+
+  /**
+   * Whether a retained row is a replacement that a later correction has voided before any statement
+   * has read it. Both sides of a split can send, so that correction may have been delivered first.
+   */
+  boolean isOvertaken(Stored row) {
+    return row.ref()
+        .map(versions::get)
+        .filter(own -> own.correction() != null && !isSettled(row))
+        .filter(own -> versions.values().stream().anyMatch(other -> Revision.voids(other, own)))
+        .isPresent();
+  }
+
+  private boolean isSettled(Stored row) {
+    return row.position()
+        .filter(at -> verdicts.isSettled(row.ref().orElseThrow(), at.getValue()))
+        .isPresent();
   }
 
   /** Whether a delivered entry has expired between these two moments. */
