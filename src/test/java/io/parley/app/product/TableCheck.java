@@ -89,6 +89,8 @@ final class TableCheck {
 
   void restoring() {
     wasRestored = true;
+    // A restore can undo the correction that has deleted a row, which must then be written again.
+    delivered.clear();
     noteReports();
     List.of(overrun, skipped, dropped).forEach(restored::addAll);
   }
@@ -129,7 +131,9 @@ final class TableCheck {
               model.versionsOf(event.get(0)));
         } else {
           unless(
-              total == null && mayOutliveTotals(copies),
+              total == null
+                  ? mayOutliveTotals(copies)
+                  : standsForMissedRival(copies, copiesOf(event, total)),
               "the table has only what the totals count",
               row,
               "of",
@@ -177,6 +181,16 @@ final class TableCheck {
     return excuse(
         model.allowsLoss && copies.stream().anyMatch(this::isGone),
         "keeps a sale that the totals have lost",
+        copies);
+  }
+
+  /** A statement has billed the other side of a conflict, whose body no sender can get any more. */
+  private boolean standsForMissedRival(List<Copy> copies, List<Copy> billed) {
+    return excuse(
+        model.allowsLoss
+            && copies.stream().allMatch(this::isGone)
+            && billed.stream().allMatch(copy -> isGone(copy) && overrun.contains(copy)),
+        "keeps the rival of a billed sale that an overrun has taken",
         copies);
   }
 

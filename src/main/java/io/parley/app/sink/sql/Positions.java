@@ -27,6 +27,7 @@ record Positions(Session session, String table) {
   private static final long OWNER = 0;
 
   private static final long CHANGE_TIMES = 1;
+  private static final long LOST_SINCE = 2;
 
   /**
    * @param refused covers the entries that were parked
@@ -162,6 +163,24 @@ record Positions(Session session, String table) {
 
   void putChangeTimes(String times) throws SQLException {
     annex(Annex.MIRRORED).putText(CHANGE_TIMES, times);
+  }
+
+  /**
+   * When the table last heard of a history that the log has lost. It is empty once the table has
+   * been compared with the view again.
+   */
+  Optional<Long> lostSince() throws SQLException {
+    return annex(Annex.MIRRORED).texts(List.of(LOST_SINCE)).values().stream()
+        .map(Long::valueOf)
+        .findFirst();
+  }
+
+  void putLostSince(long time) throws SQLException {
+    annex(Annex.MIRRORED).putText(LOST_SINCE, Long.toString(time));
+  }
+
+  void clearLostSince() throws SQLException {
+    annex(Annex.MIRRORED).putText(LOST_SINCE, "");
   }
 
   /** The number of transactions that have mirrored entries of a view. */

@@ -30,9 +30,10 @@ final class Restores {
   /**
    * The result of a comparison, to be {@link #committed}.
    *
+   * @param lostWrites whether the table has seen writes that the log has lost
    * @param lostErasures whether the table has had erasures that the log has lost
    */
-  record Finding(Set<Origin> compared, boolean lostErasures) {}
+  record Finding(Set<Origin> compared, boolean lostWrites, boolean lostErasures) {}
 
   private final NodeLog log;
   private final Set<Origin> compared = new HashSet<>();
@@ -70,6 +71,7 @@ final class Restores {
   /** Call it under the lock, once the table has followed all resolved forks. */
   Finding compare(Table table, Positions positions, Target.Past past) throws SQLException {
     State state = positions.read().orElseThrow();
+    boolean lostWrites = false;
     boolean lostErasures = false;
     Set<Origin> due = due(state);
     for (Origin origin : List.copyOf(due)) {
@@ -81,6 +83,7 @@ final class Restores {
         last = table.marks(origin, log.state().version(origin), 1);
       }
       if (repair(origin, last, table, positions)) {
+        lostWrites = true;
         long erased = state.owner().times().get(origin);
         lostErasures |=
             erased > 0
@@ -88,7 +91,7 @@ final class Restores {
                     .noneMatch(one -> one.origin().equals(origin) && one.timestamp() == erased);
       }
     }
-    return new Finding(due, lostErasures);
+    return new Finding(due, lostWrites, lostErasures);
   }
 
   void committed(Finding finding) {

@@ -185,9 +185,12 @@ public final class SqlTarget implements Target {
     if (restores.due(before).isEmpty()) {
       return before;
     }
-    access.locked(session);
+    State seen = access.locked(session);
     Restores.Finding finding =
         restores.compare(access.table(session), access.positions(session), past);
+    if (finding.lostWrites() && rows.areOfView()) {
+      staleEntries.markRestore(session, seen);
+    }
     State state = access.positions(session).read().orElseThrow();
     session.connection.commit();
     restores.committed(finding);
@@ -260,7 +263,7 @@ public final class SqlTarget implements Target {
     }
     return access.connected(
         session -> {
-          staleEntries.markChangedVerdicts(session, past.erasures());
+          staleEntries.markChangedVerdicts(session, past.erasures(), onOverrun);
           return staleReader.next(session, expected.reached(), sendable, onOverrun);
         });
   }

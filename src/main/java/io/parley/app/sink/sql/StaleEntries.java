@@ -10,19 +10,23 @@ import io.parley.app.view.index.RemovalSet;
 import io.parley.app.view.index.Verdicts;
 import io.parley.app.view.index.ViewReader;
 import io.parley.app.view.index.ViewRow;
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,8 +104,23 @@ final class StaleEntries {
     }
   }
 
+  /**
+   * Records that a restore may have undone corrections which keep entries out. Call it under the
+   * lock, with the table's state from before its cursors went back.
+   */
+  void markRestore(Session session, Positions.State before) throws SQLException {
+    Positions positions = access.positions(session);
+    if (new Voids(positions).exist() && positions.lostSince().isEmpty()) {
+      positions.putLostSince(
+          before.cursors().values().stream()
+              .flatMap(cursor -> cursor.times().asMap().values().stream())
+              .reduce(0L, Math::max));
+    }
+    reset();
+  }
+
   /** Marks the entries whose verdicts have changed. The table must have had these erasures. */
-  void markChangedVerdicts(Session session, RemovalSet.Erasures erasures)
+  void markChangedVerdicts(Session session, RemovalSet.Erasures erasures, Runnable onOverrun)
       throws SQLException, TargetException {
     Positions positions = access.positions(session);
     noticeOtherSenders(positions);
@@ -119,13 +138,33 @@ final class StaleEntries {
             });
     StoredEntrySet leftOut = StoredEntrySet.leftOut(positions);
     Map<EntryRef, Boolean> changes = latest.getValue().orElse(null);
-    EntrySet stale = changes == null ? compareAll(leftOut) : compare(changes, leftOut);
-    if (!stale.blocks().isEmpty()) {
+    Optional<Long> lostSince = changes == null ? positions.lostSince() : Optional.empty();
+    Map<Origin, Long> firstGone = new HashMap<>();
+    EntrySet stale = changes == null ? compareAll(leftOut, firstGone) : compare(changes, leftOut);
+    // A hard limit does not wait for this comparison, and an entry's verdict goes with its body.
+    if (lostSince.filter(time -> haveExpiredAfter(firstGone, time)).isPresent()) {
+      onOverrun.run();
+    }
+    if (!stale.blocks().isEmpty() || lostSince.isPresent()) {
       access.locked(session);
       StoredEntrySet.stale(positions).addAll(stale);
+      if (lostSince.isPresent()) {
+        positions.clearLostSince();
+      }
       session.connection.commit();
     }
     compared = latest.getKey();
+  }
+
+  private boolean haveExpiredAfter(Map<Origin, Long> firstGone, long time) {
+    ViewDefinition view = Objects.requireNonNull(rows.view);
+    Predicate<ExpiryCell> concerned =
+        one ->
+            one.timestamp() > time
+                && RemovalSet.Expiries.isOf(view, one)
+                && one.upTo().version()
+                    >= firstGone.getOrDefault(one.upTo().origin(), Long.MAX_VALUE);
+    return log.removals().expiries().latest(concerned) > 0;
   }
 
   private static EntrySet compare(Map<EntryRef, Boolean> changes, StoredEntrySet leftOut)
@@ -138,7 +177,11 @@ final class StaleEntries {
             .toList());
   }
 
-  private EntrySet compareAll(StoredEntrySet leftOut) throws SQLException, TargetException {
+  /**
+   * @param firstGone gets each origin's first left-out entry that the view does not have any more
+   */
+  private EntrySet compareAll(StoredEntrySet leftOut, Map<Origin, Long> firstGone)
+      throws SQLException, TargetException {
     EntrySet differing = new EntrySet();
     VersionVector read =
         readView(
@@ -152,7 +195,7 @@ final class StaleEntries {
     for (EntrySet stored = leftOut.from(next);
         !stored.blocks().isEmpty();
         stored = leftOut.from(next)) {
-      List<EntryRef> onlyStored = new ArrayList<>();
+      Set<EntryRef> onlyStored = new HashSet<>();
       for (long block : stored.blocks()) {
         for (EntryRef entry : stored.entriesIn(block)) {
           if (!differing.remove(entry)) {
@@ -162,8 +205,17 @@ final class StaleEntries {
         next = block + 1;
       }
       // Those that have left the view stay recorded, because a restore can bring them back.
-      readView(reader -> reader.rowsAt(onlyStored)).forEach(row -> differing.add(row.ref()));
-      onlyStored.stream().filter(entry -> !entry.isCoveredBy(read)).forEach(differing::add);
+      for (ViewRow row : readView(reader -> reader.rowsAt(onlyStored))) {
+        differing.add(row.ref());
+        onlyStored.remove(row.ref());
+      }
+      for (EntryRef entry : onlyStored) {
+        if (entry.isCoveredBy(read)) {
+          firstGone.merge(entry.origin(), entry.version(), Math::min);
+        } else {
+          differing.add(entry);
+        }
+      }
     }
     return differing;
   }
