@@ -114,6 +114,17 @@ class ErasedEventsTest {
   }
 
   @Test
+  void aReplacementTakesTheShopsEarlierOneAfterTheOriginalHasGone() {
+    move(at("berlin"), "bob");
+    company.rest();
+    move(at("hq"), "cy");
+    erase(at("hq"), "key", "ann");
+    company.rest();
+    erase(at("hq"), "entry", "cy");
+    assertEquals("[[], [], []]", keysAtRest());
+  }
+
+  @Test
   void anEntryTakesItsEventAlthoughTheOtherEndHasJustErasedItsOldKey() {
     move(at("hq"), "bob");
     erase(at("hq"), "key", "ann");

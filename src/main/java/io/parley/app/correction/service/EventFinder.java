@@ -1,5 +1,6 @@
 package io.parley.app.correction.service;
 
+import io.parley.entry.CorrectionBody.Place;
 import io.parley.merkle.Hash;
 import io.parley.node.retention.EventVersions;
 import io.parley.node.retention.StoredHeaders;
@@ -106,6 +107,13 @@ final class EventFinder {
     return found;
   }
 
+  private Optional<Version> at(Place place) {
+    return state.origins().keySet().stream()
+        .filter(origin -> origin.toString().equals(place.origin()))
+        .findFirst()
+        .flatMap(origin -> at(new EventName.ByPlace(origin, place.sequence())));
+  }
+
   private Optional<Version> at(EventName name) {
     if (!(name instanceof EventName.ByPlace place)) {
       return Optional.empty();
@@ -198,10 +206,30 @@ final class EventFinder {
     List<Version> named =
         headers.stream().map(header -> Objects.requireNonNull(known.read(header))).toList();
     readRelated(named, thorough);
-    if (thorough) {
-      scanOtherOrigins(named);
+    List<List<Version>> leads = named.stream().map(this::withReplaced).toList();
+    List<Version> all = leads.stream().flatMap(List::stream).toList();
+    if (all.size() > named.size()) {
+      readRelated(all, thorough);
     }
-    return named.stream().map(one -> Event.versionsOf(one, related(List.of(one)))).toList();
+    if (thorough) {
+      scanOtherOrigins(all);
+    }
+    return leads.stream().map(some -> Event.versionsOf(some.get(0), related(some))).toList();
+  }
+
+  /**
+   * Gives a version, and then the corrections that only the bodies of its event's later ones name.
+   * A site's corrections have their own identity, which an original loses with its body.
+   */
+  private List<Version> withReplaced(Version named) {
+    List<Version> related = related(List.of(named));
+    Stream<Version> replaced =
+        related.stream()
+            .flatMap(one -> Stream.ofNullable(one.follows()))
+            .flatMap(place -> at(place).stream())
+            .filter(one -> one.event().subject().equals(named.event().subject()))
+            .filter(one -> !related.contains(one));
+    return Stream.concat(Stream.of(named), replaced).toList();
   }
 
   /**

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param mediaType of the event or the replacement; null if it is not known
  * @param content a hash of that payload; null if there is none
  * @param corrects the event's own entry
+ * @param follows the earlier correction that this one replaces, if this cluster has written it
  * @param corrections the identities under which the event's corrections are stored
  */
 record Version(
@@ -41,6 +42,7 @@ record Version(
     @Nullable Hash content,
     @Nullable String reason,
     @Nullable Place corrects,
+    @Nullable Place follows,
     List<Hash> corrections) {
   static final Comparator<Version> LOG_ORDER =
       Comparator.comparing(
@@ -63,6 +65,7 @@ record Version(
           entry.hasBody() ? Hash.sha256(entry.payload()) : null,
           null,
           Place.of(entry),
+          null,
           correctionsOf(entry));
     }
     CorrectionBody body = CorrectionBody.in(entry).orElse(null);
@@ -79,6 +82,9 @@ record Version(
         payload == null ? null : Hash.sha256(payload.payload()),
         body == null ? null : body.reason(),
         body == null ? null : body.corrects(),
+        body == null || entry.attributes().from() != null || body.replaces().equals(body.corrects())
+            ? null
+            : body.replaces(),
         List.of(
             correctionsOf(correction.subject(), entry.stream()),
             Objects.requireNonNullElse(entry.header().identity(), correction.subject())));
