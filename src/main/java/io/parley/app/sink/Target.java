@@ -101,6 +101,9 @@ public interface Target {
   /** Tells the least timestamp of the entries that the sink was ever asked to deliver. */
   default void startedAt(long timestamp) {}
 
+  /** Sets what {@link #open} runs before it begins to fill a target that has had no entries. */
+  default void beforeFilling(Runnable action) {}
+
   /** Takes note of an entry that the group has parked, before the cursor passes it. */
   default void parked(EntryRef entry) {}
 

@@ -124,6 +124,7 @@ final class Delivery {
             ? moved.correct(rewinds.delivered()).minimum(rewinds.delivered())
             : VersionVector.EMPTY);
     target.startedAt(rewinds.firstStart(group));
+    target.beforeFilling(() -> reportDroppedRows(rewinds));
     VersionVector start = target.open(group.cell().began(), acknowledged, past);
     if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
       // The cursor may be of a side that this node has yet to take over.
@@ -247,6 +248,14 @@ final class Delivery {
                   Groups.rewind(batch, group.name(), start, false, times);
                   Rewinds.record(batch, group, VersionVector.EMPTY, start, Skipped.NONE, expired);
                 }));
+  }
+
+  /** A table that was dropped around a rewind cannot get the rows of expired entries again. */
+  private void reportDroppedRows(Rewinds rewinds) {
+    if (rewinds.delivered().size() > 0
+        && hasExpired(VersionVector.EMPTY, group.definition().from(), 0)) {
+      reportOverrun();
+    }
   }
 
   private PollService.Result read(VersionVector start, List<EntryRef> replay) {

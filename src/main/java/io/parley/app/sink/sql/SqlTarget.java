@@ -52,6 +52,7 @@ public final class SqlTarget implements Target {
   private final StaleEntries staleEntries;
   private final StaleReader staleReader;
   private long start;
+  private Runnable beforeFilling = () -> {};
 
   /** As of before the page was read that is being sent. */
   private RemovalSet.Expiries expiries = new RemovalSet.Expiries(List.of());
@@ -126,6 +127,11 @@ public final class SqlTarget implements Target {
   }
 
   @Override
+  public void beforeFilling(Runnable action) {
+    beforeFilling = action;
+  }
+
+  @Override
   public VersionVector open(long epoch, VersionVector acknowledged, Past past)
       throws TargetException {
     this.epoch = epoch;
@@ -136,6 +142,9 @@ public final class SqlTarget implements Target {
               State state = access.open(session);
               uniqueIds = !rows.areOfView() && Schema.primaryKey(session, sql.table()).size() == 1;
               state = keepUp(session, state, past);
+              if (state.cursors().isEmpty()) {
+                beforeFilling.run();
+              }
               if (!state.cursors().containsKey(epoch)) {
                 // The earlier cursor may have put off a comparison, which new rows would mislead.
                 state = keepUp(session, beginEpoch(session, past), past);
