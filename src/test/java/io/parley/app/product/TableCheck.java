@@ -90,7 +90,9 @@ final class TableCheck {
   void restoring() {
     wasRestored = true;
     // A restore can undo the correction that has deleted a row, which must then be written again.
-    delivered.clear();
+    model.copies.stream()
+        .filter(copy -> !model.arrivalsOf(copy).isEmpty())
+        .forEach(copy -> delivered.remove(copy.sale.number()));
     noteReports();
     List.of(overrun, skipped, dropped).forEach(restored::addAll);
   }
