@@ -2,7 +2,9 @@ package io.parley.node.retention;
 
 import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
+import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,15 @@ public record StoredHeaders(Store store) {
         .filter(stored -> stored.digest().equals(header.digest()))
         .findFirst()
         .orElse(header);
+  }
+
+  /** The time of the latest cut of any log, or 0 if none is cut. */
+  public long latestCut(ReplicaState state) {
+    return state.cuts().asMap().keySet().stream()
+        .flatMap(origin -> store.start(origin).stream())
+        .mapToLong(LogStart::timestamp)
+        .max()
+        .orElse(0);
   }
 
   /** Bisects the versions, which grow at least as fast as the sequences. */

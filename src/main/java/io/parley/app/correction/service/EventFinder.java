@@ -8,7 +8,6 @@ import io.parley.node.state.WholeLog;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
-import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
@@ -237,12 +236,7 @@ final class EventFinder {
    * has forgotten. That is usual for the last entries of an origin that has ended.
    */
   private void scanOtherOrigins(List<Version> named) {
-    long latestCut =
-        state.cuts().asMap().keySet().stream()
-            .flatMap(origin -> store.start(origin).stream())
-            .mapToLong(LogStart::timestamp)
-            .max()
-            .orElse(0);
+    long latestCut = new StoredHeaders(store).latestCut(state);
     if (latestCut == 0) {
       return;
     }

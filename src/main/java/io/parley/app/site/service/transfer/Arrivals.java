@@ -10,11 +10,11 @@ import io.parley.app.site.proto.Missed;
 import io.parley.crdt.Origin;
 import io.parley.entry.Original;
 import io.parley.merkle.Hash;
+import io.parley.node.retention.StoredHeaders;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.LogIndex;
-import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.internal.Provenance;
 import java.util.ArrayList;
@@ -188,12 +188,7 @@ final class Arrivals {
 
   /** Entries from before this time may have been cut, and their ids forgotten. */
   private long forgottenUpTo() {
-    long cut =
-        host.state().cuts().asMap().keySet().stream()
-            .flatMap(origin -> host.store().start(origin).stream())
-            .mapToLong(LogStart::timestamp)
-            .max()
-            .orElse(0);
+    long cut = new StoredHeaders(host.store()).latestCut(host.state());
     return Math.min(cut, host.now() - TimeUnit.MICROSECONDS.convert(host.identityRetention()));
   }
 
