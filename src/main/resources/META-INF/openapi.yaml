@@ -9096,6 +9096,7 @@ components:
         incompleteViews: {type: array, items: {type: string}, description: 'The views that could not be searched to the end, so that their counts may be too low'}
         numberReadAs: {type: string, description: 'Present if views read a JSON number that is written like the key as this other key, whose mentions stay'}
         copiesUnknown: {type: boolean, description: 'Present if the entry or its original had no body any more, so that this request could not look for its equal copies or for its original at a site. Erase its key, or a copy that still has its body'}
+        correctionsUnknown: {type: boolean, description: 'Present if the archive was unavailable, or too large to be searched to the end, so that corrections of the entry may remain there. Erase its key too'}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), of a key (`keyHash`, optionally `stream`), or of a site's entry whose copy is no longer in the log (`site` and `stream`)

@@ -9,7 +9,7 @@ import {button, checkbox, facts, field, input, originName} from './ui.js';
 /** @import {View} from './view.js' */
 /** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]} & Impact} Result */
 /** @typedef {{view: string, period: string, entries: number}} InPeriod */
-/** @typedef {{unbilled: InPeriod[], uncredited?: InPeriod[], staysInTotals?: InPeriod[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean, numberReadAs?: string, otherCases?: string[], otherDecimals?: number[]}} Impact */
+/** @typedef {{unbilled: InPeriod[], uncredited?: InPeriod[], staysInTotals?: InPeriod[], remaining?: Place[], incompleteViews: string[], copiesUnknown?: boolean, correctionsUnknown?: boolean, numberReadAs?: string, otherCases?: string[], otherDecimals?: number[]}} Impact */
 /** @typedef {{view: string, in: string, field?: string, count: number, erasable: boolean, summaries?: boolean}} Place */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
@@ -55,10 +55,11 @@ async function confirmFigures(view, preview) {
  * What an erasure has taken from views and statements, and what it has left there.
  * @type {(impact: Impact) => string[]}
  */
-const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown, numberReadAs, otherCases = [], otherDecimals = [], ...figures}) => [
+const warnings = ({unbilled, remaining = [], incompleteViews, copiesUnknown, correctionsUnknown, numberReadAs, otherCases = [], otherDecimals = [], ...figures}) => [
   ...otherCases.map(other => `Entries that have this key in ${other} case are not erased. If it means the same, erase that spelling too.`),
   ...otherDecimals.map(decimals => `Entries that have this key with ${count(decimals, 'decimal', 'decimals')} are not erased. If it means the same, erase that spelling too.`),
   ...(copiesUnknown ? ['It had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site. To erase those, erase its key or a copy that still has its body.'] : []),
+  ...(correctionsUnknown ? ['The archive could not be searched to the end for its corrections. If it has any, erase its key too.'] : []),
   ...unbilled.map(one => `This takes ${count(one.entries, 'entry', 'entries')} from period ${one.period} of view ${one.view} that no statement has billed.`),
   ...figureWarnings(figures),
   ...remaining.map(stillHeld),

@@ -56,6 +56,15 @@ class EraseCommandTest extends CommandFixture {
   }
 
   @Test
+  void itWarnsThatTheArchiveMayKeepCorrections() {
+    cluster.next(
+        "/log/entries/o/1/payload",
+        json(200, "{'entries':1,'more':false,'correctionsUnknown':true}"));
+    parley("erase --entry o/1 --reason r")
+        .expect(0, "warning: the archive could not be searched", "its key");
+  }
+
+  @Test
   void itNamesMentionsAndErasesThemOnRequest() {
     piped("{\"streams\":[\"a\"],\"key\":\"/k\",\"period\":\"month\"}", "views define v").expect(0);
     piped("{\"k\":\"ann\"}\n".repeat(1001), "append a").expect(0);

@@ -69,6 +69,10 @@ final class ErasureImpact {
           "warning: the entry had no body any more, or its original had none, so this could not look for its equal copies or for its original at a site");
       lines.add("note: to erase those, erase its key or a copy that still has its body");
     }
+    if (result.flag("correctionsUnknown")) {
+      lines.add(
+          "warning: the archive could not be searched to the end for corrections of the entry. If it has any, erase its key too");
+    }
     for (Fields count : result.objects("unbilled")) {
       lines.add(
           "warning: this takes %s from period %s of view %s that no statement has billed"

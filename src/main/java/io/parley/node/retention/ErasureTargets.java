@@ -101,19 +101,37 @@ public final class ErasureTargets {
           || (bodies.stream().allMatch(EventVersions::isCorrection)
               && found.stream().anyMatch(one -> !EventVersions.isCorrection(one.header())));
     }
+
+    /** Whether the archive may have corrections that the search has not reached. */
+    public boolean hasUnknownCorrections() {
+      return found.stream().anyMatch(Found::mayHaveMoreVersions);
+    }
   }
 
   /**
    * @param notes the further writes for the commit that erases it
    * @param isKeylessLine whether it is the line of a key that an entry cannot have as its own
+   * @param mayHaveMoreVersions whether the search for its event's corrections has ended early
    */
-  record Found(Entry header, Consumer<WriteBatch> notes, boolean isKeylessLine) {
+  record Found(
+      Entry header,
+      Consumer<WriteBatch> notes,
+      boolean isKeylessLine,
+      boolean mayHaveMoreVersions) {
     Found(Entry header, Consumer<WriteBatch> notes) {
-      this(header, notes, false);
+      this(header, notes, false, false);
+    }
+
+    Found of(EventVersions event) {
+      return new Found(header, notes, isKeylessLine, !event.complete());
     }
 
     Found reaching(ErasureReach reach) {
-      return new Found(header, notes.andThen(batch -> reach.stage(batch, header)), isKeylessLine);
+      return new Found(
+          header,
+          notes.andThen(batch -> reach.stage(batch, header)),
+          isKeylessLine,
+          mayHaveMoreVersions);
     }
   }
 
@@ -269,7 +287,7 @@ public final class ErasureTargets {
     EventVersions event = finder.versionsOf(List.of(header), true).get(0);
     Set<Stamp> seen = new HashSet<>();
     return Stream.concat(
-            withCopies(header).stream().map(one -> one.reaching(reach)),
+            withCopies(header).stream().map(one -> one.reaching(reach).of(event)),
             event.takenWith(header, reach).stream().flatMap(one -> following(one, reach)))
         .filter(one -> seen.add(one.header().stamp()))
         .toList();
@@ -346,7 +364,7 @@ public final class ErasureTargets {
                 .entry(EntryRef.of(header), EntryFilter.ALL)
                 .filter(one -> isErased(one) || keyInPayload(one) != null)
                 .isPresent();
-    return new Found(header, describer.apply(header), isKeylessLine);
+    return new Found(header, describer.apply(header), isKeylessLine, false);
   }
 
   private static boolean isErased(Entry entry) {

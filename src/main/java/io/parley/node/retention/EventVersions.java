@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * ErasureReach} and, for a key, {@link KeyMoves}.
  *
  * @param all the originals and then the corrections, each in the log's order
+ * @param complete false if the archive may have corrections that were not found
  */
-public record EventVersions(List<Version> all) {
-  public static final EventVersions UNCORRECTED = new EventVersions(List.of());
+public record EventVersions(List<Version> all, boolean complete) {
+  public static final EventVersions UNCORRECTED = new EventVersions(List.of(), true);
 
   /** What a version holds. */
   public enum Content {

@@ -2,8 +2,10 @@ package io.parley.app.product;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.app.erasure.http.ErasureWrites;
 import io.parley.app.site.Position;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
@@ -14,10 +16,12 @@ import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.StreamPolicy;
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class SiteArchiveTest {
@@ -90,6 +94,37 @@ class SiteArchiveTest {
       assertEquals(
           List.of(),
           hq.data.wholeLog().index().headers(later, ann.origin(), 0, ann.version() + 1, 1));
+    }
+  }
+
+  @Test
+  void anErasureSaysThatItCouldNotSearchTheArchiveForCorrections() throws Exception {
+    ChangingZone.set(0, true);
+    try (Company company = new Company(new Setup(1, 2, 1, false, false, Set.of()), one -> {})) {
+      // The sale is older than the cut of the other node's log, which could have its correction.
+      sell(company, company.hq.nodes().get(1), "ann");
+      sell(company, company.hq.first(), "bob");
+      Entry ann = served(company.hq.first()).get(0);
+      archiveAndCut(company, company.hq);
+      // A restart empties the cache of the archive's headers.
+      company.hq.restart(company.hq.first());
+      Server node = company.hq.first();
+      ErasureWrites erasures = new ErasureWrites(node.data, node.views, node.statements);
+      Supplier<JsonObject> erase =
+          () ->
+              erasures
+                  .eraseEntry(ann.origin().toString(), "" + ann.sequence(), "asked", null)
+                  .write()
+                  .commit(null, node.data)
+                  .toCompletableFuture()
+                  .join()
+                  .get()
+                  .build();
+
+      company.hq.archive.down = true;
+      assertTrue(erase.get().getBoolean("correctionsUnknown", false));
+      company.hq.archive.down = false;
+      assertFalse(erase.get().containsKey("correctionsUnknown"));
     }
   }
 

@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
 public final class CorrectionService implements EventVersions.Finder, EventChanges {
+  private static final System.Logger LOG = System.getLogger(CorrectionService.class.getName());
   private static final int LINE_BYTES = 2000;
 
   private final Writes writer;
@@ -147,9 +148,10 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   public List<EventVersions> versionsOf(List<Entry> headers, boolean thorough) {
     String stream = headers.get(0).stream();
     KnownEntries known = new KnownEntries(whole, stream, entry -> {});
+    EventFinder finder = new EventFinder(store, whole, writer.state(), stream, known);
     try {
-      return new EventFinder(store, whole, writer.state(), stream, known)
-          .versionsOf(headers, thorough);
+      List<EventVersions> events = finder.versionsOf(headers, thorough);
+      return finder.isComplete() ? events : incomplete(events, stream, "it has too many entries");
     } catch (ArchiveException e) {
       // The erasure of an entry that has no known correction need not wait for the archive.
       Set<Hash> identities =
@@ -159,10 +161,22 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
       if (thorough
           && headers.stream().allMatch(one -> Correction.in(one).isEmpty())
           && whole.local().locate(identities).isEmpty()) {
-        return Collections.nCopies(headers.size(), EventVersions.UNCORRECTED);
+        return incomplete(
+            Collections.nCopies(headers.size(), EventVersions.UNCORRECTED), stream, e.toString());
       }
       throw e;
     }
+  }
+
+  /** It logs the cause, because an erasure that has come from a site has no response to warn in. */
+  private static List<EventVersions> incomplete(
+      List<EventVersions> events, String stream, String cause) {
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "An erasure in the stream {0} may leave archived corrections, because the search of the archive ended early: {1}. Erase the key of the entry to remove them.",
+        stream,
+        cause);
+    return events.stream().map(one -> new EventVersions(one.all(), false)).toList();
   }
 
   @Override

@@ -75,7 +75,8 @@ record Event(List<Version> copies, List<Version> corrections) {
         related.stream()
             .filter(one -> !one.isCorrection() && (one.equals(named) || event.hasSettled(one)));
     return new EventVersions(
-        Stream.concat(originals, event.corrections.stream()).map(Version::forErasure).toList());
+        Stream.concat(originals, event.corrections.stream()).map(Version::forErasure).toList(),
+        true);
   }
 
   /**

@@ -130,6 +130,9 @@ public final class ErasureWrites {
                 "staysInTotals",
                 Json.array(List.copyOf(impact.staysInTotals().entrySet()), ErasureWrites::ofPeriod))
             .add("incompleteViews", Json.strings(List.copyOf(impact.incomplete())));
+    if (impact.correctionsUnknown()) {
+      json.add("correctionsUnknown", true);
+    }
     return impact.copiesUnknown() ? json.add("copiesUnknown", true) : json;
   }
 

@@ -74,7 +74,7 @@ public record AssessedErasures(
                 }));
     return new Assessed(
         retention.erasing(target, reason, by),
-        impact(billing, Map.of(), search, target.hasUnknownCopies()),
+        impact(billing, Map.of(), search, target),
         entries.size());
   }
 
@@ -147,7 +147,7 @@ public record AssessedErasures(
             .toList();
     return new Assessed(
         later.isEmpty() ? write : followed(write, later),
-        impact(billing, mentions.remaining(further), search, false),
+        impact(billing, mentions.remaining(further), search, null),
         Stream.concat(erased.keySet().stream(), further.stream().map(EntryRef::of))
             .distinct()
             .count());
@@ -224,7 +224,7 @@ public record AssessedErasures(
       Map<View, BillingImpact> billing,
       Map<Impact.Place, Long> remaining,
       Search search,
-      boolean copiesUnknown) {
+      @Nullable Target entry) {
     Map<ViewPeriod, Long> unbilled = new LinkedHashMap<>();
     Map<ViewPeriod, Long> uncredited = new LinkedHashMap<>();
     Map<ViewPeriod, Long> staysInTotals = new LinkedHashMap<>();
@@ -234,7 +234,13 @@ public record AssessedErasures(
       staysInTotals.putAll(view.staysInTotals);
     }
     return new Impact(
-        unbilled, uncredited, staysInTotals, remaining, search.incomplete, copiesUnknown);
+        unbilled,
+        uncredited,
+        staysInTotals,
+        remaining,
+        search.incomplete,
+        entry != null && entry.hasUnknownCopies(),
+        entry != null && entry.hasUnknownCorrections());
   }
 
   private static Write<Erasures.Result> followed(

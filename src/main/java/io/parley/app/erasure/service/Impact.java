@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param incomplete the views that could not be searched to the end, whose numbers may be too low
  * @param copiesUnknown whether the named entry or its original has no body, so that its copies
  *     cannot be recognised
+ * @param correctionsUnknown whether the archive could not be searched to the end for corrections of
+ *     the named entry
  */
 public record Impact(
     Map<ViewPeriod, Long> unbilled,
@@ -22,7 +24,8 @@ public record Impact(
     Map<ViewPeriod, Long> staysInTotals,
     Map<Place, Long> remaining,
     Collection<String> incomplete,
-    boolean copiesUnknown) {
+    boolean copiesUnknown,
+    boolean correctionsUnknown) {
 
   /** A period of a view, by their names. */
   public record ViewPeriod(String view, String period) {}
