@@ -10,6 +10,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ReplicaState;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ import java.util.TreeSet;
  * entries stay, because they may be the only copy, and are taken over if the entries come again.
  *
  * <p>A log changes its history only while its node is stopped, so each origin is compared once.
+ * That waits while a cursor covers writes that this node may yet receive. Only the rows are
+ * compared meanwhile, because a new row would hide a lost one before it.
  */
 final class Restores {
   private static final int ROWS_AT_ONCE = 200;
@@ -37,6 +40,9 @@ final class Restores {
 
   private final NodeLog log;
   private final Set<Origin> compared = new HashSet<>();
+
+  /** For an origin whose comparison waits, the version up to which the log has the table's rows. */
+  private final Map<Origin, Long> matched = new HashMap<>();
 
   Restores(NodeLog log) {
     this.log = log;
@@ -54,11 +60,13 @@ final class Restores {
   /** The origins to compare now. It costs no query. */
   Set<Origin> due(State state) {
     VersionVector reached = reached(state);
-    Set<Origin> ahead = reached.above(log.state().version()).keySet();
-    compared.removeAll(ahead);
+    compared.removeAll(reached.above(log.state().version()).keySet());
     Set<Origin> due = log.isForked() ? new TreeSet<>() : origins(state);
     due.removeAll(compared);
-    due.removeIf(origin -> ahead.contains(origin) && !log.hasLost(origin, reached.get(origin)));
+    due.removeIf(
+        origin ->
+            isAwaited(origin, reached.get(origin), reached)
+                && matched.getOrDefault(origin, 0L) == log.state().version(origin));
     return due;
   }
 
@@ -75,6 +83,11 @@ final class Restores {
     boolean lostErasures = false;
     Set<Origin> due = due(state);
     for (Origin origin : List.copyOf(due)) {
+      if (isAwaited(origin, reached(state).get(origin), reached(state))
+          && rowsMatch(origin, table, state)) {
+        due.remove(origin);
+        continue;
+      }
       List<Table.Mark> last = table.marks(origin, Long.MAX_VALUE, 1);
       // After a rewind, the table has rows beyond its cursor, which this node may yet receive.
       if (!last.isEmpty() && isAwaited(origin, last.get(0).version(), reached(state))) {
@@ -92,6 +105,27 @@ final class Restores {
       }
     }
     return new Finding(due, lostWrites, lostErasures);
+  }
+
+  /** Whether the log has the entries of the origin's rows, up to this node's version. */
+  private boolean rowsMatch(Origin origin, Table table, State state) throws SQLException {
+    ReplicaState here = log.state();
+    for (Table.Mark last : table.marks(origin, here.version(origin), 1)) {
+      if (!isInLog(origin, last, here, seen(origin, state))) {
+        return false;
+      }
+    }
+    matched.put(origin, here.version(origin));
+    return true;
+  }
+
+  /** The origin's time when the table last heard of it. */
+  private static long seen(Origin origin, State state) {
+    return state.cursors().values().stream()
+        .mapToLong(cursor -> cursor.times().get(origin))
+        .filter(time -> time > 0)
+        .max()
+        .orElse(Long.MAX_VALUE);
   }
 
   void committed(Finding finding) {
@@ -119,12 +153,7 @@ final class Restores {
       throws SQLException {
     ReplicaState here = log.state();
     long end = here.version(origin);
-    long seen =
-        positions.read().orElseThrow().cursors().values().stream()
-            .mapToLong(cursor -> cursor.times().get(origin))
-            .filter(time -> time > 0)
-            .max()
-            .orElse(Long.MAX_VALUE);
+    long seen = seen(origin, positions.read().orElseThrow());
     boolean lostRows = !last.isEmpty() && !isInLog(origin, last.get(0), here, seen);
     if (lostRows) {
       end = lastInLog(origin, table, here, seen);
