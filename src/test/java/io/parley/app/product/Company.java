@@ -313,6 +313,20 @@ final class Company implements AutoCloseable {
     return rows;
   }
 
+  /**
+   * Whether the table marks a sale's row as lost, and has it from an entry of this time or later.
+   */
+  boolean hasLostRow(int sale, long since) {
+    String sql =
+        "SELECT 1 FROM SALES WHERE \"sale\" = %d AND \"_version\" = 0 AND \"_appended\" >= %d";
+    try (Statement query = connection.createStatement();
+        ResultSet row = query.executeQuery(sql.formatted(sale, since))) {
+      return row.next();
+    } catch (SQLException e) {
+      throw new Disagreement("the table can be read", e.getMessage());
+    }
+  }
+
   boolean hasTable() {
     try (ResultSet found = connection.getMetaData().getTables(null, null, "SALES", null)) {
       return found.next();

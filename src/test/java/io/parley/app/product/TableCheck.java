@@ -244,6 +244,17 @@ final class TableCheck {
   private boolean isLostInRestore(Item row) {
     List<Copy> copies =
         model.copies.stream().filter(one -> one.sale.number() == row.sale()).toList();
-    return !copies.isEmpty() && copies.stream().allMatch(copy -> copy.stored == 0);
+    return !copies.isEmpty()
+        && (copies.stream().allMatch(copy -> copy.stored == 0) || isLostAfterErasure(copies));
+  }
+
+  /** A sale that is sent again after its erasure is a new entry, which a restore can lose too. */
+  private boolean isLostAfterErasure(List<Copy> copies) {
+    Copy last = copies.get(copies.size() - 1);
+    return last.stored == 0
+        && last.state != State.ERASED
+        && copies.stream()
+            .allMatch(copy -> copy.stored == 0 || (isGone(copy) && copy.state != State.LIVE))
+        && company.hasLostRow(last.sale.number(), last.appended);
   }
 }
