@@ -178,7 +178,13 @@ public final class SqlTarget implements Target {
       state = followRestores(session, state, past);
     }
     while (!Upkeep.isDone(state, past)) {
-      Upkeep.step(access.locked(session), past, access.table(session), positions, log);
+      Upkeep.step(
+          access.locked(session),
+          past,
+          access.table(session),
+          positions,
+          log,
+          restores.origins(state));
       state = positions.read().orElseThrow();
       session.connection.commit();
       if (detached || !past.moved().all().isEmpty()) {

@@ -6,6 +6,7 @@ import io.parley.app.sink.Target;
 import io.parley.app.sink.sql.Positions.Cursor;
 import io.parley.app.sink.sql.Positions.Owner;
 import io.parley.app.sink.sql.Positions.State;
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -40,8 +42,14 @@ final class Upkeep {
             .allMatch(one -> past.moved().correct(one.reached()).equals(one.reached()));
   }
 
-  /** Call it under the lock. */
-  static void step(State state, Target.Past past, Table table, Positions positions, NodeLog log)
+  /** Call it under the lock, with all the origins that the table may have rows of. */
+  static void step(
+      State state,
+      Target.Past past,
+      Table table,
+      Positions positions,
+      NodeLog log,
+      Set<Origin> origins)
       throws SQLException {
     List<MovedRange> givenUp = new ArrayList<>();
     for (Map.Entry<Long, Cursor> one : state.cursors().entrySet()) {
@@ -83,7 +91,7 @@ final class Upkeep {
       } else {
         new SiteRows(table, erasure, erasure.scope()).delete();
       }
-      eraseDetached(erasure, past, table, log);
+      eraseDetached(erasure, past, table, log, origins);
     }
 
     positions.put(
@@ -95,7 +103,8 @@ final class Upkeep {
   }
 
   /** An entry may be erased before it has taken over the row of its earlier self. */
-  private static void eraseDetached(ErasureCell erasure, Target.Past past, Table table, NodeLog log)
+  private static void eraseDetached(
+      ErasureCell erasure, Target.Past past, Table table, NodeLog log, Set<Origin> origins)
       throws SQLException {
     EntryRef ref = erasure.entry();
     if (ref == null) {
@@ -106,7 +115,10 @@ final class Upkeep {
         table.deleteDetached(List.of(moved.range().origin()), Table.MOVED);
       }
     }
-    Entry entry = log.header(ref).orElse(null);
+    // Only a table with lost rows has to wait for the archive.
+    boolean needsArchive =
+        ref.isCoveredBy(log.state().cuts()) && table.countDetached(origins, Table.LOST) > 0;
+    Entry entry = (needsArchive ? log.anyHeader(ref) : log.header(ref)).orElse(null);
     if (entry != null && entry.header().identity() != null && erasure.coversHeader(entry)) {
       table.deleteIfDetached(new Message(entry, false).idInView());
     }
