@@ -10,9 +10,11 @@ import io.parley.app.view.index.PeriodRows;
 import io.parley.app.view.index.ViewRow;
 import io.parley.app.view.trace.Trace;
 import io.parley.replica.EntryRef;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -46,16 +48,28 @@ record MissedCredits(
   }
 
   /** The correction of a conflict also takes the place of the entry that had won. */
-  private static boolean correctsRivalOf(ViewRow row, Sighting billed) {
-    return billed.appended() < row.stamp().timestamp()
-        && Objects.requireNonNull(row.revision()).corrected().contains(billed.event());
+  private boolean correctsRivalOf(ViewRow row, Sighting billed) {
+    return billed.appended() < row.stamp().timestamp() && corrected(row).contains(billed.event());
   }
 
   /** A replacement of the event's rival gives way to the correction too. */
-  private static boolean hasVoidedOriginalOf(ViewRow row, Sighting replacement) {
-    return Objects.requireNonNull(row.revision())
-        .corrected()
-        .contains((long) replacement.content());
+  private boolean hasVoidedOriginalOf(ViewRow row, Sighting replacement) {
+    return corrected(row).contains((long) replacement.content());
+  }
+
+  /**
+   * The events and contents that a correction takes back. Its row knows only the entries that it
+   * has met, so the statements' lists add the voided ones that were gone before it came.
+   */
+  private Set<Long> corrected(ViewRow row) {
+    Set<Long> all = new HashSet<>(Objects.requireNonNull(row.revision()).corrected());
+    List<Sighting> voided =
+        listed(Kind.VOIDED, row).filter(one -> one.appended() < row.stamp().timestamp()).toList();
+    voided.stream().filter(correction(row)::covers).forEach(one -> all.add(one.event()));
+    voided.stream()
+        .filter(one -> all.contains(one.event()))
+        .forEach(one -> all.add((long) one.content()));
+    return all;
   }
 
   private boolean owesReplacement(Statement statement, ViewRow row) {

@@ -202,6 +202,34 @@ class LostCreditsTest extends SalesFixture {
     assertEquals("conflicts 1, voided 1", account(JANUARY));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true,0", "false,1"})
+  void aRivalThatIsGoneIsReplacedOnlyIfNothingOfItsEventIsBilled(boolean replaced, long entries) {
+    Entry wrong = sale("1", "2027-01-05", 7);
+    pass(Duration.ofMinutes(10));
+    Entry rival = sale("1", "2027-01-05", 9);
+    correct(wrong, "acme", replaced ? "{'t':'2027-01-05T10:00:00Z','n':8}" : null);
+    close(JANUARY);
+    expire("use.a");
+    assertEquals(0, stored("use.a"));
+    correct(rival, "acme", "{'t':'2027-01-05T10:00:00Z','n':10}");
+    assertEquals(entries, close(JANUARY).figures().entries());
+  }
+
+  @Test
+  void aVoidedRivalThatIsGoneIsNotReplacedOnTopOfTheBilledSale() {
+    sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    expire("use.a");
+    Entry rival = sale("1", "2027-01-05", 9);
+    correct(rival, "acme", null);
+    close(JANUARY);
+    pass(Duration.ofMinutes(2));
+    assertEquals(0, stored("use.a"));
+    correct(rival, "acme", "{'t':'2027-01-05T10:00:00Z','n':10}");
+    assertEquals("7", total(a));
+  }
+
   @Test
   void aVoidedEventOfAPeriodThatIsNeverBilledIsNoLoss() {
     define(DATED.replace("'period'", "'since':'2027-02','period'"));
