@@ -241,11 +241,7 @@ final class Comparison {
                     !one.sale.equals(corrected.sale)
                         && Math.abs(one.appended - corrected.appended)
                             > Clock.micros(Model.ID_RETENTION))
-            .filter(
-                one ->
-                    Answers.items(new Answers(company.hq.first()).totals("by=sale,key,site"))
-                        .stream()
-                        .anyMatch(item -> item.sale() == one.sale.number()))
+            .filter(one -> countApart(one, corrected))
             .filter(
                 one ->
                     excuses.use(
@@ -253,6 +249,21 @@ final class Comparison {
             .forEach(one -> model.unrelated.add(one.sale));
       }
     }
+  }
+
+  /**
+   * Whether the totals have a sale, or a replacement that the other's correction has not voided.
+   */
+  private boolean countApart(Copy reused, Copy corrected) {
+    List<Item> totals = Answers.items(new Answers(company.hq.first()).totals("by=sale,key,site"));
+    List<Model.Arrival> arrivals = model.arrivalsOf(corrected);
+    Sale last = arrivals.get(arrivals.size() - 1).original().sale;
+    Sale outdone = Map.of(reused.sale, corrected.sale, corrected.sale, reused.sale).get(last);
+    return model.copies.stream()
+        .filter(
+            one ->
+                one.equals(reused) || (one.corrects != null && one.corrects.sale.equals(outdone)))
+        .anyMatch(one -> totals.stream().anyMatch(item -> item.sale() == one.sale.number()));
   }
 
   private void noteRareCases() {
