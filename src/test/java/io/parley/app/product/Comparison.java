@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Compares statements, totals, {@code recompute} and the table with the model. */
 final class Comparison {
@@ -256,6 +257,7 @@ final class Comparison {
    */
   private boolean countApart(Copy reused, Copy corrected) {
     List<Item> totals = Answers.items(new Answers(company.hq.first()).totals("by=sale,key,site"));
+    List<Item> rows = company.hasTable() ? company.table() : List.of();
     List<Model.Arrival> arrivals = model.arrivalsOf(corrected);
     Sale last = arrivals.get(arrivals.size() - 1).original().sale;
     Sale outdone = Map.of(reused.sale, corrected.sale, corrected.sale, reused.sale).get(last);
@@ -263,7 +265,11 @@ final class Comparison {
         .filter(
             one ->
                 one.equals(reused) || (one.corrects != null && one.corrects.sale.equals(outdone)))
-        .anyMatch(one -> totals.stream().anyMatch(item -> item.sale() == one.sale.number()));
+        .anyMatch(
+            one ->
+                // A sale that a hard limit has taken from the totals still has its row.
+                Stream.concat(totals.stream(), rows.stream().filter(any -> !present.contains(one)))
+                    .anyMatch(item -> item.sale() == one.sale.number()));
   }
 
   private void noteRareCases() {
