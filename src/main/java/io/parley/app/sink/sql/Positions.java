@@ -28,6 +28,7 @@ record Positions(Session session, String table) {
 
   private static final long CHANGE_TIMES = 1;
   private static final long LOST_SINCE = 2;
+  private static final long KNOWN_TO_SENDERS = 3;
 
   /**
    * @param refused covers the entries that were parked
@@ -181,6 +182,24 @@ record Positions(Session session, String table) {
 
   void clearLostSince() throws SQLException {
     annex(Annex.MIRRORED).putText(LOST_SINCE, "");
+  }
+
+  /**
+   * What all senders knew that have written without having all that the table had. It is empty once
+   * the corrections beyond that are marked as stale.
+   */
+  Optional<VersionVector> knownToSenders() throws SQLException {
+    String text = annex(Annex.MIRRORED).texts(List.of(KNOWN_TO_SENDERS)).get(KNOWN_TO_SENDERS);
+    return text == null ? Optional.empty() : Optional.of(decode(text));
+  }
+
+  void lowerKnownToSenders(VersionVector known) throws SQLException {
+    VersionVector least = knownToSenders().orElse(known).minimum(known);
+    annex(Annex.MIRRORED).putText(KNOWN_TO_SENDERS, CursorText.encode(least));
+  }
+
+  void clearKnownToSenders() throws SQLException {
+    annex(Annex.MIRRORED).putText(KNOWN_TO_SENDERS, "");
   }
 
   /** The number of transactions that have mirrored entries of a view. */

@@ -328,6 +328,7 @@ public final class SqlTarget implements Target {
 
   private Batch viewBatch(List<Message> messages, VersionVector cursor, Past past)
       throws TargetException {
+    VersionVector known = log.state().version();
     List<ViewEvent> events = staleEntries.readView(reader -> ViewEvent.read(reader, log, messages));
     RemovalSet removals = log.removals();
     if (events.stream().anyMatch(event -> event.hasExpiredBetween(expiries, removals.expiries()))) {
@@ -347,6 +348,9 @@ public final class SqlTarget implements Target {
       }
       if (corrected) {
         new Voids(positions).begin();
+      }
+      if (!state.isCoveredBy(known)) {
+        staleEntries.markBehind(session, known);
       }
       staleEntries.commit(session, mirror, past);
       return true;

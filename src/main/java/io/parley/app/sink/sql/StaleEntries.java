@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new definition also changes values, so it makes all entries of its periods stale.
  *
+ * <p>In a split, one side can write a copy of an event whose correction the other has delivered.
+ * That copy may expire before any view has both, so such corrections become stale after the split.
+ *
  * <p>Stale entries are stored until they are mirrored, so any sender can go on. For one thread.
  */
 final class StaleEntries {
@@ -58,6 +61,9 @@ final class StaleEntries {
 
   /** The erasures as of which a retained row has kept an entry out; null if none has. */
   private RemovalSet.@Nullable Erasures keptOutAt;
+
+  /** Whether {@link Positions#knownToSenders} may be present. */
+  private boolean mayHaveMissedCorrections = true;
 
   StaleEntries(TableAccess access, Rows rows, NodeLog log) {
     this.access = access;
@@ -82,6 +88,13 @@ final class StaleEntries {
   /** Makes the next comparison a whole one. */
   void reset() {
     compared = null;
+    mayHaveMissedCorrections = true;
+  }
+
+  /** Records that this sender lacks some of what the table has had. Call it under the lock. */
+  void markBehind(Session session, VersionVector known) throws SQLException {
+    access.positions(session).lowerKnownToSenders(known);
+    mayHaveMissedCorrections = true;
   }
 
   /** Commits a transaction that has mirrored entries. */
@@ -154,6 +167,38 @@ final class StaleEntries {
       session.connection.commit();
     }
     compared = latest.getKey();
+    if (mayHaveMissedCorrections) {
+      markMissedCorrections(session, positions);
+    }
+  }
+
+  private void markMissedCorrections(Session session, Positions positions)
+      throws SQLException, TargetException {
+    Optional<VersionVector> known = positions.knownToSenders();
+    mayHaveMissedCorrections = known.isPresent();
+    VersionVector read = log.state().version();
+    if (known.isEmpty() || positions.read().filter(state -> state.isCoveredBy(read)).isEmpty()) {
+      return;
+    }
+    EntrySet missed = readView(reader -> correctionsAfter(new PeriodRows(reader), known.get()));
+    if (access.locked(session).isCoveredBy(read) && positions.knownToSenders().equals(known)) {
+      StoredEntrySet.stale(positions).addAll(missed);
+      positions.clearKnownToSenders();
+    }
+    session.connection.commit();
+  }
+
+  private EntrySet correctionsAfter(PeriodRows all, VersionVector known) {
+    RemovalSet.Expiries expiries = log.removals().expiries();
+    EntrySet corrections = new EntrySet();
+    all.forEachRevised(
+        chunk ->
+            chunk.stream()
+                .filter(row -> row.correction() != null && !row.ref().isCoveredBy(known))
+                .filter(row -> !expiries.covers(row.ref(), row.stream()))
+                .map(ViewRow::ref)
+                .forEach(corrections::add));
+    return corrections;
   }
 
   private boolean haveExpiredAfter(Map<Origin, Long> firstGone, long time) {
