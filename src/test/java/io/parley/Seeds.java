@@ -1,19 +1,24 @@
 package io.parley;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.TestInfo;
 
 /**
- * Runs a simulation with one seed after another, and says how to replay the seed that fails. The
- * seeds are fixed and count from 0, unless a system property asks for others:
+ * Runs a simulation with one seed after another, also after a failure. It then counts the failures
+ * by rule, and says how to replay them. The seeds are fixed and count from 0, unless a system property asks for others:
  *
  * <ul>
  *   <li>{@code parley.sim.seed=7} replays one seed.
@@ -23,9 +28,21 @@ import org.junit.jupiter.api.TestInfo;
  * </ul>
  */
 public final class Seeds {
+  /** A failure that names its check. */
+  public interface BrokenRule {
+    /** Is the same for all failures of one check. */
+    String rule();
+  }
+
+  /** The seeds that have broken one rule, and the first failure in full. */
+  private record Failures(SortedSet<Long> seeds, AssertionError first) {}
+
+  private static final int SEEDS_SHOWN = 20;
+
   private final String test;
   private final LongSupplier nanoTime;
   private final boolean fixed;
+  private final boolean replay;
   private final long first;
   private final long count;
   private final long budgetNanos;
@@ -40,6 +57,7 @@ public final class Seeds {
     Optional<Long> drawn = property(properties, "new").map(Long::valueOf);
     Optional<Duration> budget = property(properties, "budget").map(Duration::parse);
     fixed = replayed.isEmpty() && drawn.isEmpty() && budget.isEmpty();
+    replay = replayed.isPresent();
     budgetNanos = budget.map(Duration::toNanos).orElse(Long.MAX_VALUE);
     if (fixed) {
       first = 0;
@@ -76,12 +94,16 @@ public final class Seeds {
     return fixed;
   }
 
-  /** Runs one seed at a time, until one fails. */
+  public boolean isReplay() {
+    return replay;
+  }
+
+  /** Runs one seed at a time. */
   public void run(LongConsumer simulation) {
     runOn(1, simulation);
   }
 
-  /** Runs seeds on all processors, until one fails. */
+  /** Runs seeds on all processors. */
   public void runInParallel(LongConsumer simulation) {
     runOn(Runtime.getRuntime().availableProcessors(), simulation);
   }
@@ -91,7 +113,7 @@ public final class Seeds {
     announce("seeds count from " + first);
     long start = nanoTime.getAsLong();
     AtomicLong taken = new AtomicLong();
-    AtomicReference<AssertionError> failure = new AtomicReference<>();
+    Map<String, Failures> failures = new ConcurrentSkipListMap<>();
     Runnable worker =
         () -> {
           do {
@@ -102,15 +124,60 @@ public final class Seeds {
             try {
               simulation.accept(first + index);
             } catch (RuntimeException | Error e) {
-              failure.compareAndSet(null, replayable(first + index, e));
+              note(failures, first + index, e);
             }
-          } while (failure.get() == null && nanoTime.getAsLong() - start < budgetNanos);
+          } while (nanoTime.getAsLong() - start < budgetNanos);
         };
     IntStream.range(0, threads).parallel().forEach(thread -> worker.run());
-    if (failure.get() != null) {
-      throw failure.get();
+    String summary = summary(Math.min(taken.get(), count), failures);
+    announce(summary);
+    if (!failures.isEmpty()) {
+      List<AssertionError> examples = failures.values().stream().map(Failures::first).toList();
+      AssertionError all =
+          new AssertionError(summary + "\n" + examples.get(0).getMessage(), examples.get(0).getCause());
+      examples.stream().skip(1).forEach(all::addSuppressed);
+      throw all;
     }
-    announce(Math.min(taken.get(), count) + " passed");
+  }
+
+  private void note(Map<String, Failures> failures, long seed, Throwable failure) {
+    String rule = ruleOf(failure);
+    announce("seed %d has failed: %s".formatted(seed, rule));
+    failures
+        .computeIfAbsent(
+            rule, any -> new Failures(new ConcurrentSkipListSet<>(), replayable(seed, failure)))
+        .seeds()
+        .add(seed);
+  }
+
+  /** A failure that names no rule is known by its type, and by where the project has thrown it. */
+  public static String ruleOf(Throwable failure) {
+    Throwable root = failure;
+    while (!(root instanceof BrokenRule) && root.getCause() != null) {
+      root = root.getCause();
+    }
+    return root instanceof BrokenRule broken
+        ? broken.rule()
+        : root.getClass().getSimpleName()
+            + Stream.of(root.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("io.parley."))
+                .findFirst()
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+  }
+
+  private static String summary(long ran, Map<String, Failures> failures) {
+    int failed = failures.values().stream().mapToInt(one -> one.seeds().size()).sum();
+    StringBuilder text = new StringBuilder("%d seeds ran, and %d failed".formatted(ran, failed));
+    failures.forEach(
+        (rule, its) ->
+            text.append(
+                "\n%6d  %s, with the seeds %s"
+                    .formatted(
+                        its.seeds().size(),
+                        rule,
+                        its.seeds().stream().limit(SEEDS_SHOWN).toList())));
+    return text.toString();
   }
 
   private AssertionError replayable(long seed, Throwable cause) {

@@ -2,6 +2,7 @@ package io.parley;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,9 +79,38 @@ class SeedsTest {
           assertEquals(1, ran.size());
         };
     String message = assertThrows(AssertionError.class, () -> seeds.run(failsSecond)).getMessage();
-    assertEquals(2, ran.size());
     assertTrue(
         message.endsWith("SeedsTest#aFailureNamesItsSeed\" -Dparley.sim.seed=" + ran.get(1)),
         message);
+  }
+
+  private static final class Broken extends AssertionError implements Seeds.BrokenRule {
+    @Override
+    public String rule() {
+      return "even seeds pass";
+    }
+  }
+
+  @Test
+  void aRunGoesOnAfterAFailureAndCountsTheFailuresByRule() {
+    Seeds seeds = new Seeds(test, 6, name -> null, () -> 0);
+    LongConsumer simulation =
+        seed -> {
+          ran.add(seed);
+          if (seed % 2 == 0) {
+            throw new AssertionError("a report", new Broken());
+          }
+          assertNotEquals(3, seed);
+        };
+    AssertionError failure = assertThrows(AssertionError.class, () -> seeds.run(simulation));
+    assertEquals(6, ran.size());
+    assertLinesMatch(
+        List.of(
+            "6 seeds ran, and 4 failed",
+            " +1  AssertionFailedError at SeedsTest.java:\\d+, with the seeds \\[3]",
+            "     3  even seeds pass, with the seeds [0, 2, 4]",
+            ">> the first rule's failure >>"),
+        failure.getMessage().lines().toList());
+    assertTrue(failure.getSuppressed()[0].getMessage().endsWith("-Dparley.sim.seed=0"));
   }
 }

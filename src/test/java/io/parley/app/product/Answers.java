@@ -71,13 +71,18 @@ record Answers(Server node) {
         .map(
             item ->
                 new Item(
-                    Integer.parseInt(item.getJsonObject("fields").getString("sale")),
+                    saleOf(item),
                     item.getString("site", null),
                     item.getString("key"),
                     value(item, "count").longValueExact(),
                     value(item, "amount"),
                     item.containsKey("start") ? Bounds.of(item) : null))
         .toList();
+  }
+
+  /** The number of the sale that an item or an entry of a search has. */
+  static int saleOf(JsonObject json) {
+    return Integer.parseInt(json.getJsonObject("fields").getString("sale"));
   }
 
   static BigDecimal value(JsonObject json, String name) {

@@ -18,43 +18,17 @@ import io.parley.node.state.Value;
 import io.parley.replica.Entry;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.Consumer;
 
 /** Corrects sales, and tells the model what was acknowledged. */
 record Clerks(Company company, Model model, Tills tills, Consumer<String> trace) {
-  /** Corrects one of the entries that a node has. It prefers those that were corrected before. */
-  void correct(Cluster cluster, Server node, Random random) {
+  /**
+   * @param sale the replacement. For a void, it has no time and no amount
+   */
+  void correct(Cluster cluster, Server node, Copy named, Sale sale, boolean voids) {
     Map<Copy, Entry> here = NodeLog.sales(node, cluster.name, model);
-    List<Copy> all = model.copies.stream().filter(here::containsKey).toList();
-    List<Copy> corrections = all.stream().filter(one -> one.corrects != null).toList();
-    List<Copy> some = random.nextInt(3) == 0 && !corrections.isEmpty() ? corrections : all;
-    if (!some.isEmpty()) {
-      correct(cluster, node, some.get(random.nextInt(some.size())), here, random);
-    }
-  }
-
-  /** Corrects one entry at each of these nodes of headquarters, if they all have one. */
-  void correctAtEach(List<Server> nodes, Random random) {
-    List<Map<Copy, Entry>> logs =
-        nodes.stream().map(node -> NodeLog.sales(node, Company.HQ, model)).toList();
-    List<Copy> common =
-        model.copies.stream()
-            .filter(one -> logs.stream().allMatch(log -> log.containsKey(one)))
-            .toList();
-    if (!common.isEmpty()) {
-      Copy named = common.get(random.nextInt(common.size()));
-      for (int i = 0; i < nodes.size(); i++) {
-        correct(company.hq, nodes.get(i), named, logs.get(i), random);
-      }
-    }
-  }
-
-  private void correct(
-      Cluster cluster, Server node, Copy named, Map<Copy, Entry> here, Random random) {
+    Step.require(here.containsKey(named));
     Entry entry = here.get(named);
-    boolean voids = random.nextInt(4) == 0;
-    Sale sale = tills.replacement(named.original().sale, random);
     Change change =
         new Change(
             new EventName.ByPlace(entry.origin(), entry.sequence()),
@@ -62,14 +36,6 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
             false,
             sale.key(),
             voids ? null : type -> new Value("application/json", sale.payload().getBytes(UTF_8)));
-    trace.accept(
-        "at %s of %s, %s sale %d%s"
-            .formatted(
-                node.id,
-                cluster.name,
-                voids ? "void" : "replace",
-                named.sale.number(),
-                voids ? " with key " + sale.key() : " by " + sale));
     Outcome outcome;
     try {
       outcome =
@@ -120,9 +86,7 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
         "a correction is of the event that was named",
         named,
         original);
-    Sale written =
-        voids ? new Sale(sale.number(), sale.site(), null, sale.key(), null, null) : sale;
-    Copy copy = new Copy(written, entry.timestamp(), cluster.name, original, voids);
+    Copy copy = new Copy(sale, entry.timestamp(), cluster.name, original, voids);
     // A shop's erasure of a key also takes the replacements that headquarters writes while it is on
     // its way.
     boolean erasedAtShop =

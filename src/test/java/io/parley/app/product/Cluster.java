@@ -71,7 +71,11 @@ final class Cluster {
   }
 
   Server first() {
-    return nodes.get("n1");
+    return node("n1");
+  }
+
+  Server node(String id) {
+    return nodes.get(id);
   }
 
   private void boot(String id, Disk disk) {

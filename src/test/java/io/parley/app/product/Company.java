@@ -139,8 +139,7 @@ final class Company implements AutoCloseable {
             sites.putting(
                 shop.token, json("{'up':{'streams':['sales.{site}'],'corrections':true}}")));
     hq.gossip();
-    // Headquarters can be restored only while the shops still have what they have sent.
-    shop.settings.put("parley.link.margin", setup.restoresHq() ? "30d" : "1s");
+    shop.settings.put("parley.link.margin", setup.margin());
     shop.observer = this::note;
     shop.line =
         (route, secret, body) -> {
@@ -166,6 +165,15 @@ final class Company implements AutoCloseable {
 
   List<Cluster> clusters() {
     return Stream.concat(Stream.of(hq), shops.stream()).toList();
+  }
+
+  Cluster cluster(String name) {
+    return clusters().stream().filter(one -> one.name.equals(name)).findFirst().orElseThrow();
+  }
+
+  /** A view waits for an entry that has arrived without its body, until its erasure has too. */
+  boolean canAnswer(Server node) {
+    return hasView(node) && node.views.get(VIEW).reach(node.state().version()).isPresent();
   }
 
   boolean hasView(Server node) {

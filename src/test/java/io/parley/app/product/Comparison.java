@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,15 +36,15 @@ final class Comparison {
 
   boolean zoneHasChanged;
 
-  /** The rare cases that a comparison has met. */
-  final Set<String> reached = new TreeSet<>();
-
-  final Excuses excuses = new Excuses();
+  final Excuses excuses;
   final Losses losses;
   final TableCheck table;
 
   private final Company company;
   private final Model model;
+
+  /** The rare cases that a comparison has met. */
+  private final Set<String> reached;
 
   /** The erased entries that no statement had billed when all nodes knew of the erasure. */
   private final Set<Copy> neverToBill = new HashSet<>();
@@ -69,7 +68,9 @@ final class Comparison {
   private Prices.Check prices;
   private CorrectionCheck corrections;
 
-  Comparison(Company company, Model model) {
+  Comparison(Company company, Model model, Excuses excuses, Set<String> reached) {
+    this.excuses = excuses;
+    this.reached = reached;
     this.company = company;
     this.model = model;
     this.losses = new Losses(model);

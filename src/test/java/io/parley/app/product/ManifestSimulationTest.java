@@ -62,7 +62,7 @@ class ManifestSimulationTest {
       try {
         company =
             new Company(
-                new Setup(seed, nodes, shops, seed % 2 == 0, false, Set.of(Step.Kind.RESTORE)),
+                new Setup(seed, nodes, shops, seed % 2 == 0, false, Set.of(Draw.Kind.RESTORE)),
                 shopNodes,
                 one -> {});
       } catch (SQLException e) {

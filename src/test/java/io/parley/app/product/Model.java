@@ -239,7 +239,7 @@ final class Model {
    * @param seen the copies whose bodies the erasing node had
    */
   void eraseEventOf(int number, Set<Copy> seen) {
-    for (Copy named : copies.stream().filter(one -> one.sale.number() == number).toList()) {
+    for (Copy named : copiesOf(number)) {
       Copy original = named.original();
       original.takesCorrections = true;
       List<Copy> versions = versionsOf(named);
@@ -318,6 +318,21 @@ final class Model {
         copy.state = State.EITHER;
       }
     }
+  }
+
+  /** In the order of their appends. */
+  List<Copy> copiesOf(int sale) {
+    return copies.stream().filter(one -> one.sale.number() == sale).toList();
+  }
+
+  /** How a step names a copy: 5 is the first one of sale 5, and 5#2 is the second. */
+  String nameOf(Copy copy) {
+    int index = copiesOf(copy.sale.number()).indexOf(copy);
+    return copy.sale.number() + (index == 0 ? "" : "#" + (index + 1));
+  }
+
+  Optional<Copy> named(String name) {
+    return copies.stream().filter(one -> nameOf(one).equals(name)).findFirst();
   }
 
   Optional<Copy> find(String site, long appended) {

@@ -15,33 +15,35 @@ import java.util.stream.Stream;
  * @param hasGrace whether periods close by themselves
  */
 record Setup(
-    long seed, int nodes, int shops, boolean hasTime, boolean hasGrace, Set<Step.Kind> kinds) {
-  private static final int STEPS = 50;
+    long seed, int nodes, int shops, boolean hasTime, boolean hasGrace, Set<Draw.Kind> kinds) {
+  static final String LONG_MARGIN = "30d";
+
+  private static final int DRAWS = 50;
 
   /** A seed takes only some kinds of step, so that those meet each other often. */
-  static Setup of(long seed, Set<Step.Kind> with, Set<Step.Kind> without) {
+  static Setup of(long seed, Set<Draw.Kind> with, Set<Draw.Kind> without) {
     SplittableRandom random = new SplittableRandom(seed);
-    Set<Step.Kind> kinds = EnumSet.range(Step.Kind.SEND, Step.Kind.CLOSE);
+    Set<Draw.Kind> kinds = EnumSet.range(Draw.Kind.SEND, Draw.Kind.CLOSE);
     int percent = 20 + 20 * random.nextInt(3);
-    EnumSet.range(Step.Kind.SEND, Step.Kind.STANDARD_TIME).stream()
+    EnumSet.range(Draw.Kind.SEND, Draw.Kind.STANDARD_TIME).stream()
         .filter(kind -> random.nextInt(100) < percent)
         .forEach(kinds::add);
     if (Set.of(2L, 3L, 4L, 6L, 8L).contains(seed % 10)) {
       // Corrections and changed definitions meet each other, and whatever else the seed takes.
-      kinds.addAll(EnumSet.range(Step.Kind.CORRECT, Step.Kind.REPRICE));
+      kinds.addAll(EnumSet.range(Draw.Kind.CORRECT, Draw.Kind.REPRICE));
     }
     SplittableRandom further = new SplittableRandom(31 * seed);
-    EnumSet.range(Step.Kind.REBUILD, Step.Kind.LOSE_DISK).stream()
+    EnumSet.range(Draw.Kind.REBUILD, Draw.Kind.LOSE_DISK).stream()
         .filter(kind -> further.nextInt(100) < percent)
         .forEach(kinds::add);
     if (Math.floorMod(seed, 3) != 0) {
       // The bill must be exact unless these take entries, so most seeds go without them.
-      kinds.removeAll(Set.of(Step.Kind.HARD_LIMIT, Step.Kind.SHOP_HARD_LIMIT, Step.Kind.REDEFINE));
+      kinds.removeAll(Set.of(Draw.Kind.HARD_LIMIT, Draw.Kind.SHOP_HARD_LIMIT, Draw.Kind.REDEFINE));
     }
     kinds.addAll(with);
     if (seed % 10 == 5) {
       // Ten seeds in a row should include a cut, which is seldom drawn.
-      kinds.add(Step.Kind.CUT);
+      kinds.add(Draw.Kind.CUT);
     }
     kinds.removeAll(without);
     return new Setup(
@@ -53,26 +55,23 @@ record Setup(
         kinds);
   }
 
-  boolean has(Step.Kind kind) {
+  boolean has(Draw.Kind kind) {
     return kinds.contains(kind);
   }
 
-  boolean restoresHq() {
-    return has(Step.Kind.RESTORE) || (nodes == 1 && has(Step.Kind.RESTORE_NODE));
+  /** Headquarters can be restored only while the shops still have what they have sent. */
+  String margin() {
+    return has(Draw.Kind.RESTORE) || (nodes == 1 && has(Draw.Kind.RESTORE_NODE))
+        ? LONG_MARGIN
+        : "1s";
   }
 
-  List<Step> steps() {
-    List<Step.Kind> urn =
+  List<Draw> draws() {
+    List<Draw.Kind> urn =
         kinds.stream().flatMap(kind -> Collections.nCopies(kind.weight, kind).stream()).toList();
     SplittableRandom random = new SplittableRandom(~seed);
-    return Stream.generate(() -> new Step(urn.get(random.nextInt(urn.size())), random.nextLong()))
-        .limit(STEPS)
+    return Stream.generate(() -> new Draw(urn.get(random.nextInt(urn.size())), random.nextLong()))
+        .limit(DRAWS)
         .toList();
-  }
-
-  @Override
-  public String toString() {
-    return "nodes: %d, shops: %d, a view %s time and %s grace"
-        .formatted(nodes, shops, hasTime ? "with" : "without", hasGrace ? "with" : "without");
   }
 }

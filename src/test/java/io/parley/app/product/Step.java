@@ -1,80 +1,113 @@
 package io.parley.app.product;
 
-import java.util.Locale;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * One thing that happens. It has a seed of its own, so that it does much the same if other steps
- * are left out.
+ * One thing that happens, with all its details. Its text is a line of a failure's report or of a
+ * kept case.
  */
-record Step(Kind kind, long seed) {
-  /** Each kind has a weight, which says how often it is drawn. */
-  enum Kind {
-    SEND(16),
-    TICK(10),
-    /** Hours pass, so ids are forgotten and periods end. */
-    WAIT(5),
-    /** All outages end, and the product is compared with the model. */
-    REST(1),
-    CLOSE(5),
-    FORCE(4),
-    /** A sale is sent again as it was. */
-    RETRY(7),
-    /** Another sale is sent with an id that was used before. */
-    REUSE(6),
-    UNREADABLE(3),
-    ERASE_KEY(2),
-    ERASE_ENTRY(3),
-    SHOP_ERASES_KEY(2),
-    SHOP_ERASES_ENTRY(2),
-    EXPIRE(3),
-    HARD_LIMIT(2),
-    SHOP_HARD_LIMIT(2),
-    ARCHIVE(2),
-    CUT(1),
-    /** The sink goes back to the beginning. */
-    REWIND(1),
-    /** The sink goes back by an hour, which may be less than its backlog. */
-    SHORT_REWIND(2),
-    DROP_TABLE(1),
-    TABLE_OUTAGE(2),
-    /** The view is deleted, or defined again. */
-    REDEFINE(3),
-    SPLIT(3),
-    OFFLINE(3),
-    CRASH(3),
-    BACKUP(2),
-    /** All nodes of headquarters go back to their backup. */
-    RESTORE(1),
-    RESTORE_NODE(1),
-    RESTORE_SHOP(1),
-    /** The zone's daylight saving time changes. */
-    ZONE(1),
-    /** The offset of a zone without daylight saving time changes. */
-    STANDARD_TIME(1),
-    /** A sale is voided or replaced, at its shop or at headquarters. */
-    CORRECT(12),
-    /** One sale is corrected on both sides of a split. */
-    RIVALS(3),
-    /** The view gets another price from a period on, perhaps while that period is closed. */
-    REPRICE(3),
-    /** All nodes lose the indexes of their views. */
-    REBUILD(1),
-    /** A node begins again with an empty disk. */
-    NEW_NODE(1),
-    /** A second view is defined, which has no periods. */
-    PERIODLESS(2),
-    /** Headquarters or a shop loses all disks, and is restored from its continuous backups. */
-    LOSE_DISK(3);
+record Step(Form form, List<String> values) {
+  /** The value that stands for null. A time or an amount that a sale lacks is unreadable. */
+  private static final String NONE = "none";
 
-    final int weight;
+  /** Each form has a sentence, whose gaps take one word each. */
+  enum Form {
+    SEND("send sale %s to %s of %s: id %s, key %s, time %s, amount %s"),
+    RETRY("send sale %s again to %s of %s"),
+    REPLACE("replace sale %s at %s of %s by sale %s: key %s, time %s, amount %s"),
+    VOID("void sale %s at %s of %s by sale %s: key %s"),
+    TICK("run %s ticks"),
+    WAIT("let %s hours pass"),
+    REST("rest, and compare"),
+    CLOSE("close %s at %s, run %s ticks, and read the statements"),
+    FORCE("close %s at %s by force, run %s ticks, and read the statements"),
+    BEGIN_TO_FORCE("begin to close %s at %s by force"),
+    SEARCH("search at %s"),
+    CATCH_UP("let the views catch up"),
+    ERASE_KEY("erase the key %s at %s of %s"),
+    ERASE_FOUND("erase the entry of sale %s that a search at %s shows"),
+    ERASE_AT_SHOP("erase the entry of sale %s at the shop %s"),
+    LIMIT_AGE("set the %s limit of %s to an hour"),
+    LIMIT_ENTRIES("set the %s limit of %s to %s entries"),
+    CUT("archive everything at %s, and fill a block of each log"),
+    REWIND("rewind the sink at %s to the beginning"),
+    SHORT_REWIND("rewind the sink at %s by an hour"),
+    DROP_TABLE("drop the table"),
+    TABLE_OUTAGE("the table's database goes %s"),
+    DELETE_VIEW("delete the view"),
+    DEFINE_VIEW("define the view again"),
+    PERIODLESS("define a view without periods at %s"),
+    REPRICE("define the next price from %s on at %s"),
+    REBUILD("rest, compare, and build the views of all nodes again"),
+    ZONE("hq starts again with a %s time of UTC%s"),
+    SPLIT("cut %s off"),
+    JOIN("connect all nodes"),
+    OFFLINE("only %s is offline"),
+    LOSSY("all shops are online, but responses get lost"),
+    ONLINE("all shops are online"),
+    CRASH("%s of %s crashes after %s commits, %s the next one, and starts again"),
+    BACKUP("back up all nodes"),
+    RESTORE("restore all nodes of %s"),
+    RESTORE_NODE("rest, restore %s alone, and rest"),
+    NEW_NODE("rest, give %s an empty disk, and rest"),
+    INCREMENTS("add to all continuous backups"),
+    LOSE_DISKS("%s loses its disks, and its continuous backups have everything");
 
-    Kind(int weight) {
-      this.weight = weight;
+    private final String sentence;
+    private final Pattern pattern;
+
+    Form(String sentence) {
+      this.sentence = sentence;
+      this.pattern =
+          Pattern.compile(
+              Stream.of(sentence.split("%s", -1))
+                  .map(Pattern::quote)
+                  .collect(Collectors.joining("(\\S+)")));
     }
 
-    /** Reads a name such as {@code hard-limit}. */
-    static Kind named(String name) {
-      return valueOf(name.strip().toUpperCase(Locale.ROOT).replace('-', '_'));
+    Step with(Object... values) {
+      return new Step(this, Stream.of(values).map(one -> Objects.toString(one, NONE)).toList());
     }
+  }
+
+  /** The earlier steps do not allow a step, or the rules do not say what it must do. */
+  static final class Impossible extends RuntimeException {}
+
+  /** Call it before the step changes anything. */
+  static void require(boolean isPossible) {
+    if (!isPossible) {
+      throw new Impossible();
+    }
+  }
+
+  static Step parse(String line) {
+    for (Form form : Form.values()) {
+      Matcher match = form.pattern.matcher(line);
+      if (match.matches()) {
+        return new Step(
+            form, IntStream.rangeClosed(1, match.groupCount()).mapToObj(match::group).toList());
+      }
+    }
+    throw new IllegalArgumentException("No step reads like this: " + line);
+  }
+
+  /** Null if the value is absent. */
+  String text(int index) {
+    return values.get(index).equals(NONE) ? null : values.get(index);
+  }
+
+  int number(int index) {
+    return Integer.parseInt(values.get(index));
+  }
+
+  @Override
+  public String toString() {
+    return form.sentence.formatted(values.toArray());
   }
 }

@@ -242,8 +242,7 @@ final class TableCheck {
   }
 
   private boolean isLostInRestore(Item row) {
-    List<Copy> copies =
-        model.copies.stream().filter(one -> one.sale.number() == row.sale()).toList();
+    List<Copy> copies = model.copiesOf(row.sale());
     return !copies.isEmpty()
         && (copies.stream().allMatch(copy -> copy.stored == 0) || isLostAfterErasure(copies));
   }

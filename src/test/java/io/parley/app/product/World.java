@@ -25,20 +25,16 @@ import io.parley.replica.internal.Provenance;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Takes steps in the product, and tells the model what was acknowledged. */
 final class World implements AutoCloseable {
@@ -46,42 +42,33 @@ final class World implements AutoCloseable {
   static final String FILLER = "filler";
 
   private static final long HOUR = Clock.micros(Duration.ofHours(1));
-  private static final long DAY = 24 * HOUR;
 
   /** A backup, with what the model must remember of its time. */
   private record Saved(
       Cluster.Backup backup, long time, Map<Copy, Integer> stored, Map<String, String> finals) {}
 
-  private final Model model;
-  private final Company company;
+  final Model model;
+  final Company company;
+
+  private final Run run;
   private final Cluster hq;
   private final Comparison comparison;
-  private final List<String> trace;
   private final Map<Cluster, Saved> backups = new HashMap<>();
   private final Tills tills;
   private final Clerks clerks;
-  private final boolean losesDisks;
-  private Random random;
-
-  private int offset;
 
   /** Whether all nodes of headquarters were restored since the last comparison. */
   private boolean restored;
 
-  /** Adds a line to the trace for each step that does something. */
-  World(Setup setup, List<String> trace) throws SQLException {
+  World(Run run) throws SQLException {
     ChangingZone.set(0, true);
-    this.trace = trace;
-    this.losesDisks = setup.has(Step.Kind.LOSE_DISK);
-    this.model =
-        new Model(
-            setup.hasTime(),
-            setup.has(Step.Kind.HARD_LIMIT) || setup.has(Step.Kind.SHOP_HARD_LIMIT));
-    this.company = new Company(setup, this::noteStored);
+    this.run = run;
+    this.model = new Model(run.setup.hasTime(), run.setup.has(Draw.Kind.HARD_LIMIT) || run.setup.has(Draw.Kind.SHOP_HARD_LIMIT));
+    this.company = new Company(run.setup, this::noteStored);
     this.hq = company.hq;
-    this.tills = new Tills(company, model, line -> say("%s", line));
-    this.clerks = new Clerks(company, model, tills, line -> say("%s", line));
-    this.comparison = new Comparison(company, model);
+    this.tills = new Tills(company, model, this::say);
+    this.clerks = new Clerks(company, model, tills, this::say);
+    this.comparison = new Comparison(company, model, run.excuses, run.reached);
     company.clusters().forEach(this::backUp);
   }
 
@@ -99,118 +86,150 @@ final class World implements AutoCloseable {
     }
   }
 
-  Excuses excuses() {
-    return comparison.excuses;
+  /** Returns false if the step was impossible, or a node could not take it now. */
+  boolean take(Step step) {
+    run.steps.add(step);
+    say(step.toString());
+    try {
+      perform(step);
+      return true;
+    } catch (Step.Impossible e) {
+      run.steps.remove(run.steps.size() - 1);
+      run.trace.remove(run.trace.size() - 1);
+      return false;
+    } catch (ReplicationException e) {
+      say("  refused: " + e.getMessage());
+      return false;
+    } finally {
+      notePrices();
+    }
   }
 
-  /** Returns the rare cases that it has met. */
-  Set<String> run(List<Step> steps) {
-    for (Step step : steps) {
-      random = new Random(step.seed());
-      try {
-        take(step.kind());
-      } catch (ReplicationException e) {
-        say("  refused: %s", e.getMessage());
-      }
-      notePrices();
-      if (losesDisks && step.seed() % 3 == 0) {
-        company.clusters().forEach(Cluster::addIncrements);
-      }
-    }
+  /** Every run ends like this. */
+  void finish() {
     say("rest, and compare");
     rest();
     say("two days pass; close every period, and compare");
     comparison.closeAll();
+    say("build the views of all nodes again");
     rebuild();
-    return comparison.reached;
   }
 
-  @SuppressWarnings("AnnotateFormatMethod")
-  private void say(String format, Object... values) {
-    Instant now = Clock.instant(company.clock.now()).truncatedTo(ChronoUnit.SECONDS);
-    trace.add(now + " " + format.formatted(values));
+  void reached(String rareCase) {
+    run.reached.add(rareCase);
   }
 
-  private <T> T any(List<T> all) {
-    return all.get(random.nextInt(all.size()));
+  private void say(String line) {
+    run.trace.add(Clock.instant(company.clock.now()).truncatedTo(ChronoUnit.SECONDS) + " " + line);
   }
 
-  private void take(Step.Kind kind) {
-    Server node = any(hq.nodes());
-    Cluster cluster = any(company.clusters());
-    Optional<Cluster> shop =
-        company.shops.isEmpty() ? Optional.empty() : Optional.of(any(company.shops));
-    switch (kind) {
-      case SEND, RETRY, REUSE, UNREADABLE -> tills.take(kind, cluster, random);
-      case TICK -> tick(1 + random.nextInt(4));
-      case WAIT -> pass(Duration.ofHours(any(List.of(3, 5, 13, 24))));
-      case REST -> {
-        say("rest, and compare");
-        rest();
+  private void perform(Step step) {
+    switch (step.form()) {
+      case SEND ->
+          tills.send(
+              new Sale(
+                  step.number(0),
+                  step.text(2),
+                  step.text(3),
+                  step.text(4),
+                  timeIn(step, 5),
+                  amountIn(step, 6)),
+              nodeIn(step));
+      case RETRY -> tills.send(copyIn(step).sale, nodeIn(step));
+      case REPLACE -> correct(step, timeIn(step, 5), amountIn(step, 6));
+      case VOID -> correct(step, null, null);
+      case TICK -> company.run(step.number(0));
+      case WAIT -> company.clock.pass(Duration.ofHours(step.number(0)));
+      case REST -> rest();
+      case CLOSE, FORCE -> {
+        Server node = hq.node(step.text(1));
+        close(node, step.text(0), step.form() == Step.Form.FORCE);
+        company.run(step.number(2));
+        if (company.canAnswer(node)) {
+          comparison.noteFinals(new Answers(node).allStatements());
+        }
       }
-      case CLOSE, FORCE -> close(node, kind == Step.Kind.FORCE);
-      case ERASE_KEY -> eraseKey(hq, node);
-      case ERASE_ENTRY -> eraseFound(node);
-      case SHOP_ERASES_KEY -> shop.ifPresent(one -> eraseKey(one, one.first()));
-      case SHOP_ERASES_ENTRY -> shop.ifPresent(this::eraseAtShop);
-      case EXPIRE, ARCHIVE -> limit(random.nextBoolean() ? hq : cluster, kind);
-      case HARD_LIMIT -> limit(hq, kind);
-      case SHOP_HARD_LIMIT -> shop.ifPresent(one -> limit(one, Step.Kind.HARD_LIMIT));
-      case CUT -> cut(random.nextBoolean() ? hq : cluster);
-      case REWIND -> rewind(node, 0);
-      case SHORT_REWIND -> rewind(node, company.clock.now() - HOUR);
+      case BEGIN_TO_FORCE -> close(hq.node(step.text(1)), step.text(0), true);
+      case SEARCH -> search(hq.node(step.text(0)));
+      case CATCH_UP -> {
+        Step.require(company.agreesOnView());
+        var unused = hq.nodes().stream().allMatch(company::canAnswer);
+      }
+      case ERASE_KEY -> eraseKey(company.cluster(step.text(2)), nodeIn(step), step.text(0));
+      case ERASE_FOUND -> eraseFound(hq.node(step.text(1)), step.number(0));
+      case ERASE_AT_SHOP -> eraseAtShop(company.cluster(step.text(1)), copyIn(step));
+      case LIMIT_AGE -> limit(step, new RetentionLimits(HOUR, 0, 0));
+      case LIMIT_ENTRIES -> limit(step, new RetentionLimits(0, step.number(2), 0));
+      case CUT -> cut(company.cluster(step.text(0)));
+      case REWIND -> rewind(hq.node(step.text(0)), "beginning");
+      case SHORT_REWIND ->
+          rewind(hq.node(step.text(0)), Clock.instant(company.clock.now() - HOUR).toString());
       case DROP_TABLE -> {
-        say("drop the table");
         comparison.table.dropping();
         company.dropTable();
       }
-      case TABLE_OUTAGE -> {
-        company.tableIsDown = !company.tableIsDown;
-        say("the table's database is %s", company.tableIsDown ? "down" : "up");
-      }
-      case REDEFINE -> redefine();
-      case SPLIT -> split(random.nextInt(4) == 0 ? null : node.id);
-      case OFFLINE -> shop.ifPresent(this::disturbLine);
-      case CRASH -> crash(cluster);
-      case BACKUP -> {
-        say("back up all nodes");
-        company.clusters().forEach(this::backUp);
-      }
-      case RESTORE -> restoreHq();
-      case RESTORE_NODE -> {
-        if (hq.size == 1) {
-          restoreHq();
-        } else {
-          restoreNode(node.id);
-        }
-      }
-      case RESTORE_SHOP -> shop.ifPresent(this::restoreShop);
-      case ZONE, STANDARD_TIME -> changeZone(kind == Step.Kind.STANDARD_TIME);
-      case CORRECT -> clerks.correct(cluster, any(cluster.nodes()), random);
-      case RIVALS -> correctInSplit(node);
-      case REPRICE -> reprice(node);
+      case TABLE_OUTAGE -> company.tableIsDown = step.text(0).equals("down");
+      case DELETE_VIEW -> deleteView();
+      case DEFINE_VIEW -> defineAgain();
+      case PERIODLESS -> company.definePeriodless(hq.node(step.text(0)));
+      case REPRICE -> reprice(hq.node(step.text(1)), step.text(0));
       case REBUILD -> {
-        say("rest, and compare");
         rest();
         rebuild();
       }
-      case LOSE_DISK -> loseDisks(cluster);
-      case NEW_NODE -> replaceNode(node.id);
-      case PERIODLESS -> {
-        say("define a view without periods at %s", node.id);
-        company.definePeriodless(node);
+      case ZONE -> changeZone(step.number(1), step.text(0).equals("standard"));
+      case SPLIT -> split(step.text(0));
+      case JOIN -> split(null);
+      case OFFLINE, LOSSY, ONLINE -> {
+        company.offline.clear();
+        company.offline.addAll(step.values());
+        company.losesResponses = step.form() == Step.Form.LOSSY;
       }
+      case CRASH -> {
+        Cluster cluster = company.cluster(step.text(1));
+        Server node = cluster.node(step.text(0));
+        node.crashAfter(step.number(2), step.text(3).equals("loses"));
+        company.run(2);
+        cluster.restart(node);
+      }
+      case BACKUP -> company.clusters().forEach(this::backUp);
+      case RESTORE -> {
+        Cluster cluster = company.cluster(step.text(0));
+        restore(cluster, backups.get(cluster));
+      }
+      case RESTORE_NODE -> restoreNode(step.text(0));
+      case NEW_NODE -> replaceNode(step.text(0));
+      case INCREMENTS -> company.clusters().forEach(Cluster::addIncrements);
+      case LOSE_DISKS -> loseDisks(company.cluster(step.text(0)));
     }
   }
 
-  private void tick(int ticks) {
-    say("%d ticks", ticks);
-    company.run(ticks);
+  /** For a step that names a sale first. */
+  private Copy copyIn(Step step) {
+    return model.named(step.text(0)).orElseThrow(Step.Impossible::new);
   }
 
-  private void pass(Duration time) {
-    say("%d hours pass", time.toHours());
-    company.clock.pass(time);
+  /** For a step whose second and third values are a node and its cluster. */
+  private Server nodeIn(Step step) {
+    return company.cluster(step.text(2)).node(step.text(1));
+  }
+
+  private static Long timeIn(Step step, int index) {
+    return step.text(index) == null ? null : Clock.micros(step.text(index));
+  }
+
+  private static BigDecimal amountIn(Step step, int index) {
+    return step.text(index) == null ? null : new BigDecimal(step.text(index));
+  }
+
+  private void correct(Step step, Long time, BigDecimal amount) {
+    Copy named = copyIn(step);
+    clerks.correct(
+        company.cluster(step.text(2)),
+        nodeIn(step),
+        named,
+        new Sale(step.number(3), named.sale.site(), null, step.text(4), time, amount),
+        step.form() == Step.Form.VOID);
   }
 
   private void rest() {
@@ -222,6 +241,7 @@ final class World implements AutoCloseable {
       restored = false;
     }
     if (!company.hasView(hq.first())) {
+      say("  define the view again");
       defineAgain();
       company.rest();
     }
@@ -231,7 +251,6 @@ final class World implements AutoCloseable {
 
   /** Call it after a comparison. */
   private void rebuild() {
-    say("build the views of all nodes again");
     Figures before = comparison.figures(hq.first());
     hq.nodes().forEach(node -> hq.restart(node.id, node.disk.withoutIndexes()));
     before.require(comparison.figures(hq.first()), "a rebuilt view answers as before");
@@ -239,20 +258,15 @@ final class World implements AutoCloseable {
 
   /** The model is told of no loss, so every sale, erasure and statement must come back. */
   private void loseDisks(Cluster cluster) {
-    if (cluster.addIncrements()) {
-      say("%s loses its disks, and is restored from its continuous backups", cluster.name);
-      cluster.restore(cluster.continuousBackup());
-      if (cluster.equals(hq)) {
-        comparison.lostDisks();
-      }
+    Step.require(cluster.addIncrements());
+    cluster.restore(cluster.continuousBackup());
+    if (cluster.equals(hq)) {
+      comparison.lostDisks();
     }
   }
 
   private void replaceNode(String id) {
-    if (hq.size == 1) {
-      return;
-    }
-    say("rest, give %s an empty disk, and rest", id);
+    Step.require(hq.size > 1);
     rest();
     Figures before = comparison.figures(hq.first());
     List<Object> log = logOfHq();
@@ -269,18 +283,10 @@ final class World implements AutoCloseable {
     return List.of(node.state().entries(), Set.copyOf(node.disk.store().all(ExpiryCell.KIND)));
   }
 
-  private void close(Server node, boolean force) {
-    if (company.hasView(node)) {
-      long time = company.clock.now() - DAY * (random.nextInt(2) + (force ? 0 : 1));
-      String period = LocalDate.ofEpochDay(time / DAY).toString();
-      say("close %s at %s%s", period, node.id, force ? " by force" : "");
-      comparison.releaseHold();
-      var unused = company.close(node, period, force);
-      tick(random.nextInt(5));
-      if (canAnswer(node)) {
-        comparison.noteFinals(new Answers(node).allStatements());
-      }
-    }
+  private void close(Server node, String period, boolean force) {
+    Step.require(company.hasView(node));
+    comparison.releaseHold();
+    var unused = company.close(node, period, force);
   }
 
   /** The pauses are longer than the difference between clocks that a link ignores. */
@@ -291,9 +297,7 @@ final class World implements AutoCloseable {
     model.erase(covered);
   }
 
-  private void eraseKey(Cluster cluster, Server node) {
-    String key = "k" + random.nextInt(3);
-    say("erase the key %s at %s of %s", key, node.id, cluster.name);
+  private void eraseKey(Cluster cluster, Server node, String key) {
     model.hqHasErased |= cluster.equals(hq);
     Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
     Predicate<Sale> covered =
@@ -302,32 +306,24 @@ final class World implements AutoCloseable {
     model.eraseEarlierVersions(covered, seen);
   }
 
-  /** A view waits for an entry that has arrived without its body, until its erasure has too. */
-  private boolean canAnswer(Server node) {
-    return company.hasView(node)
-        && node.views.get(Company.VIEW).reach(node.state().version()).isPresent();
+  /** Empty if the node cannot answer now. */
+  List<JsonObject> search(Server node) {
+    return company.canAnswer(node) ? new Answers(node).search() : List.of();
   }
 
-  private void eraseFound(Server node) {
-    List<JsonObject> found = canAnswer(node) ? new Answers(node).search() : List.of();
-    if (!found.isEmpty()) {
-      JsonObject entry = any(found);
-      int number = Integer.parseInt(entry.getJsonObject("fields").getString("sale"));
-      say("erase the entry of sale %d that a search at %s shows", number, node.id);
-      eraseEntry(
-          hq, node, Origin.parse(entry.getString("origin")), entry.getInt("sequence"), number);
-    }
+  private void eraseFound(Server node, int sale) {
+    JsonObject entry =
+        search(node).stream()
+            .filter(one -> Answers.saleOf(one) == sale)
+            .findFirst()
+            .orElseThrow(Step.Impossible::new);
+    eraseEntry(hq, node, Origin.parse(entry.getString("origin")), entry.getInt("sequence"), sale);
   }
 
-  private void eraseAtShop(Cluster shop) {
-    Set<Copy> kept = comparison.withBodies(shop);
-    List<Copy> own = model.copies.stream().filter(kept::contains).toList();
-    if (!own.isEmpty()) {
-      Copy copy = any(own);
-      Appended place = tills.places.get(copy);
-      say("erase an entry of sale %d at %s", copy.sale.number(), shop.name);
-      eraseEntry(shop, shop.first(), place.origin(), place.sequence(), copy.sale.number());
-    }
+  private void eraseAtShop(Cluster shop, Copy copy) {
+    Step.require(comparison.withBodies(shop).contains(copy));
+    Appended place = tills.places.get(copy);
+    eraseEntry(shop, shop.first(), place.origin(), place.sequence(), copy.sale.number());
   }
 
   private void eraseEntry(Cluster cluster, Server node, Origin origin, long sequence, int number) {
@@ -342,12 +338,9 @@ final class World implements AutoCloseable {
     model.eraseEventOf(number, seen);
   }
 
-  private void limit(Cluster cluster, Step.Kind kind) {
-    RetentionLimits limit =
-        any(
-            List.of(
-                new RetentionLimits(HOUR, 0, 0), new RetentionLimits(0, 1 + random.nextInt(3), 0)));
-    say("set at %s: %s %s", cluster.name, kind, limit);
+  private void limit(Step step, RetentionLimits limit) {
+    String which = step.text(0);
+    Cluster cluster = company.cluster(step.text(1));
     cluster
         .first()
         .change(
@@ -355,23 +348,21 @@ final class World implements AutoCloseable {
               StreamPolicy now = StreamPolicy.read(batch::named, "sales.any");
               new StreamPolicy(
                       "sales.*",
-                      kind == Step.Kind.EXPIRE ? limit : now.retention(),
-                      kind == Step.Kind.HARD_LIMIT ? limit : now.hardLimit(),
+                      which.equals("retention") ? limit : now.retention(),
+                      which.equals("hard") ? limit : now.hardLimit(),
                       true,
-                      kind == Step.Kind.ARCHIVE ? limit : now.archive())
+                      which.equals("archive") ? limit : now.archive())
                   .write(batch);
             });
-    if (kind == Step.Kind.HARD_LIMIT) {
+    if (which.equals("hard")) {
       model.allowsLoss = true;
       comparison.losses.hardLimitAt(cluster.name);
     }
-    cluster.signs |= kind == Step.Kind.ARCHIVE;
+    cluster.signs |= which.equals("archive");
   }
 
   /** A log is cut in blocks, once all of a block's entries have expired or are archived. */
   private void cut(Cluster cluster) {
-    say("archive everything at %s, and fill a block of each log", cluster.name);
-
     RetentionLimits none = RetentionLimits.NONE;
     RetentionLimits soon = new RetentionLimits(1, 0, 0);
     cluster.signs = true;
@@ -398,13 +389,12 @@ final class World implements AutoCloseable {
       node.change(batch -> Collections.nCopies(LogStart.BLOCK, filler).forEach(batch::append));
     }
     company.clock.pass(Duration.ofMinutes(3));
-    tick(8);
+    company.run(8);
   }
 
-  private void rewind(Server node, long from) {
-    say("rewind the sink at %s to %s", node.id, from == 0 ? "the beginning" : Clock.instant(from));
+  private void rewind(Server node, String start) {
     comparison.table.rewinding();
-    String body = "{\"start\":\"%s\"}".formatted(from == 0 ? "beginning" : Clock.instant(from));
+    String body = "{\"start\":\"%s\"}".formatted(start);
     GroupFields.Body fields = GroupFields.body(body.getBytes(UTF_8));
     Host.await(
         GroupWrites.rewind(
@@ -412,64 +402,32 @@ final class World implements AutoCloseable {
             .toCompletableFuture());
   }
 
-  private void redefine() {
+  private void deleteView() {
     Server node = hq.first();
-    if (!company.hasView(node)) {
-      defineAgain();
-    } else if (model.prices.next() == 2) {
-      // A deleted view loses the changes that no statement has, and its sink then stops and says
-      // so.
-      say("delete the view");
-      node.commit(node.views.deleting(Company.VIEW));
-      comparison.releaseHold();
-      model.allowsLoss = true;
-      comparison.losses.viewDeleted();
-    }
+    // A deleted view loses the changes that no statement has, and its sink then stops and says so.
+    Step.require(company.hasView(node) && model.prices.next() == 2);
+    node.commit(node.views.deleting(Company.VIEW));
+    comparison.releaseHold();
+    model.allowsLoss = true;
+    comparison.losses.viewDeleted();
   }
 
   private void defineAgain() {
-    say("define the view again");
+    Step.require(!company.hasView(hq.first()));
     comparison.releaseHold();
     company.defineView(hq.first(), 1, null);
   }
 
-  private void correctInSplit(Server node) {
-    List<Server> sides =
-        Stream.concat(
-                Stream.of(node), hq.nodes().stream().filter(other -> !other.equals(node)).limit(1))
-            .toList();
-    split(node.id);
-    int before = model.arrivals.size();
-    clerks.correctAtEach(sides, random);
-    if (model.arrivals.size() == before + 2) {
-      comparison.reached.add("rival corrections");
-    }
-  }
-
   /** Of two concurrent changes only one stays, so it waits until the last one has spread. */
-  private void reprice(Server node) {
-    if (!company.agreesOnView() || !hq.nodes().stream().allMatch(this::canAnswer)) {
-      return;
-    }
-    String from =
-        LocalDate.ofEpochDay(company.clock.now() / DAY + random.nextInt(3) - 1).toString();
-    Server rival = any(hq.nodes());
-    if (random.nextBoolean()) {
-      if (random.nextBoolean()) {
-        split(node.id);
-      }
-      say("close %s at %s by force", from, rival.id);
-      comparison.releaseHold();
-      var unused = company.close(rival, from, true);
-    }
-    say("multiply amounts by %d from %s on, at %s", model.prices.next(), from, node.id);
+  private void reprice(Server node, String from) {
+    Step.require(company.agreesOnView());
     comparison.releaseHold();
     try {
       company.defineView(node, model.prices.next(), from);
       model.prices.changed(from, company.clock.now());
       comparison.losses.viewRebuilt();
     } catch (MergeConflictException e) {
-      say("  refused: %s", e.getMessage());
+      say("  refused: " + e.getMessage());
       Disagreement.unless(
           new Answers(node)
               .periods().stream()
@@ -488,28 +446,8 @@ final class World implements AutoCloseable {
   }
 
   private void split(String id) {
-    if (hq.size > 1) {
-      say("%s", id == null ? "connect all nodes" : "cut " + id + " off");
-      hq.isolate(id);
-    }
-  }
-
-  private void disturbLine(Cluster shop) {
-    company.offline.clear();
-    company.losesResponses = random.nextInt(3) == 0;
-    if (!company.losesResponses && random.nextInt(4) > 0) {
-      company.offline.add(shop.name);
-    }
-    say("offline: %s; responses get lost: %s", company.offline, company.losesResponses);
-  }
-
-  private void crash(Cluster cluster) {
-    Server node = any(cluster.nodes());
-    int commits = random.nextInt(8);
-    say("%s of %s crashes after %d commits, and starts again", node.id, cluster.name, commits);
-    node.crashAfter(commits, random.nextBoolean());
-    company.run(2);
-    cluster.restart(node);
+    Step.require(hq.size > 1);
+    hq.isolate(id);
   }
 
   private void backUp(Cluster cluster) {
@@ -522,36 +460,29 @@ final class World implements AutoCloseable {
         new Saved(cluster.backup(), company.clock.now(), stored, Map.copyOf(comparison.finals)));
   }
 
-  private void restoreHq() {
-    say("restore all nodes of hq");
-    comparison.table.restoring();
-    Saved saved = backups.get(hq);
-    hq.restore(saved.backup());
-    restored = true;
-    model.copies.forEach(one -> one.stored = saved.stored().getOrDefault(one, 0));
-    model.restore(Company.HQ, saved.time());
-    comparison.restored(saved.finals());
+  private void restore(Cluster cluster, Saved saved) {
+    if (cluster.equals(hq)) {
+      comparison.table.restoring();
+      hq.restore(saved.backup());
+      restored = true;
+      model.copies.forEach(one -> one.stored = saved.stored().getOrDefault(one, 0));
+      model.restore(Company.HQ, saved.time());
+      comparison.restored(saved.finals());
+    } else {
+      cluster.restore(saved.backup());
+      model.restore(cluster.name, saved.time());
+      comparison.shopRestored(cluster.name);
+    }
   }
 
   /** The others have all that the node had, so nothing is lost. */
   private void restoreNode(String id) {
-    say("rest, restore %s alone, and rest", id);
     company.rest();
     hq.restart(id, backups.get(hq).backup().disks().get(id).restored(company.clock.now()));
     company.rest();
   }
 
-  private void restoreShop(Cluster shop) {
-    say("restore %s", shop.name);
-    Saved saved = backups.get(shop);
-    shop.restore(saved.backup());
-    model.restore(shop.name, saved.time());
-    comparison.shopRestored(shop.name);
-  }
-
-  private void changeZone(boolean isStandard) {
-    offset = offset == 0 ? any(List.of(-1, 1)) : 0;
-    say("hq starts again with a %s time of UTC%+d", isStandard ? "standard" : "daylight", offset);
+  private void changeZone(int offset, boolean isStandard) {
     ChangingZone.set(offset, isStandard);
     comparison.zoneHasChanged = true;
     comparison.losses.zoneChanged(company.clock.now());
