@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestInfo;
 
 /**
  * Runs a simulation with one seed after another, also after a failure. It then counts the failures
- * by rule, and says how to replay them. The seeds are fixed and count from 0, unless a system property asks for others:
+ * by rule, and says how to replay them. The seeds are fixed and count from 0, unless a system
+ * property asks for others:
  *
  * <ul>
  *   <li>{@code parley.sim.seed=7} replays one seed.
@@ -134,7 +135,8 @@ public final class Seeds {
     if (!failures.isEmpty()) {
       List<AssertionError> examples = failures.values().stream().map(Failures::first).toList();
       AssertionError all =
-          new AssertionError(summary + "\n" + examples.get(0).getMessage(), examples.get(0).getCause());
+          new AssertionError(
+              summary + "\n" + examples.get(0).getMessage(), examples.get(0).getCause());
       examples.stream().skip(1).forEach(all::addSuppressed);
       throw all;
     }

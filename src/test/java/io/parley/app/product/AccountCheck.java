@@ -112,7 +112,11 @@ record AccountCheck(
         select(inLog, one -> model.isVoided(one) && model.eventOf(one).size() == 1).size(),
         stored(
                 select(
-                    copies, one -> model.isVoided(one) || (one.corrects != null && one.stored > 1)))
+                    copies,
+                    one ->
+                        model.isVoided(one)
+                            || model.isInDoubt(one)
+                            || (one.corrects != null && one.stored > 1)))
             + voids,
         copies);
   }
@@ -148,17 +152,20 @@ record AccountCheck(
                         "unknown counts after a shop's hard limit in a split", List.of(one)));
   }
 
-  /** An event is not appended before its time, so an entry from before a period is not of it. */
-  private boolean mayHaveUnread(Bounds period) {
+  /**
+   * An event is not appended before its time, so an entry that has arrived before a period is not
+   * of it.
+   */
+  private boolean mayHaveUnread(Bounds period, String count) {
     return model.copies.stream()
         .filter(
             one ->
                 (!present.contains(one) || one.stored > 1)
-                    && (one.appended >= period.start() || !one.site.equals(Company.HQ)))
+                    && Math.max(one.appended, one.arrived) >= period.start())
         .anyMatch(
             one ->
                 losses
-                    .whyUnread(one)
+                    .whyUnknown(count, one)
                     .filter(cause -> excuses.use("unknown counts after " + cause, List.of(one)))
                     .isPresent());
   }
@@ -170,7 +177,7 @@ record AccountCheck(
     JsonObject account = period.getJsonObject("account");
     unless(
         account.isNull(name)
-            ? mayHaveUnread(Bounds.of(period)) || wasClosedInSplit(period)
+            ? mayHaveUnread(Bounds.of(period), name) || wasClosedInSplit(period)
             : min <= account.getInt(name) && account.getInt(name) <= max,
         "an account has what was " + name,
         min,
@@ -194,7 +201,7 @@ record AccountCheck(
     List<Copy> beaten = new ArrayList<>(corrections.uncreditedVoids(billed));
     List<Copy> late = new ArrayList<>(corrections.doubtfulVoids());
     for (List<Copy> event : model.events()) {
-      if (model.isVoided(event.get(0))) {
+      if (model.isVoided(event.get(0)) || model.isInDoubt(event.get(0))) {
         // A correction settles only the conflicts that have arrived before it.
         late.addAll(select(event, one -> present.contains(one) && hasRival(one)));
         continue;
@@ -238,7 +245,8 @@ record AccountCheck(
   }
 
   private boolean hasRival(Copy copy) {
-    return model.eventOf(copy).stream().anyMatch(one -> !one.sale.equals(copy.sale));
+    return model.isInDoubt(copy)
+        || model.eventOf(copy).stream().anyMatch(one -> !one.sale.equals(copy.sale));
   }
 
   private static List<Copy> select(List<Copy> copies, Predicate<Copy> wanted) {

@@ -94,7 +94,7 @@ record Clerks(Company company, Model model, Tills tills, Consumer<String> trace)
             && original.state != State.LIVE
             && original.sale.key().equals(sale.key());
     if (erasedAtShop || model.versionsOf(named).stream().anyMatch(one -> one.takesCorrections)) {
-      copy.state = State.EITHER;
+      model.doubt(copy, "a correction that has crossed an erasure");
     }
     model.copies.add(copy);
     model.corrected(original);

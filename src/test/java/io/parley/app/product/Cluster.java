@@ -157,6 +157,10 @@ final class Cluster {
     }
   }
 
+  boolean isSplit() {
+    return isolated != null;
+  }
+
   private boolean areConnected(String one, String other) {
     return one.equals(isolated) == other.equals(isolated);
   }

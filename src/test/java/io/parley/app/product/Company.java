@@ -54,6 +54,9 @@ final class Company implements AutoCloseable {
   /** What a dishonest headquarters makes of a shop's request. */
   BiFunction<String, UpRequest, UpRequest> tamper = (shop, request) -> request;
 
+  /** Must run the tick that it is given. */
+  Consumer<Runnable> aroundTick = Runnable::run;
+
   /** The closings that have not ended, with the node that was asked. */
   final Map<CompletableFuture<?>, Server> closings = new LinkedHashMap<>();
 
@@ -212,6 +215,11 @@ final class Company implements AutoCloseable {
                 .formatted(plain && factor == 1 ? "/amount" : "net"));
   }
 
+  /** Whether every node's view will read all that headquarters gets in the next tick. */
+  boolean viewsWork() {
+    return !hq.isSplit() && hq.nodes().stream().allMatch(node -> node.works() && hasView(node));
+  }
+
   /** Whether all nodes have the view, with one definition. */
   boolean agreesOnView() {
     return hq.nodes().stream().allMatch(this::hasView)
@@ -235,8 +243,11 @@ final class Company implements AutoCloseable {
 
   private void tick() {
     clock.pass(Duration.ofSeconds(2));
-    shops.forEach(Cluster::tick);
-    hq.tick();
+    aroundTick.accept(
+        () -> {
+          shops.forEach(Cluster::tick);
+          hq.tick();
+        });
     closings
         .entrySet()
         .removeIf(one -> one.getKey().isDone() || !hq.nodes().contains(one.getValue()));

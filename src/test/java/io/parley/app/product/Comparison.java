@@ -16,7 +16,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -27,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Compares statements, totals, {@code recompute} and the table with the model. */
 final class Comparison {
@@ -38,6 +36,7 @@ final class Comparison {
 
   final Excuses excuses;
   final Losses losses;
+  final ReusedIds reusedIds;
   final TableCheck table;
 
   private final Company company;
@@ -46,16 +45,11 @@ final class Comparison {
   /** The rare cases that a comparison has met. */
   private final Set<String> reached;
 
-  /** The erased entries that no statement had billed when all nodes knew of the erasure. */
-  private final Set<Copy> neverToBill = new HashSet<>();
-
   /**
-   * Those of them that headquarters never had, so that a restore of their shop has undone their
-   * only erasure.
+   * The erased entries that no statement had billed when all nodes knew of the erasure, with the
+   * time of that comparison.
    */
-  private final Set<Copy> erasedOnlyAtShop = new HashSet<>();
-
-  private final Set<Copy> readWithCorrection = new HashSet<>();
+  private final Map<Copy, Long> neverToBill = new HashMap<>();
 
   /** From and to when no period may close by itself, because all nodes were restored. */
   private Bounds held = new Bounds(0, 0);
@@ -68,26 +62,22 @@ final class Comparison {
   private Prices.Check prices;
   private CorrectionCheck corrections;
 
-  Comparison(Company company, Model model, Excuses excuses, Set<String> reached) {
-    this.excuses = excuses;
-    this.reached = reached;
+  Comparison(Company company, Model model, Run run) {
+    this.excuses = run.excuses;
+    this.reached = run.reached;
     this.company = company;
     this.model = model;
     this.losses = new Losses(model);
+    this.reusedIds = new ReusedIds(company, model, losses, excuses, run.setup.hasGrace());
     this.table = new TableCheck(company, model, this);
   }
 
-  void shopRestored(String site) {
-    neverToBill.stream()
-        .filter(one -> one.site.equals(site) && one.stored == 0)
-        .forEach(erasedOnlyAtShop::add);
-  }
-
-  void restored(Map<String, String> finalsThen) {
+  /** Headquarters has gone back to a time. */
+  void restored(long time, Map<String, String> finalsThen) {
     finals.keySet().retainAll(finalsThen.keySet());
-    neverToBill.clear();
+    neverToBill.values().removeIf(since -> since > time);
     losses.restored();
-    readWithCorrection.clear();
+    reusedIds.restored();
     held = new Bounds(company.clock.now(), Long.MAX_VALUE);
   }
 
@@ -147,13 +137,13 @@ final class Comparison {
 
   /** Call it while the product is at rest. */
   void compare(boolean allClosed) {
-
     present = withBodies(company.hq);
     for (Copy copy : present) {
       unless(copy.state != State.ERASED, "an erased entry leaves the log", copy);
     }
     losses.update(present);
-    separateUnrelated();
+    model.rested(company.clock.now());
+    reusedIds.decide(present);
     events = model.events();
     corrections =
         new CorrectionCheck(model, present, listed("conflict"), listed("rejected"), excuses);
@@ -212,7 +202,11 @@ final class Comparison {
               .filter(one -> present.contains(one) && model.isReadable(one.sale))
               .findFirst();
       boolean voided = model.isVoided(event.get(0));
-      if (!voided || present.containsAll(model.versionsOf(event.get(0))) || first.isEmpty()) {
+      if (model.isInDoubt(event.get(0))) {
+        unless(sale.isEmpty() || first.isPresent(), where + " has the log's events", event, totals);
+      } else if (!voided
+          || present.containsAll(model.versionsOf(event.get(0)))
+          || first.isEmpty()) {
         unless(
             sale.isPresent() == (first.isPresent() && !voided),
             where + " has the log's events",
@@ -223,54 +217,6 @@ final class Comparison {
             "a view without periods counts a voided event, of which versions are gone", event);
       }
     }
-  }
-
-  /**
-   * A sale that uses a forgotten id again is a rival only by its time. If the corrected sale went
-   * before a view had read it together with its correction, nothing knows that time, and the other
-   * sale rightly counts.
-   */
-  private void separateUnrelated() {
-    for (Model.Arrival arrival : model.arrivals) {
-      Copy corrected = arrival.original();
-      if (present.contains(corrected)) {
-        readWithCorrection.add(corrected);
-      } else if (!readWithCorrection.contains(corrected)
-          && losses.whyUnread(corrected).isPresent()) {
-        model.eventOf(corrected).stream()
-            .filter(
-                one ->
-                    !one.sale.equals(corrected.sale)
-                        && Math.abs(one.appended - corrected.appended)
-                            > Clock.micros(Model.ID_RETENTION))
-            .filter(one -> countApart(one, corrected))
-            .filter(
-                one ->
-                    excuses.use(
-                        "a reused id counts, as the corrected sale's time is gone", List.of(one)))
-            .forEach(one -> model.unrelated.add(one.sale));
-      }
-    }
-  }
-
-  /**
-   * Whether the totals have a sale, or a replacement that the other's correction has not voided.
-   */
-  private boolean countApart(Copy reused, Copy corrected) {
-    List<Item> totals = Answers.items(new Answers(company.hq.first()).totals("by=sale,key,site"));
-    List<Item> rows = company.hasTable() ? company.table() : List.of();
-    List<Model.Arrival> arrivals = model.arrivalsOf(corrected);
-    Sale last = arrivals.get(arrivals.size() - 1).original().sale;
-    Sale outdone = Map.of(reused.sale, corrected.sale, corrected.sale, reused.sale).get(last);
-    return model.copies.stream()
-        .filter(
-            one ->
-                one.equals(reused) || (one.corrects != null && one.corrects.sale.equals(outdone)))
-        .anyMatch(
-            one ->
-                // A sale that a hard limit has taken from the totals still has its row.
-                Stream.concat(totals.stream(), rows.stream().filter(any -> !present.contains(one)))
-                    .anyMatch(item -> item.sale() == one.sale.number()));
   }
 
   private void noteRareCases() {
@@ -287,6 +233,7 @@ final class Comparison {
         model.copies.stream()
             .anyMatch(one -> one.state == State.LIVE && one.stored > 0 && !present.contains(one)));
     note("credit", billed.stream().anyMatch(one -> one.count() < 0));
+    note("refund", billed.stream().anyMatch(one -> one.count() > 0 && one.amount().signum() < 0));
     note("new price", prices.hasSeveral());
     note("partial", periods.stream().anyMatch(Comparison::isPartial));
     note("supplement", periods.stream().anyMatch(one -> one.getJsonArray("statements").size() > 1));
@@ -346,13 +293,14 @@ final class Comparison {
       Optional<Sale> sale = counted(event, billed, "a statement");
       if (sale.isPresent()) {
         unless(
-            !neverToBill.containsAll(copiesOf(event, sale.get()))
-                || (erasedOnlyAtShop.containsAll(copiesOf(event, sale.get()))
-                    && excuses.use("erased before it was sent, and its shop was restored", event)),
+            !copiesOf(event, sale.get()).stream()
+                .allMatch(one -> one.state == State.ERASED && neverToBill.containsKey(one)),
             "an erased sale is not billed",
             event);
       } else {
-        event.stream().filter(one -> one.state == State.ERASED).forEach(neverToBill::add);
+        event.stream()
+            .filter(one -> one.state == State.ERASED)
+            .forEach(one -> neverToBill.putIfAbsent(one, company.clock.now()));
         if (allClosed && mustCount(event) && !isHeldBack(event)) {
           unless(isLost(event), "the bill is exact", event);
           unless(
@@ -433,16 +381,44 @@ final class Comparison {
   /** A repeat of a billed event need not take the place of its erased copy. */
   boolean mustCount(List<Copy> event) {
     Predicate<Copy> live =
-        one -> one.state == State.LIVE && model.isReadable(one.sale) && !corrections.isSettled(one);
+        one ->
+            one.state == State.LIVE
+                && model.isReadable(one.sale)
+                && !corrections.isSettled(one)
+                && !model.isInDoubt(one);
     return counted(event, billed, "a statement").isPresent()
         ? candidates(event).stream().allMatch(live)
         : event.stream().anyMatch(live);
   }
 
-  /** Whether it is a replacement that is left out, because what it replaces cannot be credited. */
+  /**
+   * Whether the product has reported it as a conflict that nothing can take back. That is a
+   * replacement of something that cannot be credited, or a rival that has expired.
+   */
   boolean isHeldBack(List<Copy> event) {
     Copy first = event.get(0);
-    return corrections.mayLackCredit(first) && corrections.isListedAsUncredited(first);
+    return (corrections.mayLackCredit(first) && corrections.isListedAsUncredited(first))
+        || hasExpiredAsConflict(event);
+  }
+
+  /** Retention does not keep a conflict for the case that someone erases the sale that has won. */
+  private boolean hasExpiredAsConflict(List<Copy> event) {
+    List<Copy> live = event.stream().filter(one -> one.state == State.LIVE).toList();
+    return live.stream()
+            .allMatch(
+                one ->
+                    one.stored > 0
+                        && !present.contains(one)
+                        && event.stream()
+                            .anyMatch(
+                                rival ->
+                                    rival.state != State.LIVE
+                                        && rival.appended < one.appended
+                                        && !rival.sale.equals(one.sale)))
+        && live.stream()
+            .map(one -> periodAt(model.time(one), periods).getJsonObject("account"))
+            .anyMatch(account -> account.getInt("conflicts", 0) > 0)
+        && excuses.use("expired as a reported conflict, and its rival is erased", event);
   }
 
   private boolean isLost(List<Copy> event) {

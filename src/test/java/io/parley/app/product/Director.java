@@ -20,6 +20,24 @@ final class Director {
   private static final long HOUR = Clock.micros(Duration.ofHours(1));
   private static final long DAY = 24 * HOUR;
 
+  /** What can happen between a backup's last increment and the loss of the disks. */
+  private static final List<Draw.Kind> QUICK =
+      List.of(
+          Draw.Kind.SEND,
+          Draw.Kind.SEND,
+          Draw.Kind.TICK,
+          Draw.Kind.TICK,
+          Draw.Kind.CLOSE,
+          Draw.Kind.FORCE,
+          Draw.Kind.RETRY,
+          Draw.Kind.REFUND,
+          Draw.Kind.ERASE_KEY,
+          Draw.Kind.ERASE_ENTRY,
+          Draw.Kind.SHOP_ERASES_KEY,
+          Draw.Kind.SHOP_ERASES_ENTRY,
+          Draw.Kind.CORRECT,
+          Draw.Kind.REPRICE);
+
   private final Setup setup;
   private final World world;
   private final Company company;
@@ -82,7 +100,8 @@ final class Director {
       case DROP_TABLE -> take(Form.DROP_TABLE);
       case TABLE_OUTAGE -> take(Form.TABLE_OUTAGE, company.tableIsDown ? "up" : "down");
       case REDEFINE -> take(company.hasView(hq.first()) ? Form.DELETE_VIEW : Form.DEFINE_VIEW);
-      case SPLIT -> world.take(random.nextInt(4) == 0 ? Form.JOIN.with() : Form.SPLIT.with(node.id));
+      case SPLIT ->
+          world.take(random.nextInt(4) == 0 ? Form.JOIN.with() : Form.SPLIT.with(node.id));
       case OFFLINE -> shop.ifPresent(this::disturbLine);
       case CRASH ->
           take(
@@ -103,6 +122,8 @@ final class Director {
       case REPRICE -> reprice(node);
       case REBUILD -> take(Form.REBUILD);
       case LOSE_DISK -> take(Form.LOSE_DISKS, cluster.name);
+      case LOSE_SECONDS -> loseSeconds(cluster);
+      case REFUND -> refund(cluster);
       case NEW_NODE -> take(Form.NEW_NODE, node.id);
       case PERIODLESS -> take(Form.PERIODLESS, node.id);
     }
@@ -151,8 +172,43 @@ final class Director {
   private Sale replacement(Sale first) {
     Sale other = reuse(first);
     Long time = random.nextBoolean() && first.time() != null ? first.time() : other.time();
-    Sale next = new Sale(other.number(), other.site(), null, other.key(), time, other.amount());
+    boolean isRefund = first.amount() != null && first.amount().signum() < 0;
+    BigDecimal amount = isRefund ? other.amount().negate() : other.amount();
+    Sale next = new Sale(other.number(), other.site(), null, other.key(), time, amount);
     return random.nextInt(10) == 0 ? spoil(next) : next;
+  }
+
+  /** Half of the refunds cancel a sale, so that a line can add up to zero. */
+  private void refund(Cluster site) {
+    Sale next = newSale(site.name, random.nextInt(6) == 0 ? null : newId(site));
+    Sale paid =
+        earlierSale().filter(model::isReadable).filter(any -> random.nextBoolean()).orElse(next);
+    BigDecimal amount = paid.amount().abs().negate();
+    Long time = random.nextBoolean() && paid.time() != null ? paid.time() : next.time();
+    send(new Sale(next.number(), next.site(), next.id(), paid.key(), time, amount));
+  }
+
+  private void loseSeconds(Cluster cluster) {
+    int safe = model.copies.size();
+    if (!take(Form.LAST_INCREMENT, cluster.name)) {
+      return;
+    }
+    List<Draw.Kind> possible = QUICK.stream().filter(setup::has).toList();
+    for (int left = 1 + random.nextInt(5); left > 0 && !possible.isEmpty(); left--) {
+      play(any(possible));
+    }
+    take(Form.LOSE_SECONDS, cluster.name);
+    if (model.copies.stream().skip(safe).anyMatch(one -> one.rolledBack)) {
+      world.reached("lost seconds");
+    }
+    // A till cannot know which of its last sales the backup has.
+    model.copies.stream()
+        .skip(Math.max(0, safe - 1))
+        .map(one -> one.sale)
+        .filter(sale -> sale.id() != null && sale.site().equals(cluster.name))
+        .distinct()
+        .toList()
+        .forEach(this::retry);
   }
 
   private Sale spoil(Sale sale) {

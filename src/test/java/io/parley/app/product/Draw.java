@@ -61,7 +61,11 @@ record Draw(Kind kind, long seed) {
     /** A second view is defined, which has no periods. */
     PERIODLESS(2),
     /** Headquarters or a shop loses all disks, and is restored from its continuous backups. */
-    LOSE_DISK(3);
+    LOSE_DISK(3),
+    /** The same, but the backups lack the last seconds. The tills then send those again. */
+    LOSE_SECONDS(2),
+    /** A sale with a negative amount, which may be the whole of an earlier one. */
+    REFUND(6);
 
     final int weight;
 

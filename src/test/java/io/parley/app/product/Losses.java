@@ -21,6 +21,12 @@ final class Losses {
   private final Set<Copy> goneInRebuild = new HashSet<>();
   private final Set<Copy> gone = new HashSet<>();
 
+  /** The copies that the views have read at the last rest. */
+  private Set<Copy> read = Set.of();
+
+  /** The gone copies that a view had read, and of which it must therefore have left a trace. */
+  private final Set<Copy> traced = new HashSet<>();
+
   private boolean wasEverDeleted;
 
   /** When the zone's rules last changed. */
@@ -29,6 +35,7 @@ final class Losses {
   // These tell what has happened since the last comparison.
   private boolean deleted;
   private boolean rebuilt;
+  private boolean crashed;
 
   Losses(Model model) {
     this.model = model;
@@ -48,6 +55,11 @@ final class Losses {
 
   void viewRebuilt() {
     rebuilt = true;
+  }
+
+  /** A crash takes the rows that a view has not committed. */
+  void hqCrashed() {
+    crashed = true;
   }
 
   void zoneChanged(long time) {
@@ -70,6 +82,7 @@ final class Losses {
   /** A backup brings entries back, and may be of a time at which the view was deleted. */
   void restored() {
     gone.clear();
+    traced.clear();
     rebuilt = true;
     deleted = wasEverDeleted || deleted;
   }
@@ -80,6 +93,9 @@ final class Losses {
       if (present.contains(copy) && copy.stored < 2) {
         gone.remove(copy);
       } else if (present.contains(copy) || gone.add(copy)) {
+        if (read.contains(copy) && !deleted && !rebuilt && !crashed) {
+          traced.add(copy);
+        }
         if (!copy.site.equals(Company.HQ) && limited.contains(copy.site) && copy.stored == 0) {
           causes.put(copy, "a shop's hard limit");
         } else if (limited.contains(Company.HQ)) {
@@ -91,7 +107,9 @@ final class Losses {
         }
       }
     }
+    read = present;
     wasEverDeleted |= deleted;
+    crashed = false;
     deleted = false;
     rebuilt = false;
   }
@@ -101,14 +119,29 @@ final class Losses {
     return Optional.ofNullable(causes.get(copy));
   }
 
-  /** Why no view may know the period of an entry that is gone. */
+  /** Why an entry that is gone may have gone before a statement could read it. */
   Optional<String> whyUnread(Copy copy) {
-    if (copy.state != Model.State.LIVE) {
-      return Optional.of("an erasure");
-    }
+    return copy.state == Model.State.LIVE ? whyExpiredUnread(copy) : Optional.of("an erasure");
+  }
+
+  private Optional<String> whyExpiredUnread(Copy copy) {
     return causeOf(copy)
         .or(
             () ->
                 Optional.of("an expiry in a rebuild").filter(any -> goneInRebuild.contains(copy)));
+  }
+
+  /**
+   * Why no view may know the period of a gone entry, so that this count of an account is unknown.
+   */
+  Optional<String> whyUnknown(String count, Copy copy) {
+    if (count.equals("billed")
+        || count.equals("unbilled")
+        || (traced.contains(copy) && copy.stored == 1)) {
+      return Optional.empty();
+    }
+    return count.equals("erased") || count.equals("received")
+        ? whyUnread(copy)
+        : whyExpiredUnread(copy);
   }
 }

@@ -4,8 +4,10 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +40,10 @@ final class Model {
   enum State {
     LIVE,
     ERASED,
-    /** The rules allow both, as after a restore that has undone an erasure at one end. */
+    /**
+     * The rules allow both, as after a restore that has undone an erasure at one end. Each use is
+     * counted as an excuse.
+     */
     EITHER
   }
 
@@ -62,6 +67,12 @@ final class Model {
 
     /** How many entries headquarters has stored for it. */
     int stored;
+
+    /** When headquarters last stored it; or 0. */
+    long arrived;
+
+    /** For each cluster that certainly has an erasure of it, since when. */
+    final Map<String, Long> erasedSince = new HashMap<>();
 
     /** Whether a restore has taken it from the cluster that acknowledged it. */
     boolean rolledBack;
@@ -112,6 +123,9 @@ final class Model {
    */
   record Arrival(long time, Copy original, Copy correction) {}
 
+  /** An erasure that a cluster has acknowledged. */
+  record Erasure(String cluster, long time) {}
+
   /** In the order of the log. */
   final List<Arrival> arrivals = new ArrayList<>();
 
@@ -128,13 +142,14 @@ final class Model {
   /** The sales whose only tie to an event was the time in a body that is gone. */
   final Set<Sale> unrelated = new HashSet<>();
 
+  /** The sales with an id of which the rules do not say whether it names one event or two. */
+  private final Set<Sale> inDoubt = new HashSet<>();
+
+  private final Excuses excuses;
   private final boolean hasTime;
 
-  /** Whether a hard limit may take entries that no statement has read. */
-  private final boolean losesUnread;
-
-  Model(boolean hasTime, boolean losesUnread) {
-    this.losesUnread = losesUnread;
+  Model(boolean hasTime, Excuses excuses) {
+    this.excuses = excuses;
     this.hasTime = hasTime;
   }
 
@@ -156,7 +171,11 @@ final class Model {
         || (shareId(one.sale, other.sale)
             && ((isSameEvent(one.sale, other.sale)
                     && unrelated.contains(one.sale) == unrelated.contains(other.sale))
-                || Math.abs(one.appended - other.appended) <= Clock.micros(ID_RETENTION)));
+                || isWithinRetention(one, other)));
+  }
+
+  static boolean isWithinRetention(Copy one, Copy other) {
+    return Math.abs(one.appended - other.appended) <= Clock.micros(ID_RETENTION);
   }
 
   static boolean shareId(Sale one, Sale other) {
@@ -201,17 +220,6 @@ final class Model {
   /** The rules do not say what counts if a sale joins only a part of an event, or two events. */
   boolean isAmbiguous(Sale sale, long now) {
     List<Copy> joined = eventOf(new Copy(sale, now));
-    // Nothing knows the time of a corrected event that has gone, together with its corrections,
-    // before a statement has read it.
-    if (losesUnread
-        && joined.stream()
-            .anyMatch(
-                one ->
-                    !one.sale.equals(sale)
-                        && now - one.appended > Clock.micros(ID_RETENTION)
-                        && versionsOf(one).size() > joined.size())) {
-      return true;
-    }
     // A restored shop has forgotten an id that headquarters still has, and may rightly use it
     // again.
     return joined.stream()
@@ -223,14 +231,14 @@ final class Model {
     Copy copy = new Copy(sale, appended);
     // Headquarters may take it for a retry of the erased entry.
     if (eventOf(copy).stream().anyMatch(one -> one.state != State.LIVE && one.sale.equals(sale))) {
-      copy.state = State.EITHER;
+      doubt(copy, "a retry of an erased sale");
     }
     copies.add(copy);
     return copy;
   }
 
-  void erase(Predicate<Sale> covered) {
-    copies.stream().filter(one -> covered.test(one.sale)).forEach(one -> one.state = State.ERASED);
+  void erase(Erasure erasure, Predicate<Sale> covered) {
+    copies.stream().filter(one -> covered.test(one.sale)).forEach(one -> take(one, erasure));
   }
 
   /**
@@ -238,7 +246,7 @@ final class Model {
    *
    * @param seen the copies whose bodies the erasing node had
    */
-  void eraseEventOf(int number, Set<Copy> seen) {
+  void eraseEventOf(Erasure erasure, int number, Set<Copy> seen) {
     for (Copy named : copiesOf(number)) {
       Copy original = named.original();
       original.takesCorrections = true;
@@ -246,13 +254,16 @@ final class Model {
       if (versions.stream().anyMatch(one -> one.corrects != null)) {
         // Only the original's body leads to its equal copies, and to the other end of a link.
         boolean traceable = named.corrects == null || seen.contains(original);
-        // A rival belongs to the same event only if both were in the log.
-        versions.forEach(
-            one ->
-                take(
-                    one,
-                    one.original().sale.equals(original.sale)
-                        && (traceable || seen.contains(one))));
+        for (Copy one : versions) {
+          if (!one.original().sale.equals(original.sale)) {
+            // A rival belongs to the same event only if both were in the log.
+            doubt(one, "a rival of an erased, corrected sale");
+          } else if (traceable || seen.contains(one)) {
+            take(one, erasure);
+          } else {
+            doubt(one, "a version that the erasing node could not find");
+          }
+        }
       }
     }
   }
@@ -262,7 +273,7 @@ final class Model {
     if (original.takesCorrections) {
       eventOf(original).stream()
           .filter(one -> !one.sale.equals(original.sale))
-          .forEach(one -> take(one, false));
+          .forEach(one -> doubt(one, "a rival of an erased, corrected sale"));
     }
   }
 
@@ -270,7 +281,7 @@ final class Model {
    * The erasure of a key takes the earlier versions of an event that was moved to that key. It
    * never takes a replacement that has moved an event away.
    */
-  void eraseEarlierVersions(Predicate<Sale> covered, Set<Copy> seen) {
+  void eraseEarlierVersions(Erasure erasure, Predicate<Sale> covered, Set<Copy> seen) {
     for (Copy named : copies.stream().filter(one -> covered.test(one.sale)).toList()) {
       List<Copy> versions = versionsOf(named);
       boolean isLast =
@@ -280,14 +291,16 @@ final class Model {
                   .allMatch(one -> one.isVoid || precedes(one, named));
       for (Copy one : versions) {
         if (one.isVoid) {
-          take(one, false);
+          doubt(one, "a void of an event with an erased key");
         } else if (named.corrects != null && !precedes(named, one)) {
-          take(
-              one,
-              isLast
-                  && seen.contains(named)
-                  && seen.contains(one)
-                  && one.original().sale.equals(named.corrects.sale));
+          if (isLast
+              && seen.contains(named)
+              && seen.contains(one)
+              && one.original().sale.equals(named.corrects.sale)) {
+            take(one, erasure);
+          } else {
+            doubt(one, "a version of an event that has had an erased key");
+          }
         }
       }
     }
@@ -299,12 +312,44 @@ final class Model {
         && (one.corrects == null || (one.site.equals(other.site) && one.appended < other.appended));
   }
 
-  private static void take(Copy copy, boolean certainly) {
-    copy.state = certainly || copy.state == State.ERASED ? State.ERASED : State.EITHER;
+  private static void take(Copy copy, Erasure erasure) {
+    copy.state = State.ERASED;
+    copy.erasedSince.putIfAbsent(erasure.cluster(), erasure.time());
+  }
+
+  /** Lets a copy count or not, unless it is certainly erased. */
+  void doubt(Copy copy, String reason) {
+    if (copy.state != State.ERASED) {
+      copy.state = State.EITHER;
+      excuses.use("either: " + reason, List.of(copy));
+    }
+  }
+
+  /** Lets each version of an event count or not, and be a conflict or voided. */
+  void doubtEvent(Copy copy, String reason) {
+    for (Copy version : versionsOf(copy)) {
+      inDoubt.add(version.original().sale);
+      doubt(version, reason);
+    }
+  }
+
+  boolean isInDoubt(Copy copy) {
+    return inDoubt.contains(copy.original().sale);
+  }
+
+  /** At rest, both ends of a link have the erasures of the entries that have crossed it. */
+  void rested(long time) {
+    for (Copy copy : copies) {
+      if (copy.state == State.ERASED && copy.stored > 0) {
+        copy.erasedSince.putIfAbsent(Company.HQ, time);
+        copy.erasedSince.putIfAbsent(copy.site, time);
+      }
+    }
   }
 
   /**
-   * A cluster has gone back to a time. The other end keeps what it has received or erased since.
+   * A cluster has gone back to a time. An erasure stays if that backup has it, or if the other end
+   * of a link does.
    */
   void restore(String site, long time) {
     if (site.equals(Company.HQ)) {
@@ -312,10 +357,11 @@ final class Model {
       prices.restore(time);
     }
     for (Copy copy : copies) {
-      boolean own = copy.sale.site().equals(site);
       copy.rolledBack |= copy.site.equals(site) && copy.appended > time;
-      if (copy.state == State.ERASED && (own || site.equals(Company.HQ))) {
-        copy.state = State.EITHER;
+      copy.erasedSince.computeIfPresent(site, (same, since) -> since > time ? null : since);
+      if (copy.state == State.ERASED && copy.erasedSince.isEmpty()) {
+        copy.state = State.LIVE;
+        doubt(copy, "erased after the backup that was restored");
       }
     }
   }

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>{@code parley.sim.without=zone,hard-limit} switches off {@linkplain Draw.Kind kinds of
  *       draw}, and {@code parley.sim.with} switches them on.
  *   <li>{@code parley.sim.ignore=periods-join} looks past the failures of some rules.
- *   <li>{@code parley.sim.shrink=80} is the number of runs that a replay may spend on a shorter trace.
+ *   <li>{@code parley.sim.shrink=80} is the number of runs that a replay may spend on a shorter
+ *       trace.
  * </ul>
  */
 class ProductSimulationTest {
@@ -58,8 +59,10 @@ class ProductSimulationTest {
               "archived and cut",
               "credit",
               "expired",
+              "lost seconds",
               "new price",
               "partial",
+              "refund",
               "rival corrections",
               "stored twice",
               "supplement"),

@@ -233,6 +233,11 @@ final class Server implements Writes, Transport {
     losesLastCommit = losesLast;
   }
 
+  /** Whether it takes writes, and no crash is planned. */
+  boolean works() {
+    return gossip.writable() && commitsLeft < 0 && !crashed;
+  }
+
   /** Runs background work, of which a crash leaves the rest undone. */
   void attempt(Runnable work) {
     try {

@@ -33,7 +33,7 @@ record Setup(
       kinds.addAll(EnumSet.range(Draw.Kind.CORRECT, Draw.Kind.REPRICE));
     }
     SplittableRandom further = new SplittableRandom(31 * seed);
-    EnumSet.range(Draw.Kind.REBUILD, Draw.Kind.LOSE_DISK).stream()
+    EnumSet.range(Draw.Kind.REBUILD, Draw.Kind.REFUND).stream()
         .filter(kind -> further.nextInt(100) < percent)
         .forEach(kinds::add);
     if (Math.floorMod(seed, 3) != 0) {
@@ -61,7 +61,9 @@ record Setup(
 
   /** Headquarters can be restored only while the shops still have what they have sent. */
   String margin() {
-    return has(Draw.Kind.RESTORE) || (nodes == 1 && has(Draw.Kind.RESTORE_NODE))
+    return has(Draw.Kind.RESTORE)
+            || has(Draw.Kind.LOSE_SECONDS)
+            || (nodes == 1 && has(Draw.Kind.RESTORE_NODE))
         ? LONG_MARGIN
         : "1s";
   }

@@ -57,7 +57,9 @@ record Step(Form form, List<String> values) {
     RESTORE_NODE("rest, restore %s alone, and rest"),
     NEW_NODE("rest, give %s an empty disk, and rest"),
     INCREMENTS("add to all continuous backups"),
-    LOSE_DISKS("%s loses its disks, and its continuous backups have everything");
+    LOSE_DISKS("%s loses its disks, and its continuous backups have everything"),
+    LAST_INCREMENT("%s writes its last increment"),
+    LOSE_SECONDS("%s loses its disks, and goes back to its last increment");
 
     private final String sentence;
     private final Pattern pattern;

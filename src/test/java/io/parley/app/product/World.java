@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Takes steps in the product, and tells the model what was acknowledged. */
 final class World implements AutoCloseable {
@@ -54,6 +55,7 @@ final class World implements AutoCloseable {
   private final Cluster hq;
   private final Comparison comparison;
   private final Map<Cluster, Saved> backups = new HashMap<>();
+  private final Map<Cluster, Saved> lastIncrements = new HashMap<>();
   private final Tills tills;
   private final Clerks clerks;
 
@@ -63,12 +65,13 @@ final class World implements AutoCloseable {
   World(Run run) throws SQLException {
     ChangingZone.set(0, true);
     this.run = run;
-    this.model = new Model(run.setup.hasTime(), run.setup.has(Draw.Kind.HARD_LIMIT) || run.setup.has(Draw.Kind.SHOP_HARD_LIMIT));
+    this.model = new Model(run.setup.hasTime(), run.excuses);
     this.company = new Company(run.setup, this::noteStored);
     this.hq = company.hq;
     this.tills = new Tills(company, model, this::say);
     this.clerks = new Clerks(company, model, tills, this::say);
-    this.comparison = new Comparison(company, model, run.excuses, run.reached);
+    this.comparison = new Comparison(company, model, run);
+    company.aroundTick = comparison.reusedIds::during;
     company.clusters().forEach(this::backUp);
   }
 
@@ -78,6 +81,7 @@ final class World implements AutoCloseable {
     if (from != null) {
       Copy copy = model.find(from.site(), from.timestamp()).orElseThrow();
       copy.stored++;
+      copy.arrived = entry.timestamp();
       if (copy.corrects != null) {
         model.arrived(entry.timestamp(), copy.corrects, copy);
       }
@@ -189,6 +193,9 @@ final class World implements AutoCloseable {
         Cluster cluster = company.cluster(step.text(1));
         Server node = cluster.node(step.text(0));
         node.crashAfter(step.number(2), step.text(3).equals("loses"));
+        if (cluster.equals(hq)) {
+          comparison.losses.hqCrashed();
+        }
         company.run(2);
         cluster.restart(node);
       }
@@ -201,6 +208,16 @@ final class World implements AutoCloseable {
       case NEW_NODE -> replaceNode(step.text(0));
       case INCREMENTS -> company.clusters().forEach(Cluster::addIncrements);
       case LOSE_DISKS -> loseDisks(company.cluster(step.text(0)));
+      case LAST_INCREMENT -> {
+        Cluster cluster = company.cluster(step.text(0));
+        Step.require(cluster.addIncrements());
+        lastIncrements.put(cluster, save(cluster::continuousBackup));
+      }
+      case LOSE_SECONDS -> {
+        Cluster cluster = company.cluster(step.text(0));
+        Step.require(lastIncrements.containsKey(cluster));
+        restore(cluster, lastIncrements.get(cluster));
+      }
     }
   }
 
@@ -286,24 +303,31 @@ final class World implements AutoCloseable {
   private void close(Server node, String period, boolean force) {
     Step.require(company.hasView(node));
     comparison.releaseHold();
+    comparison.reusedIds.closing();
     var unused = company.close(node, period, force);
   }
 
   /** The pauses are longer than the difference between clocks that a link ignores. */
-  private void erase(Server node, Write<?> erasure, Predicate<Sale> covered) {
+  private Model.Erasure erase(
+      Cluster cluster, Server node, Write<?> write, Predicate<Sale> covered) {
     company.clock.pass(Duration.ofSeconds(10));
-    node.commit(erasure);
+    node.commit(write);
+    var erasure = new Model.Erasure(cluster.name, company.clock.now());
     company.clock.pass(Duration.ofSeconds(10));
-    model.erase(covered);
+    model.erase(erasure, covered);
+    if (cluster.equals(hq)) {
+      model.hqHasErased = true;
+      comparison.reusedIds.erasedAtHq(covered);
+    }
+    return erasure;
   }
 
   private void eraseKey(Cluster cluster, Server node, String key) {
-    model.hqHasErased |= cluster.equals(hq);
     Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
     Predicate<Sale> covered =
         sale -> sale.key().equals(key) && (cluster.equals(hq) || sale.site().equals(cluster.name));
-    erase(node, node.data.retention().erasingKey(key, null, "asked", null), covered);
-    model.eraseEarlierVersions(covered, seen);
+    Write<?> write = node.data.retention().erasingKey(key, null, "asked", null);
+    model.eraseEarlierVersions(erase(cluster, node, write, covered), covered, seen);
   }
 
   /** Empty if the node cannot answer now. */
@@ -327,15 +351,12 @@ final class World implements AutoCloseable {
   }
 
   private void eraseEntry(Cluster cluster, Server node, Origin origin, long sequence, int number) {
-    model.hqHasErased |= cluster.equals(hq);
     Set<Copy> seen = NodeLog.sales(node, cluster.name, model).keySet();
-    erase(
-        node,
+    Write<?> write =
         node.data
             .retention()
-            .erasing(origin, sequence, "asked", null, state -> new IllegalStateException("absent")),
-        sale -> sale.number() == number);
-    model.eraseEventOf(number, seen);
+            .erasing(origin, sequence, "asked", null, state -> new IllegalStateException("absent"));
+    model.eraseEventOf(erase(cluster, node, write, sale -> sale.number() == number), number, seen);
   }
 
   private void limit(Step step, RetentionLimits limit) {
@@ -451,27 +472,30 @@ final class World implements AutoCloseable {
   }
 
   private void backUp(Cluster cluster) {
+    backups.put(cluster, save(cluster::backup));
+    // A restore of an earlier increment would leave this backup in the future.
+    lastIncrements.remove(cluster);
+  }
+
+  private Saved save(Supplier<Cluster.Backup> backup) {
     // A timestamp may be some microseconds ahead of the clock.
     company.clock.pass(Duration.ofSeconds(1));
     Map<Copy, Integer> stored = new HashMap<>();
     model.copies.forEach(one -> stored.put(one, one.stored));
-    backups.put(
-        cluster,
-        new Saved(cluster.backup(), company.clock.now(), stored, Map.copyOf(comparison.finals)));
+    return new Saved(backup.get(), company.clock.now(), stored, Map.copyOf(comparison.finals));
   }
 
   private void restore(Cluster cluster, Saved saved) {
+    lastIncrements.remove(cluster);
     if (cluster.equals(hq)) {
       comparison.table.restoring();
-      hq.restore(saved.backup());
       restored = true;
       model.copies.forEach(one -> one.stored = saved.stored().getOrDefault(one, 0));
-      model.restore(Company.HQ, saved.time());
-      comparison.restored(saved.finals());
-    } else {
-      cluster.restore(saved.backup());
-      model.restore(cluster.name, saved.time());
-      comparison.shopRestored(cluster.name);
+    }
+    cluster.restore(saved.backup());
+    model.restore(cluster.name, saved.time());
+    if (cluster.equals(hq)) {
+      comparison.restored(saved.time(), saved.finals());
     }
   }
 
