@@ -39,8 +39,13 @@ final class EqualCopies {
   private static final RecordKind<CellKind<?>, NamedCell, Stamp> RECORDS = CellKinds.records();
   private static final int TAG = 1;
 
-  /** What recognises the copies of an entry whose body is gone. */
-  record Trace(Entry entry, Hash content) {
+  /**
+   * What recognises the copies of an entry whose body is gone.
+   *
+   * @param event see {@link EventVersions.Finder#describe}. Releases before 1.2.0 neither write nor
+   *     read it
+   */
+  record Trace(Entry entry, Hash content, @Nullable String event) {
     /** Asks tables for the equal copies that have expired. */
     RowQuery query(long before) {
       Hash identity = Objects.requireNonNull(entry.header().identity());
@@ -60,7 +65,7 @@ final class EqualCopies {
 
   /** Empty for an entry without an identity or a body. */
   static Optional<Trace> traceOf(Entry entry) {
-    return Erasures.contentOf(entry).map(content -> new Trace(entry, content));
+    return Erasures.contentOf(entry).map(content -> new Trace(entry, content, null));
   }
 
   /** The entries with a body that may be copies of this one. It may read the archive. */
@@ -134,6 +139,7 @@ final class EqualCopies {
             .bytes(entry.header().encode())
             .hash(trace.content())
             .number(entry.timestamp())
+            .text(trace.event())
             .toByteArray());
   }
 
@@ -162,6 +168,6 @@ final class EqualCopies {
     EntryHeader header = EntryHeader.decode(Objects.requireNonNull(in.bytes()));
     Hash content = in.hash();
     Stamp stamp = new Stamp(entry.origin(), entry.version(), in.natural());
-    return new Trace(new Entry(stamp, header, null), content);
+    return new Trace(new Entry(stamp, header, null), content, in.text());
   }
 }

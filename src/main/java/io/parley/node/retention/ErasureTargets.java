@@ -21,7 +21,6 @@ import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.StatementStreams;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -47,8 +46,7 @@ public final class ErasureTargets {
   private final EqualCopies copies;
 
   private final Function<Entry, Consumer<WriteBatch>> describer;
-  private volatile EventVersions.Finder finder =
-      (entries, thorough) -> Collections.nCopies(entries.size(), EventVersions.UNCORRECTED);
+  private volatile EventVersions.Finder finder = EventVersions.Finder.NONE;
 
   ErasureTargets(
       Writes writer,
@@ -221,7 +219,7 @@ public final class ErasureTargets {
         corrections.stream().collect(Collectors.groupingBy(Entry::stream)).values()) {
       for (int from = 0; from < stream.size(); from += AT_ONCE) {
         List<Entry> some = stream.subList(from, Math.min(stream.size(), from + AT_ONCE));
-        Iterator<EventVersions> events = finder.versionsOf(some, true).iterator();
+        Iterator<EventVersions> events = finder.versionsOf(some, Map.of(), true).iterator();
         for (Entry correction : some) {
           events.next().takenWith(correction, ErasureReach.VERSION).stream()
               .filter(one -> !one.isCoveredBy(key))
@@ -251,9 +249,15 @@ public final class ErasureTargets {
     boolean thorough = reach == ErasureReach.VERSION && EventVersions.isCorrection(header);
     // Nobody has searched for the versions of an event that the other end of a link has erased.
     thorough |= reach == ErasureReach.EVENT && String.valueOf(erasure.by()).startsWith("site:");
+    Map<EntryRef, String> described =
+        copies
+            .stored(entry)
+            .map(EqualCopies.Trace::event)
+            .map(event -> Map.of(entry, event))
+            .orElse(Map.of());
     return before(
         erasure,
-        finder.versionsOf(List.of(header), thorough).get(0).takenWith(header, reach),
+        finder.versionsOf(List.of(header), described, thorough).get(0).takenWith(header, reach),
         reach);
   }
 
@@ -284,7 +288,7 @@ public final class ErasureTargets {
   }
 
   private List<Found> withVersions(Entry header, ErasureReach reach) {
-    EventVersions event = finder.versionsOf(List.of(header), true).get(0);
+    EventVersions event = finder.versionsOf(List.of(header), Map.of(), true).get(0);
     Set<Stamp> seen = new HashSet<>();
     return Stream.concat(
             withCopies(header).stream().map(one -> one.reaching(reach).of(event)),
@@ -415,7 +419,8 @@ public final class ErasureTargets {
   Found traced(Entry entry) {
     Entry header = new Entry(entry.stamp(), entry.header(), null);
     EqualCopies.Trace trace =
-        new EqualCopies.Trace(header, EqualCopies.traceOf(entry).orElseThrow().content());
+        new EqualCopies.Trace(
+            header, EqualCopies.traceOf(entry).orElseThrow().content(), finder.describe(entry));
     return new Found(
         header, describer.apply(entry).andThen(batch -> EqualCopies.leave(batch, trace)));
   }

@@ -2,9 +2,12 @@ package io.parley.node.retention;
 
 import io.parley.entry.ErasureReach;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.internal.Corrections;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,14 +54,27 @@ public record EventVersions(List<Version> all, boolean complete) {
   }
 
   /** Port: finds events, and may read the archive. */
-  @FunctionalInterface
   public interface Finder {
+    /** For a node without corrections. */
+    Finder NONE =
+        (headers, described, thorough) -> Collections.nCopies(headers.size(), UNCORRECTED);
+
     /**
      * Finds the event of each of these entries, which are in one stream.
      *
+     * @param described what {@link #describe} gave for those of them that are erased by now
      * @param thorough whether to search the archive for corrections that the node has forgotten
      */
-    List<EventVersions> versionsOf(List<Entry> headers, boolean thorough);
+    List<EventVersions> versionsOf(
+        List<Entry> headers, Map<EntryRef, String> described, boolean thorough);
+
+    /**
+     * What only its body says about an entry's event; null if nothing is needed. A concurrent
+     * correction can name an equal copy, and that copy can lose its body too.
+     */
+    default @Nullable String describe(Entry entry) {
+      return null;
+    }
   }
 
   static boolean isCorrection(Entry entry) {

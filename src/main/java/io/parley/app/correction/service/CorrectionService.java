@@ -22,10 +22,12 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Page;
 import io.parley.replica.Store;
 import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.IdWindow;
 import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.internal.Originals;
 import java.util.Collections;
@@ -37,6 +39,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Voids and replaces events. Its methods may read the archive. Thread-safe. */
 public final class CorrectionService implements EventVersions.Finder, EventChanges {
@@ -145,9 +148,18 @@ public final class CorrectionService implements EventVersions.Finder, EventChang
   }
 
   @Override
-  public List<EventVersions> versionsOf(List<Entry> headers, boolean thorough) {
+  public @Nullable String describe(Entry entry) {
+    return Correction.in(entry).isPresent()
+        ? null
+        : Correction.of(entry, IdWindow.EMPTY).mediaType();
+  }
+
+  @Override
+  public List<EventVersions> versionsOf(
+      List<Entry> headers, Map<EntryRef, String> described, boolean thorough) {
     String stream = headers.get(0).stream();
     KnownEntries known = new KnownEntries(whole, stream, entry -> {});
+    described.forEach((entry, event) -> known.describe(entry, Correction.named(event)));
     EventFinder finder = new EventFinder(store, whole, writer.state(), stream, known);
     try {
       List<EventVersions> events = finder.versionsOf(headers, thorough);

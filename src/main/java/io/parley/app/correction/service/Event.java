@@ -81,10 +81,12 @@ record Event(List<Version> copies, List<Version> corrections) {
 
   /**
    * Whether an original without a body was this event's. The header of a site's copy has only the
-   * time of its arrival, which events that have reused an id can share.
+   * time of its arrival, which events that have reused an id can share. Its erasure may have
+   * recorded more, which a content other than 0 shows.
    */
   private boolean hasLost(Version original, boolean idIsShared) {
     return names(original)
+        || (original.event().content() != 0 && has(original))
         || (copies.isEmpty() && has(original) && (site() == null || !idIsShared));
   }
 

@@ -1,6 +1,7 @@
 package io.parley.app.correction.service;
 
 import io.parley.access.ForbiddenException;
+import io.parley.app.view.Correction;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
@@ -41,6 +42,7 @@ final class KnownEntries {
   private final Set<EntryRef> listed = new HashSet<>();
   private final Map<Hash, List<Version>> byIdentity = new HashMap<>();
   private final Map<EntryRef, Version> byPlace = new HashMap<>();
+  private final Map<EntryRef, Correction> described = new HashMap<>();
   private final Map<EntryRef, RuntimeException> refusals = new HashMap<>();
 
   /**
@@ -51,6 +53,11 @@ final class KnownEntries {
     this.stream = stream;
     this.guard = guard;
     this.windows = new Deduplicator(log.local()).windows();
+  }
+
+  /** Supplies what the body of an erased entry has said about its event, before that is read. */
+  void describe(EntryRef entry, Correction event) {
+    described.put(entry, event);
   }
 
   /** In the order of the log. */
@@ -183,7 +190,7 @@ final class KnownEntries {
     }
     EntryRef ref = EntryRef.of(entry);
     if (!byPlace.containsKey(ref)) {
-      Version version = Version.of(entry, windows.apply(entry));
+      Version version = Version.of(entry, windows.apply(entry), described.get(ref));
       byPlace.put(ref, version);
       // The subject is the identity of an entry that has one.
       byIdentity.computeIfAbsent(Originals.subject(entry), none -> new ArrayList<>()).add(version);

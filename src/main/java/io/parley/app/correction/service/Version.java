@@ -51,13 +51,20 @@ record Version(
 
   /** The entry must not be merely archived. */
   static Version of(Entry entry, IdWindow window) {
+    return of(entry, window, null);
+  }
+
+  /**
+   * @param described the event of an original, as its erasure has recorded it
+   */
+  static Version of(Entry entry, IdWindow window, @Nullable Correction described) {
     Entry header = new Entry(entry.stamp(), entry.header(), null);
     Correction correction = Correction.in(entry).orElse(null);
     if (correction == null) {
       return new Version(
           header,
           false,
-          Correction.of(entry, window),
+          described == null ? Correction.of(entry, window) : described,
           entry.hasBody() ? State.ORIGINAL : gone(entry),
           FirstWrite.site(entry),
           entry.attributes().key(),
