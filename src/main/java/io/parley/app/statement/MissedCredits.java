@@ -32,7 +32,35 @@ record MissedCredits(
         .filter(one -> owesOriginal(one, row) || owesReplacement(one, row))
         .map(Statement::period)
         .findFirst()
-        .or(() -> owingUnlisted(row));
+        .or(() -> owingUnlisted(row))
+        .or(() -> owingRivalOfGoneConflict(row));
+  }
+
+  /**
+   * A statement counts its conflicts, but does not list them. If nothing is left of a correction's
+   * original, that may have been the conflict of any billed entry with its id.
+   */
+  private Optional<Period> owingRivalOfGoneConflict(ViewRow row) {
+    Correction correction = correction(row);
+    return history.lacking().stream()
+        .filter(
+            one ->
+                IdentityBlock.sightings(lists.apply(one), Kind.BILLED, row.event())
+                    .anyMatch(billed -> listed(Kind.VOIDED, row).noneMatch(billed::isSameAppend)))
+        .map(Statement::period)
+        .filter(period -> hasConflictSince(period, correction.appended()))
+        .findFirst()
+        .filter(
+            any ->
+                Stream.of(originals(row), listed(Kind.VOIDED, row), listed(Kind.REPLACEMENTS, row))
+                    .flatMap(Function.identity())
+                    .noneMatch(correction::covers));
+  }
+
+  private boolean hasConflictSince(Period period, long time) {
+    return history.chain().of(period).stream()
+        .anyMatch(
+            one -> one.stamp().timestamp() > time && history.chain().mayHaveNewConflicts(one));
   }
 
   private boolean owesOriginal(Statement statement, ViewRow row) {

@@ -217,6 +217,31 @@ class LostCreditsTest extends SalesFixture {
   }
 
   @Test
+  void anExpiredConflictIsNotReplacedOnTopOfTheBilledSale() {
+    sale("1", "2027-01-05", 7);
+    pass(Duration.ofMinutes(10));
+    Entry conflict = sale("1", "2027-01-05", 9);
+    close(JANUARY);
+    expire("use.a");
+    assertEquals(0, stored("use.a"));
+    correct(conflict, "acme", "{'t':'2027-01-07T10:00:00Z','n':10}");
+    assertEquals(0, close(JANUARY).figures().entries());
+    assertEquals("7", total(a));
+    assertEquals("billed 1, conflicts 2", account(JANUARY));
+  }
+
+  @Test
+  void aReusedIdThatWasLostUnbilledIsStillReplaced() {
+    sale("1", "2027-01-05", 7);
+    close(JANUARY);
+    pass(Duration.ofMinutes(10));
+    Entry other = sale("1", "2027-01-06", 9);
+    overrun();
+    correct(other, "acme", "{'t':'2027-01-06T10:00:00Z','n':10}");
+    assertEquals("10", billed(JANUARY));
+  }
+
+  @Test
   void aVoidedRivalThatIsGoneIsNotReplacedOnTopOfTheBilledSale() {
     sale("1", "2027-01-05", 7);
     close(JANUARY);
