@@ -393,32 +393,36 @@ final class Comparison {
 
   /**
    * Whether the product has reported it as a conflict that nothing can take back. That is a
-   * replacement of something that cannot be credited, or a rival that has expired.
+   * replacement of something that cannot be credited, or a rival that a statement has left out.
    */
   boolean isHeldBack(List<Copy> event) {
     Copy first = event.get(0);
     return (corrections.mayLackCredit(first) && corrections.isListedAsUncredited(first))
-        || hasExpiredAsConflict(event);
+        || wasClosedAsConflict(event);
   }
 
-  /** Retention does not keep a conflict for the case that someone erases the sale that has won. */
-  private boolean hasExpiredAsConflict(List<Copy> event) {
+  /** What a statement has made of an entry stays, even if the sale that has won is then erased. */
+  private boolean wasClosedAsConflict(List<Copy> event) {
     List<Copy> live = event.stream().filter(one -> one.state == State.LIVE).toList();
-    return live.stream()
-            .allMatch(
-                one ->
-                    one.stored > 0
-                        && !present.contains(one)
-                        && event.stream()
-                            .anyMatch(
-                                rival ->
-                                    rival.state != State.LIVE
-                                        && rival.appended < one.appended
-                                        && !rival.sale.equals(one.sale)))
+    return live.stream().allMatch(one -> hasLostToErased(one, event) && isListedOrGone(one))
         && live.stream()
-            .map(one -> periodAt(model.time(one), periods).getJsonObject("account"))
-            .anyMatch(account -> account.getInt("conflicts", 0) > 0)
-        && excuses.use("expired as a reported conflict, and its rival is erased", event);
+            .flatMap(one -> Answers.list(periodAt(model.time(one), periods), "statements").stream())
+            .anyMatch(statement -> statement.getJsonObject("account").getInt("conflicts", 0) > 0)
+        && excuses.use("a statement has it as a conflict, and its rival is erased", event);
+  }
+
+  private static boolean hasLostToErased(Copy copy, List<Copy> event) {
+    return event.stream()
+        .anyMatch(
+            one ->
+                one.state != State.LIVE
+                    && one.appended < copy.appended
+                    && !one.sale.equals(copy.sale));
+  }
+
+  private boolean isListedOrGone(Copy copy) {
+    Entry entry = NodeLog.sales(company.hq.first(), Company.HQ, model).get(copy);
+    return entry == null ? copy.stored > 0 : corrections.conflicts().contains(entry.timestamp());
   }
 
   private boolean isLost(List<Copy> event) {

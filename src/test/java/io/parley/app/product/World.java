@@ -231,8 +231,11 @@ final class World implements AutoCloseable {
     return company.cluster(step.text(2)).node(step.text(1));
   }
 
-  private static Long timeIn(Step step, int index) {
-    return step.text(index) == null ? null : Clock.micros(step.text(index));
+  private Long timeIn(Step step, int index) {
+    Long time = step.text(index) == null ? null : Clock.micros(step.text(index));
+    // A script that has lost a wait must not have sales from the future.
+    Step.require(time == null || time <= company.clock.now());
+    return time;
   }
 
   private static BigDecimal amountIn(Step step, int index) {
