@@ -6,6 +6,7 @@ import io.parley.app.site.proto.Written;
 import io.parley.merkle.Hash;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.LogIndex;
 import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.Originals;
@@ -13,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the copy of an erased entry when that copy has lost its body, but may still have a row in a
@@ -91,15 +94,20 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
     return erasure.getHasIdentity() ? Math.max(0, time - source.skew() - TOLERANCE) : 0;
   }
 
-  /** The copy's header; empty if it is cut, or has never arrived. */
-  Optional<Entry> header() {
+  /**
+   * The copy's header; empty if it is cut, or has never arrived.
+   *
+   * @param scoped the record of an earlier application that has found no header
+   */
+  Optional<Entry> header(@Nullable ErasureCell scoped) {
     Written written = erasure.getWritten();
-    List<Entry> headers =
+    List<Entry> fitting =
         copies.stream()
             .filter(one -> !one.hasBody() && fits(one, written))
             .filter(one -> one.timestamp() >= earliest(written.getTime()))
             .sorted(Comparator.comparingLong(Entry::timestamp))
             .toList();
+    List<Entry> headers = erasure.getHasIdentity() ? withoutReuses(fitting, scoped) : fitting;
     List<Long> ends = new ArrayList<>();
     written.getLaterList().stream()
         .filter(time -> !hasBody(time))
@@ -116,6 +124,24 @@ record ExpiredCopies(Source source, EntryErasure erasure, List<Entry> copies) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * A sender can repeat an erasure days later, when other entries with the id have lost their
+   * bodies too. An erased entry is not sent, so a copy that came after the first application has
+   * reused the id. So has one that was told apart then, while it still had its body.
+   */
+  private static List<Entry> withoutReuses(List<Entry> headers, @Nullable ErasureCell scoped) {
+    long from = scoped == null ? 0 : Objects.requireNonNull(scoped.scope()).from();
+    long applied =
+        headers.stream()
+            .filter(one -> isErased(one) && one.timestamp() >= from)
+            .mapToLong(
+                one -> Math.max(one.timestamp(), Objects.requireNonNull(one.absence()).time()))
+            .reduce(scoped == null ? Long.MAX_VALUE : scoped.timestamp(), Math::min);
+    return headers.stream()
+        .filter(one -> from <= one.timestamp() && one.timestamp() <= applied)
+        .toList();
   }
 
   /**

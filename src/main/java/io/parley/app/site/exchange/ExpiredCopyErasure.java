@@ -23,6 +23,7 @@ import io.parley.replica.internal.Provenance;
 import io.parley.retention.internal.RowQuery;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -183,7 +184,7 @@ final class ExpiredCopyErasure {
       if (copies.hasBody()) {
         continue;
       }
-      Entry header = copies.header().filter(found -> !arrivedAfter(found, one)).orElse(null);
+      Entry header = copies.header(scopedRecordOf(one)).orElse(null);
       if (header == null) {
         copies.erasedPredecessors(host.identityRetention()).forEach(first -> addHeader(first, one));
       }
@@ -201,23 +202,17 @@ final class ExpiredCopyErasure {
     }
   }
 
-  /**
-   * An erased entry is not sent, so a copy that came after the erasure was first applied has reused
-   * its id.
-   */
-  private boolean arrivedAfter(Entry copy, EntryErasure erasure) {
+  /** The scoped erasure that an earlier application of this request has written, or null. */
+  private @Nullable ErasureCell scopedRecordOf(EntryErasure erasure) {
     List<?> request =
         List.of(
             Wire.hash(erasure.getSubject()),
             erasure.getStream(),
             List.of(source.name(), erasure.getWritten().getTime()));
-    return erasure.getHasIdentity()
-        && host.removals().erasures().all().stream()
-            .anyMatch(
-                one ->
-                    one.scope() != null
-                        && one.timestamp() < copy.timestamp()
-                        && request(one).equals(request));
+    return host.removals().erasures().all().stream()
+        .filter(one -> one.scope() != null && request(one).equals(request))
+        .min(Comparator.comparingLong(ErasureCell::timestamp))
+        .orElse(null);
   }
 
   /** Adds a record that takes nothing here, and only carries an erasure to the other sites. */
