@@ -686,6 +686,25 @@
               </sources>
             </configuration>
           </execution>
+          <!-- Hides the shell's PARLEY_ variables from the tests, and so from all that they start. Surefire and Failsafe take
+               only whole names. A command that calls their goals directly begins with build-helper:bsh-property@hide-variables. -->
+          <execution>
+            <id>hide-variables</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>
+                names = new StringJoiner(",");
+                for (name : new ArrayList(new HashMap(System.getenv()).keySet())) {
+                  if (name.matches("(?i)parley[_.].*")) names.add(name);
+                }
+                project.getProperties().setProperty("surefire.excludedEnvironmentVariables", names.toString());
+                project.getProperties().setProperty("failsafe.excludedEnvironmentVariables", names.toString());
+              </source>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
 

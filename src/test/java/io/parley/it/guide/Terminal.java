@@ -25,7 +25,6 @@ final class Terminal implements AutoCloseable {
         new ProcessBuilder("bash", "-o", "pipefail")
             .directory(folder.toFile())
             .redirectErrorStream(true);
-    builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
     builder.environment().put("no_proxy", "127.0.0.1");
     builder
         .environment()

@@ -24,7 +24,7 @@ public final class Tutorial {
   /**
    * Follows the page in an unpacked distribution whose node is running.
    *
-   * @param environment variables to set in the shell, which inherits none named {@code PARLEY_*}
+   * @param environment variables to set in the shell
    */
   public static void followInDistribution(Path page, Path folder, Map<String, String> environment)
       throws IOException {
