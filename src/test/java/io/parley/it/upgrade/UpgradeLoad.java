@@ -21,6 +21,7 @@ import io.parley.replica.GroupCell;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -155,10 +156,12 @@ final class UpgradeLoad implements AutoCloseable {
   }
 
   private void awaitProgress() {
-    for (Writer writer : writers) {
-      int wanted = writer.writes().get() + WRITES_PER_PHASE;
-      eventually(writer.name(), writer.writes()::get, writes -> writes >= wanted);
-    }
+    // The writers run at the same time, so all goals are set before the first wait.
+    Map<Writer, Integer> goals = new HashMap<>();
+    writers.forEach(writer -> goals.put(writer, writer.writes().get() + WRITES_PER_PHASE));
+    goals.forEach(
+        (writer, goal) ->
+            eventually(writer.name(), writer.writes()::get, writes -> writes >= goal));
     if (!failures.isEmpty()) {
       throw new AssertionError(failures.size() + " appends failed", failures.peek());
     }
