@@ -1,6 +1,8 @@
 package io.parley.it.dist;
 
 import static io.parley.it.support.Eventually.eventually;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +18,7 @@ import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,15 +89,32 @@ class DistributionIT {
   /** The given distribution, or one that is built once for all tests of this JVM. */
   static Path archive(Host host) throws Exception {
     if (packed == null) {
-      String given = System.getProperty("it.distribution");
-      packed = given == null ? build(host) : Path.of(given).toAbsolutePath();
+      packed = findOrBuild(host).toAbsolutePath();
     }
     return packed;
   }
 
+  private static Path findOrBuild(Host host) throws Exception {
+    String given = System.getProperty("it.distribution");
+    if (given != null) {
+      return Path.of(given);
+    }
+    String name = "parley-" + System.getProperty("it.version") + ".tar.gz";
+    // The shards of one commit share a build, because their sources never change.
+    String shared = System.getProperty("it.distribution.cache");
+    Path output = shared == null ? Nodes.folder() : Files.createDirectories(Path.of(shared));
+    try (FileChannel lock = FileChannel.open(output.resolve("build.lock"), CREATE, WRITE)) {
+      lock.lock();
+      // The checksum arrives last, so an interrupted build does not count.
+      if (shared == null || Files.notExists(output.resolve(name + ".sha256"))) {
+        build(host, output.toAbsolutePath());
+      }
+    }
+    return output.resolve(name);
+  }
+
   /** Commits the files as they are now to a new repository, and builds a clone of that. */
-  private static Path build(Host host) throws Exception {
-    Path output = Files.createDirectories(Nodes.folder()).toAbsolutePath();
+  private static void build(Host host, Path output) throws Exception {
     host.run(
         """
         git init -q --bare origin
@@ -114,7 +134,6 @@ class DistributionIT {
         CHECKOUT,
         System.getProperty("it.maven.home"),
         output);
-    return output.resolve("parley-" + System.getProperty("it.version") + ".tar.gz");
   }
 
   private static void unpack(String name) throws Exception {
