@@ -4,5 +4,5 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.parley</groupId>
   <artifactId>parley-core</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0-SNAPSHOT</version>
 </project>

@@ -5,7 +5,7 @@
 
   <groupId>io.parley</groupId>
   <artifactId>parley-testing</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0-SNAPSHOT</version>
   <description>A Parley cluster in memory, for unit tests</description>
 
   <dependencies>
