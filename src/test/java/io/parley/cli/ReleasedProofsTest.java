@@ -29,6 +29,12 @@ class ReleasedProofsTest {
       Run.of("verify", saved.creditFile(), "--policy", saved.policy())
           .expect(0, "final", "total = -72.00", "added up   yes");
     }
+    if (Released.withTraces().contains(release)) {
+      Run.of("verify", saved.correctionsFile(), "--policy", saved.policy())
+          .expect(0, "final", "total = -72.00", "added up   yes");
+      Run.of("verify", saved.totalsFile(), "--policy", saved.policy())
+          .expect(0, "final", "total = -72.00", "signed totals alone");
+    }
   }
 
   @ParameterizedTest
@@ -41,6 +47,15 @@ class ReleasedProofsTest {
             0,
             "3 of its 3 entries; every line and the summary match",
             "1 of its 1 entry; every line and the summary match");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withTraces")
+  void theArchivedManifestsProveAPeriodComplete(Released release) throws IOException {
+    SavedFiles saved = SavedSites.unpack(release, folder).headquarters();
+    Object[] options = {"--policy", saved.policyWithSites(), "--require-complete"};
+    Run.of("recompute", saved.archive(), "sales", "2020-01-05", options)
+        .expect(0, "site berlin: its manifests", "list 4 entries");
   }
 
   @ParameterizedTest

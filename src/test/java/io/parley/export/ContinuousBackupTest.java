@@ -97,11 +97,11 @@ class ContinuousBackupTest {
     return Settings.read(name -> Optional.ofNullable(settings.get(name)), "a");
   }
 
-  private static LocalRows rows(Database of) {
+  static LocalRows rows(Database of) {
     return new LocalRows(new Reads(of.factory()), new LocalTransactions(of.factory()));
   }
 
-  private static JpaHeadStore heads(Database of) {
+  static JpaHeadStore heads(Database of) {
     return new JpaHeadStore(
         rows(of).reads(), rows(of).transactions(), () -> {}, new DatabaseHealth());
   }

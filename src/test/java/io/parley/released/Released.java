@@ -61,6 +61,19 @@ public enum Released {
     return since(FORMAT_5);
   }
 
+  /**
+   * The releases that have replicated traces, site manifests, formulas over totals, replaced loads
+   * and narrow links.
+   */
+  public static List<Released> withTraces() {
+    return since(FORMAT_6);
+  }
+
+  /** The releases whose continuous backups must restore. */
+  public static List<Released> withContinuousBackup() {
+    return since(FORMAT_6);
+  }
+
   /** The releases whose data folders today's distribution must open. */
   public static List<Released> withDistribution() {
     return since(FORMAT_5);

@@ -27,4 +27,14 @@ class ReleasedFormulasTest extends ReleasedParsingTest {
   void theSecondRulesGiveTheReleasedReadings(String definition) throws Exception {
     viewsGiveTheReleasedReadings("'rules':2," + definition);
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'fields':{'f':'/data/a'},'values':{'v':{'unique':'/data/b/*','optional':true}}",
+        "'computed':{'x':'extract(second from time)'},'fields':{'f':'x'},'key':'/data/a'"
+      })
+  void theThirdRulesGiveTheReleasedReadings(String definition) throws Exception {
+    compareReadings(Observations.since(Released.FORMAT_6), "'rules':3," + definition);
+  }
 }

@@ -106,8 +106,14 @@ class ReleasedParsingTest {
         "'where':{'/data/a':['a','7','true','0']},'values':{'v':{'max':'/data/c','optional':true}}"
       })
   void viewsGiveTheReleasedReadings(String definition) throws Exception {
+    compareReadings(releases(), definition);
+  }
+
+  static void compareReadings(List<Released> releases, String definition) throws Exception {
     String json = ("{'streams':['default']," + definition + "}").replace('\'', '"');
-    compare(new Viewing(), json, RandomEvents::event);
+    for (Released release : releases) {
+      compare(release, new Viewing(), json, RandomEvents::event);
+    }
   }
 
   @Test

@@ -87,6 +87,16 @@ public record SavedFiles(Path folder) {
     return folder.resolve("acme-credit.statement.json");
   }
 
+  /** As {@link #creditFile}, with the receipts of the corrections behind the credit. */
+  public Path correctionsFile() {
+    return folder.resolve("acme-corrections.statement.json");
+  }
+
+  /** As {@link #creditFile}, with nothing but the signed totals. */
+  public Path totalsFile() {
+    return folder.resolve("acme-totals.statement.json");
+  }
+
   /** The secret of an API token or a link. */
   public Path token(String name) {
     return folder.resolve(name + ".token");
@@ -100,6 +110,11 @@ public record SavedFiles(Path folder) {
   /** For a node that runs without its peer. */
   public Path policyWithoutWitnesses() {
     return folder.resolve("policy-without-witnesses");
+  }
+
+  /** Also has the keys of the node's sites. */
+  public Path policyWithSites() {
+    return folder.resolve("policy-with-sites");
   }
 
   /** What {@code parley audit} remembers of the node and of the archive. */

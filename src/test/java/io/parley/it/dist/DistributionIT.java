@@ -324,6 +324,12 @@ class DistributionIT {
   }
 
   @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withContinuousBackup")
+  void aReleasedBackupRestoresItsDataFolder(Released release) throws Exception {
+    new SampleFolder(host, release).assertRestoresWhole();
+  }
+
+  @ParameterizedTest
   @MethodSource("io.parley.released.Released#withSites")
   void theInstallerUpgradesAReleasedNode(Released release) throws Exception {
     Machine.assumeRootOnLinux();

@@ -13,6 +13,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record SampleFolder(Host host, Released release) {
   static final String ARCHIVE = "distribution.tar.gz";
+  private static final String KEPT_FILES =
+      "admin-password database-password n1.key parley.properties";
   private static final String QUERIES =
       """
       {
@@ -23,7 +25,11 @@ record SampleFolder(Host host, Released release) {
 
   /** The distribution's commands must be on the user's path. */
   void record() throws Exception {
-    Job node = start();
+    boolean continuous = Released.withContinuousBackup().contains(release);
+    if (continuous) {
+      run("mkdir data; echo 'grüne Äpfel' > passphrase");
+    }
+    Job node = start(continuous ? "--backup data/backups --passphrase-file passphrase" : "");
     run(
         """
         printf '%s\\n' id,who,day,qty 1,acme,2020-01-05,2 2,zeta,2020-01-06,3 3,acme,2020-02-01,4 > sales.csv
@@ -34,8 +40,10 @@ record SampleFolder(Host host, Released release) {
         parley correct sales --id 1 --set qty=7 --reason typo
         parley tokens create till --role writer --expires-in 3650d -o till.token
         parley policy -o policy
-        parley backup
         """);
+    if (!continuous) {
+      run("parley backup");
+    }
     run(QUERIES + " > printed");
     node.stop();
     // A start makes these large files anew. Unlike a zip, a tar keeps the secrets' modes.
@@ -46,15 +54,39 @@ record SampleFolder(Host host, Released release) {
   }
 
   void assertOpensWhole() throws Exception {
+    unpack();
+    // A continuous backup goes on, and so changes its files.
+    boolean continuous = Released.withContinuousBackup().contains(release);
+    String kept = "cd data; cksum " + KEPT_FILES + (continuous ? "" : " backups/*");
+    assertContinues(kept, run(kept));
+  }
+
+  /** The disk is lost, so the backup alone must bring back the data, settings and secrets. */
+  void assertRestoresWhole() throws Exception {
+    unpack();
+    String kept = "cd data; cksum " + KEPT_FILES;
+    String before = run(kept);
+    run(
+        """
+        mv data/backups .
+        rm -r data
+        parley-server restore backups --passphrase-file passphrase
+        mv backups data
+        """);
+    assertContinues(kept, before);
+  }
+
+  private void unpack() throws Exception {
     host.run(
-        "mkdir \"my home/$1\"; tar -C \"my home/$1\" -xpzf \"$2\"",
+        "rm -rf \"my home/$1\"; mkdir \"my home/$1\"; tar -C \"my home/$1\" -xpzf \"$2\"",
         release,
         release.file(ARCHIVE).toAbsolutePath());
     host.giveHomeToUser();
-    String kept =
-        "cd data; cksum admin-password database-password n1.key parley.properties backups/*";
-    String before = run(kept);
-    Job node = start();
+  }
+
+  /** The script {@code kept} must still print what it has printed before. */
+  private void assertContinues(String kept, String before) throws Exception {
+    Job node = start("");
     run(QUERIES + " > today");
     assertEquals(run("cat printed"), run("cat today"));
     assertEquals(before, run(kept));
@@ -73,8 +105,10 @@ record SampleFolder(Host host, Released release) {
     node.stop();
   }
 
-  private Job start() throws Exception {
+  private Job start(String options) throws Exception {
     return job("exec parley-server -Dparley.run.jvm=-XX:TieredStopAtLevel=1 "
+            + options
+            + " "
             + DistributionIT.ports(Ports.reserved(3)))
         .ready();
   }

@@ -146,8 +146,14 @@ class ReleasedVerifiersIT {
       dialog.open(node, SampleLog.POLICY);
       JsonObject json = new SampleStatements(folder, SampleClosing.FORMULAS, same -> same).totals();
       Path totals = Files.writeString(folder.resolve("totals.json"), json.toString());
-      commandOf(release, "verify", totals, "--policy", policy).expect(2, "format: got");
-      dialog.check(totals, "format: got");
+      Run verified = commandOf(release, "verify", totals, "--policy", policy);
+      if (Released.withTraces().contains(release)) {
+        verified.expect(0, "signed totals alone");
+        dialog.check(totals, "signed totals alone");
+      } else {
+        verified.expect(2, "format: got");
+        dialog.check(totals, "format: got");
+      }
       for (Path file : files) {
         commandOf(release, "verify", file, "--policy", policy).expect(0, "added up   yes");
         // A file without receipts clears the last verdict.

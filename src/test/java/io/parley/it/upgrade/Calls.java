@@ -4,6 +4,8 @@ import io.parley.it.support.NodeClient;
 import io.parley.it.support.NodeClient.Answer;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +27,13 @@ final class Calls {
 
   static void post(NodeClient node, String path) {
     node.call("POST", path, null, null).expect(200);
+  }
+
+  /** Loads a file into a stream, which is given as its path. The options have single quotes. */
+  static Answer load(NodeClient node, String stream, String file, String options, String content) {
+    String query = URLEncoder.encode(options.replace('\'', '"'), StandardCharsets.UTF_8);
+    String path = stream + "/loads?file=" + file + "&options=" + query;
+    return node.call("POST", path, "application/octet-stream", content);
   }
 
   static Path download(NodeClient node, String path, Path file) throws IOException {

@@ -124,6 +124,12 @@ record ContinuedPrograms(Server server, SavedFiles saved) {
         "recompute", server.url(), view, period, "--policy", saved.policyWithoutWitnesses());
   }
 
+  Run requireComplete(String view, String period) {
+    SignedHeads.awaitOwn(server.client());
+    Object[] options = {"--policy", saved.policyWithSites(), "--require-complete"};
+    return parley("recompute", server.url(), view, period, options);
+  }
+
   private Parley connect() {
     return Parley.at(URI.create(server.url())).login(Admin.NAME, Admin.password()).connect();
   }

@@ -158,6 +158,7 @@ class ReleasedAdministrationApiIT extends ApiTest {
     awaitBackups(api);
     shapes.get("/backups/{name}");
     shapes.getOwn("/backups", "{name}");
+    shapes.call("POST", "/backups/restore/confirm", null, null).is(204);
   }
 
   /** A node refuses a backup while another runs. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
+import io.parley.it.support.Admin;
 import io.parley.it.support.Receiver;
 import io.parley.it.support.SinkTargets;
 import io.parley.released.Released;
@@ -34,6 +35,8 @@ class ReleasedBillingApiIT extends ApiTest {
     loads(shapes);
     try {
       formulas(shapes);
+      formulasOverTotals(shapes);
+      narrowLink(shapes);
       corrections(shapes);
       checkedTable(shapes);
       stoppedWebhook(shapes);
@@ -43,6 +46,7 @@ class ReleasedBillingApiIT extends ApiTest {
       shapes.call("DELETE", "/views/@", null, null);
     }
     shapes.json("POST", "/streams/@/loads/undo", "{'load':'{load}'}").is(200);
+    replacedLoad(shapes);
     shapes.assertCoverSince(Released.FORMAT_5, "responses-of-billing.txt");
   }
 
@@ -57,6 +61,16 @@ class ReleasedBillingApiIT extends ApiTest {
     shapes.get("/streams/@/loads").is(200);
   }
 
+  private static void replacedLoad(ResponseShapes shapes) {
+    String loads = "/streams/@.costs/loads";
+    shapes.let("supersede", URLEncoder.encode("{\"supersede\":\"old.csv\"}", UTF_8));
+    shapes.call("POST", loads + "?file=old.csv", BYTES, "item,cost\ntea,1\n").is(200);
+    shapes
+        .call("POST", loads + "?file=new.csv&options={supersede}", BYTES, "item,cost\ntea,2\n")
+        .is(200);
+    shapes.get(loads).is(200);
+  }
+
   private static void formulas(ResponseShapes shapes) {
     shapes.json("PUT", "/views/@?dryRun=true", VIEW.formatted(2)).is(200);
     shapes.json("PUT", "/views/@", VIEW.formatted(2)).is(201);
@@ -69,6 +83,25 @@ class ReleasedBillingApiIT extends ApiTest {
     shapes.json("PUT", "/views/@?from=2020-02", VIEW.formatted(3)).is(200);
   }
 
+  private static void formulasOverTotals(ResponseShapes shapes) {
+    String formula = "/views/@/formulas/net";
+    shapes.json("PUT", formula, "{'formula':'total / 2','label':'Net','unit':'EUR'}").is(204);
+    eventually("the view is filled", () -> shapes.peek(PERIOD).is(200));
+    shapes.get("/views/@#formulas").is(200);
+    shapes.get("/views/@/totals?by=key&values=net&derive=twice%3Dtotal*2&having=total%3E0").is(200);
+    shapes.call("DELETE", formula, null, null).is(204);
+  }
+
+  private static void narrowLink(ResponseShapes shapes) {
+    String link =
+        "{'views':['@'],'keys':['k'],'shows':'totals','sellerName':'S','customerName':'C'}";
+    String token = shapes.json("POST", "/tokens#narrow", link).is(201).json().getString("token");
+    String[] login = {Admin.HEADER, "Bearer " + token};
+    shapes.get("#narrow", login).is(200);
+    shapes.get("/views/@/entries#narrow", login).is(403);
+    shapes.get(PERIOD + "/statements/1/receipt?key=k#narrow", login).is(200);
+  }
+
   private static void corrections(ResponseShapes shapes) {
     String path = "/streams/@/corrections";
     String replacement = "{'id':'1','reason':'typo','json':{'day':'2020-01-05','qty':5}}";
@@ -78,6 +111,7 @@ class ReleasedBillingApiIT extends ApiTest {
     shapes.call("POST", path + "#lines", LINES, "{\"id\":\"2\",\"reason\":\"returned\"}\n").is(200);
     shapes.json("POST", path + "#unknown", "{'id':'9','reason':'typo'}");
     shapes.get(path).is(200);
+    shapes.get("/log/feed?stream=@&changes=true").is(200);
     eventually("the view is filled", () -> shapes.peek(PERIOD + "/unbilled").is(200));
     shapes.get("/views/@").is(200);
     shapes.get("/views/@/entries").is(200);
@@ -86,6 +120,7 @@ class ReleasedBillingApiIT extends ApiTest {
     awaitFinal(shapes, 2);
     shapes.get(PERIOD + "/statements/2").is(200);
     shapes.get(PERIOD + "/statements/2/receipt?key=k&entries=true").is(200);
+    shapes.get(PERIOD + "/statements/2/receipt?key=k&entries=true&corrections=true").is(200);
   }
 
   private static void awaitFinal(ResponseShapes shapes, int number) {

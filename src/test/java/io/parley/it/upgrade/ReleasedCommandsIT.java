@@ -90,10 +90,16 @@ class ReleasedCommandsIT extends ApiTest {
       json("thresholds usage @.b --key c");
       json("thresholds delete @.b t");
       json("tokens link --view @.b --key c");
+      json("tokens link --view @.b --key c --shows totals");
+      json("views formula @.b twice=n*2 --label Twice");
+      json("views formula @.b twice --delete");
     } finally {
       run("views delete @.b");
     }
     json("append @.b --undo ./rows.csv");
+    run("append @.c ./rows.csv");
+    json("append @.c ./corrected.csv --supersede ./rows.csv");
+    json("backup --confirm-restore");
     String id = json("tokens create released-command --role reader").getString("id");
     json("tokens list", page -> ResponseShapes.only(id, page));
     run("tokens revoke", admin(), id);

@@ -82,7 +82,7 @@ class ReleasedDataIT {
   @MethodSource("older")
   void anH2FolderOpensWithEverythingInIt(Released release) throws Exception {
     SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
-    Server server = server(ServerSetup.of("wildfly"), saved);
+    Server server = server(ServerSetup.of("wildfly"), release, saved);
     server.restoreDatabase(saved.dataAfterKill());
     assertOpensWhole(server, release, saved);
   }
@@ -98,7 +98,7 @@ class ReleasedDataIT {
       Dumps.restoreInPlace(postgres, database, saved.dump());
       ServerSetup setup =
           ServerSetup.of("wildfly").onPostgres(url, postgres.user(), postgres.password());
-      assertOpensWhole(server(setup, saved), release, saved);
+      assertOpensWhole(server(setup, release, saved), release, saved);
     }
   }
 
@@ -112,7 +112,8 @@ class ReleasedDataIT {
     Map<String, String> settings = new HashMap<>(setup.settings());
     // Otherwise the node adds records of the sources' numbers, which change its digest and cursors.
     settings.put("parley.gossip.max-protocol", Integer.toString(release.protocol()));
-    Server server = server(new ServerSetup(setup.product(), setup.installation(), settings), saved);
+    Server server =
+        server(new ServerSetup(setup.product(), setup.installation(), settings), release, saved);
     server.wipe();
     setClock(server, release, recording);
     server.boot();
@@ -124,7 +125,10 @@ class ReleasedDataIT {
         SampleViews.awaitFilled(server.client());
       }
       List<String> differences = new ArrayList<>(recording.differences(server.client()));
-      differences.removeIf(NOT_EXPORTED.asPredicate().or(SampleTraces::needsTraces));
+      differences.removeIf(NOT_EXPORTED.asPredicate());
+      if (!Released.withTraces().contains(release)) {
+        differences.removeIf(SampleTraces::needsTraces);
+      }
       assertEquals(List.of(), differences);
       programs.assertAppendAndTailContinue();
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, server.client().verify().get("mismatches"));
@@ -134,12 +138,13 @@ class ReleasedDataIT {
   }
 
   /** A server without peers that takes its users from the database, not from a file. */
-  private Server server(ServerSetup setup, SavedFiles saved) throws IOException {
+  private Server server(ServerSetup setup, Released release, SavedFiles saved) throws IOException {
     Cluster.stopShared();
     Map<String, String> settings = new HashMap<>(setup.settings());
-    // Otherwise the node publishes the traces of its views, which changes its digest and cursors.
-    settings.putIfAbsent(
-        "parley.gossip.max-protocol", Integer.toString(Released.newest().protocol()));
+    // Otherwise the node publishes what later versions add, such as the traces that 1.0.0 has kept
+    // to itself. That changes its digest and cursors.
+    int protocol = Math.max(release.protocol(), Released.FORMAT_5.protocol());
+    settings.putIfAbsent("parley.gossip.max-protocol", Integer.toString(protocol));
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", Files.createDirectories(saved.archive()).toString());
     settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
@@ -199,6 +204,12 @@ class ReleasedDataIT {
       }
       if (Released.withCorrections().contains(release)) {
         assertCorrectedBillingContinues(server, saved);
+      }
+      if (Released.withTraces().contains(release)) {
+        assertAll(
+            new SampleCustomers(node, server.url(), saved)::assertNarrowLinksHideTheRest,
+            new SampleLosses(node)::assertBillingContinues,
+            new SampleCosts(node)::assertLoadsAreReplacedAgain);
       }
     } finally {
       server.kill();

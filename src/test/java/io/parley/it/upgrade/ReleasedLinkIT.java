@@ -4,6 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.post;
 
+import io.parley.app.statement.Manifest;
 import io.parley.cli.Run;
 import io.parley.it.Tier;
 import io.parley.it.server.Deployments;
@@ -12,7 +13,6 @@ import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.JsonText;
 import io.parley.it.support.NodeClient;
-import io.parley.it.support.SignedHeads;
 import io.parley.released.OneRelease;
 import io.parley.released.Released;
 import io.parley.released.SavedSites;
@@ -50,6 +50,7 @@ class ReleasedLinkIT {
       servers.shop.withWar(ReleasedWar.of(release));
       ResponseShapes shapes = new ResponseShapes(servers.hq, "berlin");
       SampleSales sales = trade(servers);
+      awaitProofOfCompleteness(servers, release);
       shapes.get("/sites/@").is(200);
       shapes.get(SampleSales.SALES).is(200);
       shapes.get("/views/sales/entries?site=@").is(200);
@@ -60,7 +61,7 @@ class ReleasedLinkIT {
       shapes.get("/sites/@#forked").is(200);
       shapes.call("POST", "/sites/@/resync", null, null).is(200);
       finish(sales);
-      shapes.assertCoverSince(Released.FORMAT_4, "responses-of-headquarters.txt");
+      shapes.assertCover(comparableWith(release), "responses-of-headquarters.txt");
     }
   }
 
@@ -71,6 +72,7 @@ class ReleasedLinkIT {
       servers.hq.withWar(ReleasedWar.of(release));
       ResponseShapes shapes = new ResponseShapes(servers.shop, "berlin");
       SampleSales sales = trade(servers);
+      awaitProofOfCompleteness(servers, release);
       shapes.get("/link").is(200);
       shapes.get(SampleSales.CATALOG).is(200);
       shapes.call("PUT", "/registers/price%2Ftea", "text/plain", "0").is(403);
@@ -81,7 +83,20 @@ class ReleasedLinkIT {
       shapes.get("/link#forked").is(200);
       post(sales.hq(), SampleSales.SITE + "/resync");
       finish(sales);
-      shapes.assertCoverSince(Released.FORMAT_4, "responses-of-a-shop.txt");
+      shapes.assertCover(comparableWith(release), "responses-of-a-shop.txt");
+    }
+  }
+
+  /** Some fields need manifests, which a link has only if both of its ends know them. */
+  private static List<Released> comparableWith(Released otherEnd) {
+    return Released.withSites().stream()
+        .filter(release -> otherEnd.speaks(Manifest.SINCE) || !release.speaks(Manifest.SINCE))
+        .toList();
+  }
+
+  private void awaitProofOfCompleteness(LinkedServers servers, Released otherEnd) {
+    if (otherEnd.speaks(Manifest.SINCE)) {
+      eventually("the proof", () -> requireComplete(servers.hq).expect(0, "list 4 entries"));
     }
   }
 
@@ -136,12 +151,9 @@ class ReleasedLinkIT {
   }
 
   private Run requireComplete(Server hq) throws IOException {
-    SignedHeads.awaitOwn(hq.client());
     ContinuedPrograms at = new ContinuedPrograms(hq, new SavedSites(folder).headquarters());
-    Path policy = folder.resolve("policy");
-    Files.writeString(policy, at.parley("policy", "--sites").expect(0).out());
-    return at.parley(
-        "recompute", hq.url(), "sales", SampleSales.DAY, "--policy", policy, "--require-complete");
+    Files.writeString(at.saved().policyWithSites(), at.parley("policy", "--sites").expect(0).out());
+    return at.requireComplete("sales", SampleSales.DAY);
   }
 
   private LinkedServers servers() throws IOException {

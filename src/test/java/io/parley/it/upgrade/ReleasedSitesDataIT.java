@@ -4,6 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.upgrade.Calls.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.app.statement.Manifest;
 import io.parley.it.Tier;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.SinkTargets;
@@ -53,9 +54,16 @@ class ReleasedSitesDataIT {
         assertWhatWaitedArrives(sales, sinks);
         assertARewindKeepsTheIds(sales, sinks, saved);
         sales.assertStatementBills(3, 5, 9);
-        new ContinuedPrograms(servers.hq, saved.headquarters())
+        ContinuedPrograms programs = new ContinuedPrograms(servers.hq, saved.headquarters());
+        programs
             .recompute("sales", SampleSales.DAY)
             .expect(0, "recomputed 5 of its 5 entries; every line and the summary match");
+        if (release.speaks(Manifest.SINCE)) {
+          eventually(
+              "the proof",
+              () -> programs.requireComplete("sales", SampleSales.DAY).expect(0, "list 9 entries"));
+          sales.assertOneChainOfManifests(3);
+        }
         sales.assertTheShopsKeyProvesEachSale(scratch);
         sales.assertErasuresCross();
         sinks.awaitRows(3, 9, "raw", "counted");

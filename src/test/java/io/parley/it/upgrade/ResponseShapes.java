@@ -244,6 +244,10 @@ final class ResponseShapes {
 
   /** Fails unless every line of the file was seen, for the release that began it and later ones. */
   void assertCoverSince(Released first, String file) throws IOException {
-    seen.assertCover(Observations.since(first), file);
+    assertCover(Observations.since(first), file);
+  }
+
+  void assertCover(List<Released> releases, String file) throws IOException {
+    seen.assertCover(releases, file);
   }
 }

@@ -5,6 +5,8 @@ import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.items;
 import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.NullMarked;
 record SampleCustomers(NodeClient node, String url, SavedFiles saved) {
   private static final String THRESHOLDS = "/views/quota/thresholds";
   private static final String NOTICES = "/log/entries?stream=_thresholds.quota";
+  private static final String TOTALS = "/views/bill/totals?by=key";
+  private static final List<String> NARROW = List.of("totals", "fields");
 
   static final List<String> PATHS = List.of("/tokens", THRESHOLDS, NOTICES);
 
@@ -43,6 +47,45 @@ record SampleCustomers(NodeClient node, String url, SavedFiles saved) {
     assertNotices("all acme");
   }
 
+  /** Call it after {@link SampleCosts#write}. */
+  void writeNarrowLinks() throws IOException {
+    String link =
+        """
+        {'views':['bill','costs'],'keys':['acme'],'expiresIn':'90d','shows':'%s',
+         'sellerName':'Northwind','customerName':'Acme Ltd'}
+        """;
+    for (String shows : NARROW) {
+      issue(shows + "-link", link.formatted(shows));
+    }
+    assertNarrowLinksHideTheRest();
+  }
+
+  /** Links expire, so the node's clock must be that of the recording. */
+  void assertNarrowLinksHideTheRest() throws IOException {
+    String entries = "/views/bill/entries";
+    String file = "/views/bill/periods/2020-01/statements/1/receipt";
+    // Only a payload has the price, as a link that shows everything proves.
+    assertTrue(getWith("link", entries).expect(200).body().contains("\"price\""));
+    String fields = getWith("fields-link", entries).expect(200).body();
+    assertTrue(fields.contains("Tee") && !fields.contains("\"price\""), fields);
+    getWith("totals-link", entries).expect(403);
+    for (String shows : NARROW) {
+      String link = shows + "-link";
+      assertShowsOnlyAcme(link);
+      JsonObject index = getWith(link, "").expect(200).json();
+      JsonObject scope = index.getJsonObject("caller").getJsonObject("scope");
+      assertEquals("Northwind", index.getString("issuer"));
+      assertEquals("Acme Ltd", scope.getString("customerName"));
+      assertEquals(
+          "parley-statement-totals@v1", getWith(link, file).expect(200).json().getString("format"));
+      getWith(link, file + "?entries=true").expect(403);
+      getWith(link, "/views/bill/totals?q=tee").expect(403);
+      getWith(link, SampleCosts.VIEW + "/totals?values=price").expect(400);
+      String view = getWith(link, "/views/bill").expect(200).body();
+      assertFalse(view.contains("qty * price"), view);
+    }
+  }
+
   void assertTokensKeepTheirRights() throws IOException {
     getWith("valid", "/streams/invoices").expect(200);
     getWith("valid", "/streams/people").expect(403);
@@ -51,10 +94,13 @@ record SampleCustomers(NodeClient node, String url, SavedFiles saved) {
 
   /** Links expire, so the node's clock must be that of the recording. */
   void assertLinksKeepTheirScope() throws IOException {
-    String totals = "/views/bill/totals?by=key";
-    List<JsonObject> shown = items(getWith("link", totals).expect(200).json());
+    assertShowsOnlyAcme("link");
+    getWith("revoked-link", TOTALS).expect(401);
+  }
+
+  private void assertShowsOnlyAcme(String link) throws IOException {
+    List<JsonObject> shown = items(getWith(link, TOTALS).expect(200).json());
     assertEquals(List.of("acme"), shown.stream().map(item -> item.getString("key")).toList());
-    getWith("revoked-link", totals).expect(401);
   }
 
   /** A released threshold gives its notice, and the released notice is not written again. */

@@ -115,6 +115,11 @@ final class SampleData {
       new SampleInvoices(n1).write();
       new SampleCustomers(n1, url, saved).write();
     }
+    if (Released.withTraces().contains(release)) {
+      new SampleLosses(n1).write();
+      new SampleCosts(n1).write();
+      new SampleCustomers(n1, url, saved).writeNarrowLinks();
+    }
     views.ifPresent(SampleViews::writeAndClose);
     n1.call("PATCH", "/checkpoints/policy", JSON, "{\"retain\":7}").expect(200);
     n1.call("PATCH", "/gossip", JSON, "{\"fanout\":2}").expect(200);
@@ -286,6 +291,12 @@ final class SampleData {
           .flatMap(List::stream)
           .forEach(responses::record);
       responses.record("/views/bill", "definition", "defined", "entries");
+    }
+    if (Released.withTraces().contains(release)) {
+      Stream.of(SampleLosses.PATHS, SampleCosts.PATHS)
+          .flatMap(List::stream)
+          .forEach(responses::record);
+      responses.record(SampleCosts.VIEW, "definition", "entries", "formulas");
     }
     if (release.speaks(HeadMessage.SINCE)) {
       responses.record("/tlog/keys");

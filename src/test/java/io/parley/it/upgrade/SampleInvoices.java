@@ -3,12 +3,10 @@ package io.parley.it.upgrade;
 import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.items;
 import static io.parley.it.upgrade.Calls.send;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.it.support.NodeClient;
 import jakarta.json.JsonObject;
-import java.net.URLEncoder;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -86,10 +84,8 @@ record SampleInvoices(NodeClient node) {
   }
 
   private JsonObject load(String file, String ids, String rows) {
-    String options = ("{'keyField':'customer'," + ids + "}").replace('\'', '"');
-    String path = STREAM + "/loads?file=" + file + "&options=" + URLEncoder.encode(options, UTF_8);
-    return node.call(
-            "POST", path, "application/octet-stream", "id,customer,day,item,qty,price\n" + rows)
+    String options = "{'keyField':'customer'," + ids + "}";
+    return Calls.load(node, STREAM, file, options, "id,customer,day,item,qty,price\n" + rows)
         .expect(200)
         .json();
   }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.h2.Driver;
@@ -51,26 +52,24 @@ record SamplePrograms(Released release, NodeClient node, String url, SavedFiles 
     download(node, "/tlog/policy?quorum=none", saved.policyWithoutWitnesses());
     if (Released.withViews().contains(release)) {
       for (int number : List.of(1, 2)) {
-        saveStatement("usage", number, saved.customerFile(number));
+        saveStatement("usage", number, saved.customerFile(number), "--entries");
       }
     }
     if (Released.withCorrections().contains(release)) {
-      saveStatement("bill", 2, saved.creditFile());
+      saveStatement("bill", 2, saved.creditFile(), "--entries");
+    }
+    if (Released.withTraces().contains(release)) {
+      saveStatement("bill", 2, saved.correctionsFile(), "--entries", "--corrections");
+      saveStatement("bill", 2, saved.totalsFile(), "--totals-only");
     }
   }
 
-  private void saveStatement(String view, int number, Path file)
+  private void saveStatement(String view, int number, Path file, String... contents)
       throws IOException, InterruptedException {
-    parley(
-        "statement",
-        view,
-        SampleViews.MONTH,
-        number,
-        "--key=acme",
-        "--entries",
-        "--witnesses=1",
-        "--receipt=" + file,
-        "--url=" + url);
+    List<Object> command = new ArrayList<>(List.of("statement", view, SampleViews.MONTH, number));
+    command.addAll(List.of("--key=acme", "--witnesses=1", "--receipt=" + file, "--url=" + url));
+    command.addAll(List.of(contents));
+    parley(command.toArray());
   }
 
   void exportAndAudit() throws IOException, InterruptedException {

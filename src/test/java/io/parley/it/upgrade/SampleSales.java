@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.cli.Run;
 import io.parley.it.support.NodeClient;
+import io.parley.replica.internal.StatementStreams;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ record SampleSales(NodeClient hq, NodeClient shop) {
   static final String SITE = "/sites/berlin";
   static final String SALES = "/log/entries?stream=sales.berlin";
   static final String CATALOG = "/log/entries?stream=catalog";
+  static final String MANIFESTS = "/log/entries?stream=" + StatementStreams.MANIFESTS;
 
   void enrol(Path tokenFile) throws IOException {
     String rules =
@@ -123,6 +125,23 @@ record SampleSales(NodeClient hq, NodeClient shop) {
         Integer.toString(IntStream.rangeClosed(firstSale, lastSale).sum()),
         statement.getJsonObject("values").getString("cents"));
     assertFalse(statement.getBoolean("partial"));
+  }
+
+  /** Waits for a manifest of each closing. A chain that began again would list everything anew. */
+  void assertOneChainOfManifests(int closings) {
+    List<JsonObject> manifests =
+        eventually(
+            "the manifests",
+            () ->
+                items(get(hq, MANIFESTS)).stream()
+                    .map(entry -> entry.getJsonObject("json"))
+                    .filter(json -> json.getString("type").equals("manifest"))
+                    .toList(),
+            all -> all.size() >= closings);
+    assertEquals(
+        1,
+        manifests.stream().filter(json -> json.get("previous").toString().equals("0")).count(),
+        manifests::toString);
   }
 
   void assertTheShopsKeyProvesEachSale(Path folder) throws IOException {

@@ -6,6 +6,7 @@ import static io.parley.it.upgrade.Calls.get;
 import static io.parley.it.upgrade.Calls.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.app.statement.Manifest;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SinkTargets;
@@ -14,12 +15,14 @@ import io.parley.released.Folders;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
 import io.parley.released.SavedSites;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.tlog.Tile;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.ContainerController;
@@ -36,7 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link SampleSales} in these states:
  *
  * <ul>
- *   <li>Sales 1 to 4 are delivered everywhere, billed in two statements, and archived.
+ *   <li>Sales 1 to 4 are delivered everywhere, billed in two statements, and archived. From 1.1.0
+ *       on, so are the manifests that list them.
  *   <li>The webhook has parked sale 5.
  *   <li>Sale 6 has yet to reach the webhook and the view's tables.
  *   <li>Sales 7 and 8 and catalog item 2 have yet to cross the paused link.
@@ -64,7 +68,7 @@ class SitesRecorder {
         Dumps.restoreSinkTables("");
         servers.hq.withWar(ReleasedWar.of(release));
         servers.shop.withWar(ReleasedWar.of(release));
-        record(servers, new SampleSinks(servers.hq.client(), postgres), saved);
+        record(release, servers, new SampleSinks(servers.hq.client(), postgres), saved);
       }
       Dumps.save(postgres, database, saved.headquarters().dump());
       Dumps.save(postgres, "postgres", saved.tablesInPostgres());
@@ -73,26 +77,27 @@ class SitesRecorder {
     Folders.pack(folder, release.file(SavedSites.ZIP));
   }
 
-  private static void record(LinkedServers servers, SampleSinks sinks, SavedSites saved)
+  private static void record(
+      Released release, LinkedServers servers, SampleSinks sinks, SavedSites saved)
       throws Exception {
     SampleSales sales = servers.start();
     sales.enrol(servers.tokenFile);
     sinks.define();
-    billAndArchive(sales);
+    billAndArchive(release, sales);
     leaveUndelivered(sales, sinks);
     sales.pause();
     sales.sell(7, 8);
     recordShop(sales.shop(), saved.shop());
     servers.shop.kill();
     sales.publish(2);
-    recordHeadquarters(sales.hq(), saved.headquarters());
+    recordHeadquarters(release, sales.hq(), saved.headquarters());
     Folders.copy(servers.shop.data(), saved.shop().data());
     Files.deleteIfExists(saved.shop().data().resolve("parley.trace.db"));
     Files.copy(servers.tokenFile, saved.token());
     Files.write(saved.webhookIds(), sinks.webhookIds());
   }
 
-  private static void billAndArchive(SampleSales sales) {
+  private static void billAndArchive(Released release, SampleSales sales) {
     NodeClient hq = sales.hq();
     sales.publish(1);
     sales.sell(1, 3);
@@ -101,9 +106,15 @@ class SitesRecorder {
     sales.sell(4, 4);
     sales.assertEachArrivesOnce(4, 1);
     sales.assertStatementBills(2, 4, 4);
+    List<String> streams =
+        new ArrayList<>(List.of("/streams/sales.berlin", "/streams/_statements.sales"));
+    if (release.speaks(Manifest.SINCE)) {
+      sales.assertOneChainOfManifests(2);
+      streams.add("/streams/" + StatementStreams.MANIFESTS);
+    }
     // Only full blocks are archived.
     hq.appendLines(Collections.nCopies(Tile.WIDTH, "{}"));
-    for (String stream : List.of("/streams/sales.berlin", "/streams/_statements.sales")) {
+    for (String stream : streams) {
       send(hq, "PATCH", stream + "?confirm=true", "{'archive':{'age':'PT1S'}}").expect(200);
       eventually(
           stream + " is archived",
@@ -133,9 +144,17 @@ class SitesRecorder {
     responses.recording(JsonValue.EMPTY_JSON_OBJECT).write(saved.recording());
   }
 
-  private static void recordHeadquarters(NodeClient hq, SavedFiles saved) throws IOException {
+  private static void recordHeadquarters(Released release, NodeClient hq, SavedFiles saved)
+      throws IOException {
     Responses responses = new Responses(hq);
-    responses.record(SampleSales.SITE, "definition", "rules", "enrolled", "complete", "received");
+    List<String> site =
+        new ArrayList<>(List.of("definition", "rules", "enrolled", "complete", "received"));
+    if (release.speaks(Manifest.SINCE)) {
+      site.add("listedUntil");
+      responses.record(SampleSales.MANIFESTS);
+      download(hq, "/tlog/policy?quorum=none&sites=true", saved.policyWithSites());
+    }
+    responses.record(SampleSales.SITE, site.toArray(String[]::new));
     responses.record("/log/feed?stream=sales.berlin", "items");
     SampleSinks.ALL.forEach(sink -> responses.record(sink, "definition", "defined", "parked"));
     List.of(

@@ -10,6 +10,8 @@ import io.parley.app.statement.service.Statements;
 import io.parley.app.view.http.ViewQuery;
 import io.parley.app.view.index.Tolerance;
 import io.parley.app.view.index.ViewReader;
+import io.parley.app.view.trace.Trace;
+import io.parley.app.view.trace.Traces;
 import io.parley.archive.store.FolderStore;
 import io.parley.it.support.JsonText;
 import io.parley.it.upgrade.Recording;
@@ -19,13 +21,17 @@ import io.parley.persistence.Database;
 import io.parley.persistence.JpaStore;
 import io.parley.released.Released;
 import io.parley.released.SavedFiles;
+import io.parley.replica.CellKinds;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.NamedCell;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,20 +59,51 @@ class ReleasedViewsTest {
       JpaStore store = database.store();
       ViewNode node = ViewNode.on(store, new FolderStore(saved.archive()), "n1", network);
       Statements statements = node.apps.statements();
-      if (recording.responses().containsKey("/views/bill/entries?q=tee")) {
+      if (release == Released.FORMAT_5) {
         assertTrue(readsOldWords(node, "key=any"), "totals do not wait");
         assertFalse(readsOldWords(node, "q=tee"), "a search waits");
       }
       assertEquals(List.of(), differences(recording, node, statements), "as stored");
 
       for (View view : node.views.all()) {
+        StoredFormulas formulas = new StoredFormulas(node.views, view.name());
+        Map<String, String> texts = formulas.texts();
         node.write(node.views.deleting(view.name()));
         node.finishViews();
         node.write(node.views.defining(view.name(), view.definition()));
+        // The deletion has taken the view's formulas too.
+        texts.forEach(
+            (name, text) ->
+                node.write(
+                    formulas.putting(view.definition(), name, "{\"formula\":\"" + text + "\"}")));
       }
       List<String> rebuilt = differences(recording, node, statements);
       assertEquals(List.of(), rebuilt, "built again");
     }
+  }
+
+  /** Otherwise the test above would say nothing about the missing kind. */
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withTraces")
+  void theDatabaseHasEveryKindOfTrace(Released release) throws Exception {
+    SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
+    Map<String, List<byte[]>> records = new HashMap<>();
+    try (Database database = Database.at(new Address(Address.h2(saved.data()).url(), "sa", "sa"))) {
+      for (NamedCell cell : database.store().all(CellKinds.records().kind())) {
+        if (cell.name().startsWith("view/")) {
+          records
+              .computeIfAbsent(cell.name().split("/", 3)[2], first -> new ArrayList<>())
+              .add(CellKinds.records().value(cell));
+        }
+      }
+    }
+    Traces traces = Traces.decode(records);
+    assertEquals(
+        List.of("UNSETTLED", "ERASED", "ORIGINAL", "CORRECTION", "CREDIT"),
+        Stream.of(Trace.Kind.values())
+            .filter(kind -> traces.groups(kind).findAny().isPresent())
+            .map(Trace.Kind::name)
+            .toList());
   }
 
   private static boolean readsOldWords(ViewNode node, String query) {
@@ -110,6 +147,9 @@ class ReleasedViewsTest {
       var periods = new StatementQuery(node.views, statements, EntryFilter.ALL, view, parameters);
       if (path.length == 1) {
         return periods.periods().get();
+      }
+      if (path.length == 2) {
+        return periods.period(path[1]).get();
       }
       return path[2].equals("unbilled")
           ? periods.unbilled(path[1]).get()
