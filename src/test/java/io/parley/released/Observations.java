@@ -23,8 +23,8 @@ public final class Observations {
   /** A run at a released commit leaves that release's files here. */
   private static final Path SAVED = Path.of("target/released");
 
-  /** Objects whose keys depend on what happened before. */
-  private static final Set<String> VARYING = Set.of("refusedByReason");
+  /** Objects whose keys depend on what happened before, or on how the server is set up. */
+  private static final Set<String> VARYING = Set.of("refusedByReason", "settings");
 
   private final Set<String> lines = new TreeSet<>();
 

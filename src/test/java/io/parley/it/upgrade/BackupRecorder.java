@@ -102,6 +102,7 @@ class BackupRecorder {
     settings.put("parley.admin-password-file", Admin.file().toString());
     settings.put("parley.archive.url", data.archive().toString());
     settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+    settings.put("parley.retention.identities", "1s");
     settings.put("parley.sinks.secrets", secrets.toString());
     settings.put("parley.backup.continuous", "true");
     settings.put("parley.backup.folder", Files.createDirectory(saved().backups()).toString());
@@ -135,7 +136,8 @@ class BackupRecorder {
     eventually("n2 is removed", () -> node.call("DELETE", "/peers/n2", null, null).expect(200));
     String user = "{'password':'%s','roles':['parley-reader']}".formatted(Recording.PASSWORD);
     send(node, "PUT", "/users/trainee", user).expect(201);
-    send(node, "POST", "/checkpoints", "{'id':'later','expectedNodes':['n1']}").expect(201);
+    send(node, "POST", "/checkpoints", "{'id':'later','automatic':false,'expectedNodes':['n1']}")
+        .expect(201);
     node.call("PUT", "/checkpoints/later/nodes/n1?logicalTime=11", "text/plain", "a later state")
         .expect(201);
   }
