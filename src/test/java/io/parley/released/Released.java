@@ -24,7 +24,9 @@ public enum Released {
   FORMAT_3("1f7b2f73", 14),
   FORMAT_4("9c5ddad3", 16),
   /** Version 1.0.0. */
-  FORMAT_5("66f594f1", 17);
+  FORMAT_5("66f594f1", 17),
+  /** Version 1.1.0. */
+  FORMAT_6("0d6a84a8", 18);
 
   private final String commit;
   private final int protocol;
@@ -57,6 +59,19 @@ public enum Released {
   /** The releases that have formulas, corrections, loads, tokens, thresholds and Lucene indexes. */
   public static List<Released> withCorrections() {
     return since(FORMAT_5);
+  }
+
+  /**
+   * The releases that have replicated traces, site manifests, formulas over totals, replaced loads
+   * and narrow links.
+   */
+  public static List<Released> withTraces() {
+    return since(FORMAT_6);
+  }
+
+  /** The releases whose continuous backups must restore. */
+  public static List<Released> withContinuousBackup() {
+    return since(FORMAT_6);
   }
 
   /** The releases whose data folders today's distribution must open. */
