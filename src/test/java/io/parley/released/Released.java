@@ -24,7 +24,9 @@ public enum Released {
   FORMAT_3("1f7b2f73", 14),
   FORMAT_4("9c5ddad3", 16),
   /** Version 1.0.0. */
-  FORMAT_5("66f594f1", 17);
+  FORMAT_5("66f594f1", 17),
+  /** Version 1.1.0. */
+  FORMAT_6("0d6a84a8", 18);
 
   private final String commit;
   private final int protocol;
