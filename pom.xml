@@ -2021,6 +2021,8 @@
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <!-- The first class that needs the distribution builds it for all in its JVM. -->
+              <reuseForks>true</reuseForks>
               <testClassesDirectory>${project.build.directory}/kafka/test-classes</testClassesDirectory>
               <additionalClasspathElements>${project.build.testOutputDirectory},${project.basedir}/src/kafka/resources</additionalClasspathElements>
               <systemPropertyVariables>

@@ -30,6 +30,10 @@ class KafkaIT extends KafkaFixture {
   private static final String SUM = "{\"streams\":\"usage\",\"values\":{\"n\":{\"sum\":\"/n\"}}}";
   private static final String LOGIN =
       "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+
+  /** A record passes three commits on its way to Parley, and each takes a second by default. */
+  private static final String QUICK = "commit.interval.ms=200\n";
+
   private static final int TLS = Ports.reserved();
 
   @BeforeAll
@@ -64,7 +68,8 @@ class KafkaIT extends KafkaFixture {
 
   private List<Pipeline> bothModes(String topic, String view, String more) throws Exception {
     createTopic(topic, 1);
-    return List.of(new Pipeline(topic, false, view, more), new Pipeline(topic, true, view, more));
+    return List.of(
+        new Pipeline(topic, false, view, more), new Pipeline(topic, true, view, QUICK + more));
   }
 
   @Test
@@ -123,7 +128,7 @@ class KafkaIT extends KafkaFixture {
   @Test
   void aPartitionThatIsAddedIsReadWithoutARestart() throws Exception {
     createTopic("grown", 1);
-    Pipeline one = new Pipeline("grown", true, SUM, "");
+    Pipeline one = new Pipeline("grown", true, SUM, QUICK + "metadata.max.age.ms=1000");
     send("grown", "{'n':1}");
     KafkaProgram program = one.start();
     assertHas("events: 1", one.await());
@@ -156,7 +161,7 @@ class KafkaIT extends KafkaFixture {
     String topic = "changed-" + rollsUp;
     TopicPartition only = new TopicPartition(topic, 0);
     createTopic(topic, 1);
-    Pipeline one = new Pipeline(topic, rollsUp, SUM, "");
+    Pipeline one = new Pipeline(topic, rollsUp, SUM, QUICK);
     send(topic, "{'n':1}");
     assertEquals("acme,1", one.drain());
 

@@ -37,6 +37,8 @@ public final class LocalBroker implements AutoCloseable {
     settings.put("listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller);
     settings.put("controller.quorum.voters", "1@" + controller);
     settings.put("log.dirs", folder.resolve("data").toString());
+    // Readers wait until the transaction of a killed writer is aborted.
+    settings.put("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000");
     settings.putAll(moreSettings);
   }
 
