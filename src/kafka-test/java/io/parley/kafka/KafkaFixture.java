@@ -2,6 +2,7 @@ package io.parley.kafka;
 
 import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.apache.kafka.clients.admin.OffsetSpec.latest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,9 +72,11 @@ abstract class KafkaFixture {
   @AfterAll
   static void stopServers() {
     Utils.closeQuietly(node, "node");
-    broker.close();
-    admin.close(Duration.ZERO);
-    producer.close(Duration.ZERO);
+    Utils.closeQuietly(broker, "broker");
+    if (producer != null) {
+      admin.close(Duration.ZERO);
+      producer.close(Duration.ZERO);
+    }
   }
 
   static void createTopic(String name, int partitions) {
@@ -85,6 +88,8 @@ abstract class KafkaFixture {
   static void assertHas(String wanted, String text) {
     assertTrue(text.contains(wanted), () -> wanted + " in " + text);
   }
+
+  record Outcome(Exit exit, String output) {}
 
   /** An application, stream and view of one name, with a token that has the least rights. */
   final class Pipeline {
@@ -116,26 +121,41 @@ abstract class KafkaFixture {
       settings = new Settings(file, List.of());
       node.run(
           """
-          parley tokens create $1 --role reader,writer --append-streams $1 --read-names producers/$1 --write-names producers/$1 -o $1.token
+          parley tokens create $1 --role reader,writer --append-streams $1 --read-names producers/$1 --write-names producers/$1 --expires-in 3650d -o $1.token
           echo "$2" | parley views define $1
           """,
           name,
           rollsUp ? command("view") : view.replace("usage", name));
     }
 
-    KafkaProgram start() throws IOException {
-      latest = new KafkaProgram(List.of("-Xmx384m", "@src/test/jvm.options"), file);
+    /** One whose files are in the folder already, but name the ports of earlier servers. */
+    Pipeline(String name) throws IOException {
+      this.name = name;
+      file = folder.resolve(name + ".properties");
+      String servers = "\nbootstrap.servers=%s\nparley.url=%s\n";
+      Files.writeString(file, servers.formatted(broker.bootstrapServers(), node.url()), APPEND);
+      settings = new Settings(file, List.of());
+    }
+
+    KafkaProgram start(String... overrides) throws IOException {
+      latest = new KafkaProgram(List.of("-Xmx384m", "@src/test/jvm.options"), file, overrides);
       started.add(latest);
       return latest;
     }
 
+    /** Runs a command that must succeed. */
     String command(String words) {
+      Outcome outcome = attempt(words);
+      assertEquals(Exit.OK, outcome.exit(), words);
+      return outcome.output();
+    }
+
+    Outcome attempt(String words) {
       var out = new ByteArrayOutputStream();
       var terminal = new Terminal(System.in, new PrintStream(out), System.err, Map.of(), false);
       List<String> arguments = new ArrayList<>(List.of(words.split(" ")));
       arguments.add(0, file.toString());
-      assertEquals(Exit.OK, Main.run(terminal, arguments), words);
-      return out.toString(UTF_8);
+      return new Outcome(Main.run(terminal, arguments), out.toString(UTF_8));
     }
 
     /** Returns the status once Parley has everything. */
@@ -151,7 +171,16 @@ abstract class KafkaFixture {
     String drain() throws Exception {
       start();
       await();
+      stop();
+      return totals();
+    }
+
+    /** Stops the copy that was started last. */
+    void stop() {
       latest.stop();
+    }
+
+    String totals() throws Exception {
       return node.run("parley totals $1 --by key --csv --raw | tail -n +2 | tr -d '\\r'", name);
     }
 

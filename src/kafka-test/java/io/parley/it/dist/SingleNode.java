@@ -30,6 +30,12 @@ public final class SingleNode implements AutoCloseable {
     return host.run("export PARLEY_DATA=data PATH=\"$PWD/parley/bin:$PATH\"; " + script, arguments);
   }
 
+  /** Sends SIGTERM, and waits for the exit. */
+  public void stop() {
+    launcher.destroy();
+    launcher.onExit().join();
+  }
+
   /** Sends SIGKILL to the node, and ends its launcher, which would start it again. */
   public void kill() {
     launcher.descendants().forEach(ProcessHandle::destroyForcibly);
