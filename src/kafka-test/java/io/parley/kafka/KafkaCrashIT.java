@@ -17,13 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
-/**
- * Kills each process in the middle of a burst, and compares the statements with the generator.
- * {@code -Dparley.kafka.events=10000000} makes a soak test of it.
- */
+/** Kills each process in the middle of a burst, and compares the statements with the generator. */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class KafkaCrashIT extends KafkaFixture {
-  private static final long EVENTS = Long.getLong("parley.kafka.events", 1_000_000);
+  private static final long EVENTS = Long.getLong("parley.kafka.events", 10_000_000);
 
   private final UsageEvents events = new UsageEvents("usage", 6, 100);
   private final KafkaProgram[] copies = new KafkaProgram[2];
