@@ -332,6 +332,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has had no backup for two intervals."
 
+      - alert: ParleyBackupOnSameDisk
+        expr: parley_backup_same_disk > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The backup of {{ $labels.instance }} is on the same disk as its data."
+
       # By node_exporter.
       - alert: ParleyDisk
         expr: node_filesystem_avail_bytes{mountpoint=~"/|/var|/var/lib|/var/lib/.*"} / node_filesystem_size_bytes < 0.2

@@ -429,6 +429,7 @@ tests:
       - {series: 'parley_backup_failure{instance="n1"}', values: 1x20 0}
       - {series: 'parley_backup_age_seconds{instance="n1"}', values: 0+60x20 3}
       - {series: 'parley_backup_overdue{instance="n1"}', values: 1x20 0}
+      - {series: 'parley_backup_same_disk{instance="n1"}', values: 1x20 0}
     alert_rule_test:
       - eval_time: 1m
         alertname: ParleyBackupFailed
@@ -447,4 +448,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: n1}
             exp_annotations: {summary: "n1 has had no backup for two intervals."}
+      - {eval_time: 14m, alertname: ParleyBackupOnSameDisk, exp_alerts: []}
+      - eval_time: 15m
+        alertname: ParleyBackupOnSameDisk
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "The backup of n1 is on the same disk as its data."}
       - {eval_time: 21m, alertname: ParleyBackupFailed, exp_alerts: []}

@@ -7972,6 +7972,8 @@ components:
             continuous: {type: boolean}
             upTo: {$ref: '#/components/schemas/Time'}
             ageSeconds: {type: integer, format: int64, description: 'The time since `upTo`, up to which a backup has all writes'}
+            checkSeconds: {type: integer, format: int64, description: The time within which the status warns if a file of the continuous backup is damaged now}
+            copy: {type: boolean, description: Present if the node was restored as a test copy}
         disk:
           type: object
           description: What its database takes on disk. It is measured every 10 seconds, or up to 5 minutes apart if that is slow
@@ -9024,6 +9026,7 @@ components:
         overdue: {type: boolean, description: Whether the oldest is older than parley.erasure.deadline}
         heldBy: {type: array, items: {$ref: '#/components/schemas/ErasureHold'}}
         backupsUntil: {type: string, format: date-time, description: When this node's schedule deletes the last backup from before an erasure}
+        otherBackups: {type: array, items: {type: string}, description: 'Sentences about the backups in this node''s folder that no schedule deletes, such as those of a former disk. They keep erased bodies'}
         sites: {$ref: '#/components/schemas/SiteConfirmations'}
         linked: {type: boolean, description: 'Only in the status of a site. `finished` says nothing about the copies at headquarters'}
     ErasureHold:
@@ -9908,6 +9911,9 @@ components:
         continuous: {type: boolean}
         upTo: {$ref: '#/components/schemas/Time'}
         ageSeconds: {type: integer, format: int64, description: 'The time since `upTo`, up to which a backup has all writes'}
+        checkSeconds: {type: integer, format: int64, description: The time within which the status warns if a file of the continuous backup is damaged now}
+        copy: {type: boolean, description: Present if the node was restored as a test copy}
+        warnings: {type: array, items: {type: string}, description: 'What is wrong with the backups, as in the status'}
         restore: {type: string, description: The warning about a restore that nobody has confirmed}
         folder: {type: string}
         interval: {type: string, description: An ISO 8601 duration; absent without a schedule}

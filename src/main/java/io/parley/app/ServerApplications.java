@@ -24,6 +24,8 @@ import io.parley.replica.WriteBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,16 @@ public class ServerApplications implements Plugin {
   public void isolateCopy(WriteBatch batch, Store store) {
     Sinks.isolate(batch, store);
     Link.isolate(batch);
+  }
+
+  @Override
+  public int revokeAgain(WriteBatch batch, Map<String, byte[]> later) {
+    return Sites.revokeAgain(batch, later);
+  }
+
+  @Override
+  public List<String> stepsAfterRestore(Store store) {
+    return Statements.stepsAfterRestore(store);
   }
 
   private Applications running() {

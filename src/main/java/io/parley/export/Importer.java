@@ -3,6 +3,7 @@ package io.parley.export;
 import io.parley.checkpoint.StateHead;
 import io.parley.crdt.VersionVector;
 import io.parley.head.HeadsState;
+import io.parley.replica.Cell;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.NamedCell;
@@ -73,6 +74,16 @@ public final class Importer {
       InputStream in, Replica replica, BiConsumer<StateHead, Supplier<byte[]>> states)
       throws IOException {
     return new Replay(new ExportCheck(in), replica).run(states);
+  }
+
+  /** Verifies a file, and passes on its cells without merging them. Not for programs. */
+  public static void readCells(InputStream in, Consumer<Cell> cells) throws IOException {
+    ExportCheck file = new ExportCheck(in);
+    for (Frame frame = file.next(); !(frame instanceof Frame.Trailer); frame = file.next()) {
+      if (frame instanceof Frame.Cells page) {
+        page.page().deltas().forEach(delta -> delta.cells().forEach(cells));
+      }
+    }
   }
 
   private ImportResult merge(boolean foreign) throws IOException {

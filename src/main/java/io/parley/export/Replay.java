@@ -3,6 +3,7 @@ package io.parley.export;
 import io.parley.checkpoint.StateHead;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
+import io.parley.export.internal.PendingErasures;
 import io.parley.head.Head;
 import io.parley.head.HeadsState;
 import io.parley.head.PublicKeys;
@@ -10,7 +11,6 @@ import io.parley.head.SignedLog;
 import io.parley.replica.Absence;
 import io.parley.replica.Delta;
 import io.parley.replica.EntrySummary;
-import io.parley.replica.ErasureCell;
 import io.parley.replica.Limits;
 import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
@@ -22,7 +22,6 @@ import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,17 +124,8 @@ final class Replay {
     }
   }
 
-  /** No erased body may be left for the cleaner, because clients could read it until then. */
   private void finish(Frame.Trailer trailer) {
-    Collection<ErasureCell> pending = replica.removals().pendingErasures();
-    while (!pending.isEmpty()) {
-      WriteBatch batch = replica.begin(0);
-      ErasureCell erasure = pending.iterator().next();
-      if (batch.pruner().erase(erasure)) {
-        pending.remove(erasure);
-      }
-      commit(batch);
-    }
+    PendingErasures.finish(replica);
     if (trailer.reconciled()) {
       WriteBatch batch = replica.begin(0);
       replica.state().unreconciled().asMap().keySet().forEach(batch.pruner()::reconciled);

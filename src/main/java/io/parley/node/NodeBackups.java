@@ -5,14 +5,13 @@ import io.parley.node.admin.Backup;
 import io.parley.node.admin.Backups;
 import io.parley.node.backup.ContinuousBackup;
 import io.parley.node.backup.RestoreWarning;
+import io.parley.node.backup.RestoredApplications;
 import io.parley.node.backup.Restorer;
 import io.parley.node.config.BackupSettings;
 import io.parley.node.config.RestoreSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.writer.NodeClock;
 import io.parley.persistence.chunk.JpaChunkStore;
-import io.parley.replica.Store;
-import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.BiConsumer;
 
 /** Connects backups and restores to a node. Thread-safe. */
 public final class NodeBackups {
@@ -52,7 +50,12 @@ public final class NodeBackups {
         new Backups(
             continuous
                 .map(ContinuousBackup::options)
-                .orElseGet(() -> Backups.Options.of(node.settings)),
+                .orElseGet(() -> Backups.Options.of(node.settings))
+                .apartFrom(
+                    database
+                        .file()
+                        .or(() -> node.settings.get(BackupSettings.HOME))
+                        .filter(any -> !node.settings.get(BackupSettings.SAME_DISK))),
             continuous
                 .map(Backups.Source.class::cast)
                 .or(() -> database.backup(() -> node.monitor.damaged() > 0)),
@@ -69,7 +72,7 @@ public final class NodeBackups {
   static void restore(
       Settings settings,
       NodeDatabase database,
-      BiConsumer<WriteBatch, Store> isolate,
+      RestoredApplications applications,
       NodeClock clock) {
     Runnable upkeep =
         () -> {
@@ -86,7 +89,7 @@ public final class NodeBackups {
                 chunks,
                 database.rows(),
                 upkeep,
-                isolate,
+                applications,
                 clock::time));
     String refusal = "nothing was restored, because the database is not empty";
     if (settings.get(RestoreSettings.ONLY)) {
@@ -120,6 +123,22 @@ public final class NodeBackups {
 
   public Optional<String> restoreWarning() {
     return restore.get();
+  }
+
+  /** Whether this node was restored as a test copy. */
+  public boolean isCopy() {
+    return restore.isCopy();
+  }
+
+  /** Says which backups keep erased data until somebody acts. */
+  public List<String> unmanaged() {
+    List<String> all = new ArrayList<>(full.unmanaged());
+    if (restore.get().isPresent()
+        && continuous.filter(one -> !one.inherited().isEmpty()).isPresent()) {
+      all.add(
+          "the backups from before the restore are kept until you run parley backup --confirm-restore");
+    }
+    return all;
   }
 
   public void confirmRestore() {
@@ -176,6 +195,16 @@ public final class NodeBackups {
         "How far the continuous backup is behind; 0 without one",
         this::continuous,
         one -> one.map(ContinuousBackup::age).orElse(Duration.ZERO).toMillis() / 1e3);
+    metrics.gauge(
+        "parley.backup.same.disk",
+        "1 if scheduled backups are on the same disk as the data",
+        full::isOnSameDisk,
+        same -> same ? 1 : 0);
+    metrics.count(
+        "parley.backup.breaks",
+        "Chains of the continuous backup that were found with a missing or damaged file",
+        this::continuous,
+        one -> one.map(ContinuousBackup::breaks).orElse(0L));
     metrics.gauge(
         "parley.backup.missing",
         "1 at a lone node without a continuous backup",

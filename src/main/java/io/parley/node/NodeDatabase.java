@@ -23,6 +23,7 @@ import io.parley.persistence.wipe.Wipe;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -163,6 +164,11 @@ record NodeDatabase(
             new H2BackupSource(
                 new H2Backup(h2, store.reads()), new StoredSettings(factory, notes), damaged))
         : Optional.empty();
+  }
+
+  /** The file of an embedded H2 database. */
+  Optional<Path> file() {
+    return notes instanceof H2Transactions h2 ? Optional.of(h2.file()) : Optional.empty();
   }
 
   LocalRows rows() {

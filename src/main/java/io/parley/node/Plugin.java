@@ -1,18 +1,17 @@
 package io.parley.node;
 
 import io.parley.head.HeadsState;
+import io.parley.node.backup.RestoredApplications;
 import io.parley.node.monitor.ReplicaLag;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
-import io.parley.replica.Store;
-import io.parley.replica.WriteBatch;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Adds applications to a server's node, which knows none of them. CDI supplies it. */
-public interface Plugin {
+public interface Plugin extends RestoredApplications {
   /**
    * What only a server offers.
    *
@@ -29,7 +28,4 @@ public interface Plugin {
 
   /** Creates the services, and starts nothing. An exception fails the deployment. */
   Components install(Platform platform, Server server);
-
-  /** Stages what keeps a restored copy from reaching the original's targets. No node runs yet. */
-  void isolateCopy(WriteBatch batch, Store store);
 }

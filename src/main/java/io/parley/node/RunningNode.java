@@ -131,7 +131,7 @@ final class RunningNode implements AutoCloseable {
               throw new IllegalStateException(fault);
             });
     NodeDatabase database = NodeDatabase.open(dataSource, factory, transaction, settings);
-    NodeBackups.restore(settings, database, plugin::isolateCopy, clock);
+    NodeBackups.restore(settings, database, plugin, clock);
     return new RunningNode(settings, clock, database, executor, plugin);
   }
 

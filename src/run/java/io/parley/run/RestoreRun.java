@@ -5,6 +5,9 @@ import io.parley.run.launch.Launch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -17,7 +20,8 @@ public final class RestoreRun {
 
   private RestoreRun() {}
 
-  public static void run(Launch launch, Properties properties)
+  /** Returns the steps that the node leaves to a person. */
+  public static List<String> run(Launch launch, Properties properties)
       throws IOException, InterruptedException, RunFailure {
     // Another node may be running on the saved ports, and nobody must call this one.
     InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -39,32 +43,47 @@ public final class RestoreRun {
     RunSettings settings = Cluster.settings(properties, false);
     ServerProduct product = Cluster.product(settings, launch.server(), launch.scripts());
     product.configure(launch.scripts());
-    NodeSpec spec = new Layout(settings, launch.data()).create().get(0);
+    NodeSpec real = new Layout(settings, launch.data()).create().get(0);
+    Directories.createPrivate(real.directory());
+    Files.createDirectories(real.data());
+    // In a folder of its own, the server leaves the node's log and the user's applications alone.
+    Path scratch = launch.data().resolve("restore-server");
+    Directories.delete(scratch);
+    NodeSpec spec = new NodeSpec(real.id(), scratch, real.ports(), real.settings(), false);
     NodeProcess node = new NodeProcess("the server", spec, product, launch, true);
-    System.out.println(
-        "Restoring into " + (settings.databaseInUse() == Database.H2 ? "H2" : "PostgreSQL"));
     node.start();
     try {
-      follow(node);
+      return follow(node);
     } finally {
       node.process().destroy();
       node.process().waitFor(STOP_SECONDS, TimeUnit.SECONDS);
       node.process().destroyForcibly().waitFor();
+      node.deleteScratch();
+      Directories.delete(scratch);
     }
   }
 
-  private static void follow(NodeProcess node) throws InterruptedException, RunFailure {
+  private static List<String> follow(NodeProcess node) throws InterruptedException, RunFailure {
+    List<String> steps = new ArrayList<>();
     for (int shown = 0; ; Thread.sleep(POLL_MILLIS)) {
       NodeProcess.State state = node.state();
       for (List<String> lines = node.logged(Restorer.PROGRESS); shown < lines.size(); shown++) {
-        if (lines.get(shown).equals(Restorer.FINISHED)) {
-          return;
+        String line = lines.get(shown);
+        if (line.equals(Restorer.FINISHED)) {
+          return steps;
         }
-        System.out.println("  " + lines.get(shown));
+        if (line.startsWith(Restorer.STEP)) {
+          steps.add(line.substring(Restorer.STEP.length()));
+        } else {
+          (line.startsWith(Restorer.FAULT) ? System.err : System.out).println(line);
+        }
       }
       if (state == NodeProcess.State.ENDED || state == NodeProcess.State.REFUSED) {
         // The log is deleted with the rest of a failed restore.
-        throw new RunFailure(node.refusal().replace(" (see " + node.log() + ")", ""));
+        throw new RunFailure(
+            node.refusal()
+                .replace(" (see " + node.log() + ")", "")
+                .replaceFirst("^the server did not deploy Parley: ", ""));
       }
     }
   }

@@ -170,7 +170,7 @@ class ContinuousBackupTest {
     return home.resolve(name);
   }
 
-  private static void assertHas(Object wanted, Object text) {
+  static void assertHas(Object wanted, Object text) {
     assertTrue(text.toString().contains(wanted.toString()), text::toString);
   }
 
@@ -250,7 +250,7 @@ class ContinuousBackupTest {
     assertEquals(times.get(1), plan(times.get(2).minusMillis(1), "").time());
     assertHas("as old as", assertThrows(IOException.class, () -> plan(Instant.EPOCH, "")));
     Files.delete(parts.get(2));
-    assertEquals(List.of(parts.get(2) + " is missing"), plan(null, "").faults());
+    assertHas(parts.get(2) + " is missing", plan(null, "").faults());
     byte[] whole = Files.readAllBytes(parts.get(1));
     for (int at = 0; at < whole.length; at += 97) {
       byte[] flipped = whole.clone();
@@ -264,6 +264,9 @@ class ContinuousBackupTest {
     assertEquals(times.get(0), plan(null, "").time());
     // The node notices the missing file, and begins a new chain.
     assertEquals(sell(), plan(null, "").time());
+    assertHas(parts.get(2) + " is missing, so the times from", full.warnings());
+    assertHas("has mended", full.warnings());
+    assertEquals(1, backup.breaks());
     Files.write(files("full").get(1), whole);
     assertEquals(times.get(0), plan(null, "").time());
   }
@@ -309,6 +312,34 @@ class ContinuousBackupTest {
     full.start();
     assertEquals(2, files("full").size());
     assertHas("(10 writes up to", assertThrows(IOException.class, () -> plan(null, "")));
+  }
+
+  @Test
+  void theStatusGoesBackToTheLastIntactIncrementUntilTheBackupIsMended() throws Exception {
+    startBackup();
+    List<Instant> times = List.of(sell(), sell(), sell());
+    Files.delete(files("/000002").get(0));
+    for (int second = 0; second < 5; second++) {
+      backup.tick();
+      thread.submit(() -> {}).get();
+    }
+    assertEquals(Optional.of(times.get(0)), backup.upTo());
+    assertHas("not complete yet", full.warnings());
+    startBackup();
+    assertEquals(sell(), plan(null, "").time());
+    assertHas("has mended", full.warnings());
+    full.start();
+    assertEquals(List.of(), full.warnings());
+  }
+
+  @Test
+  void aBackupOnTheDiskOfItsDataWarns() throws Exception {
+    startBackup();
+    var options = backup.options().apartFrom(Optional.of(home));
+    full = new Backups(options, Optional.of(backup), this::now, Runnable::run);
+    tick();
+    assertHas("is on the same disk", full.warnings());
+    assertFalse(full.isFailing());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.parley.crdt.Origin;
 import io.parley.head.NodeKeys;
 import io.parley.it.Tier;
 import io.parley.it.upgrade.Recording;
+import io.parley.merkle.Hash;
 import io.parley.node.admin.Backups;
 import io.parley.node.backup.ContinuousBackup;
 import io.parley.node.backup.RestoreWarning;
@@ -25,9 +26,11 @@ import io.parley.persistence.view.Rewrites;
 import io.parley.postgres.SharedPostgres;
 import io.parley.released.Released;
 import io.parley.released.SavedBackup;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
+import io.parley.replica.UserCell;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +79,24 @@ class ReleasedBackupTest {
   void anEncryptedBackupRestoresToAPointInTime(Released release) throws IOException {
     unpack(release.file(SavedBackup.ENCRYPTED));
     assertRestores(2, h2());
+  }
+
+  /** The second stage erases archived entries, and the third deletes a user. */
+  @ParameterizedTest
+  @MethodSource(RELEASES)
+  void theLaterErasuresAndRemovalsOfABackupAreAppliedAgain(Released release) throws IOException {
+    unpack(release.file(SavedBackup.PLAIN));
+    settings.put("parley.restore.until", recording(1).time().toString());
+    try (Database database = h2()) {
+      restore(database);
+      Hash erased = ErasureCell.hashOf("customer-1");
+      assertTrue(
+          database.store().all(ErasureCell.KIND).stream()
+              .anyMatch(one -> one.target().equals(erased) && "history".equals(one.stream())));
+      assertFalse(column(database, "select name from parley_user").contains("trainee"));
+      assertFalse(
+          database.store().only(UserCell.KIND, "trainee").filter(UserCell::live).isPresent());
+    }
   }
 
   /** The plain backup is from H2, and the encrypted one from PostgreSQL. */
@@ -169,6 +190,7 @@ class ReleasedBackupTest {
   private void assertRestores(int stage, Database empty) throws IOException {
     try (empty) {
       settings.put("parley.restore.until", recording(stage).time().toString());
+      settings.put("parley.restore.reapply", "false");
       restore(empty);
       assertHas(stage, empty);
     }

@@ -11,6 +11,7 @@ import io.parley.node.Service;
 import io.parley.node.admin.Backup;
 import io.parley.node.admin.BackupRefusedException;
 import io.parley.node.admin.Backups;
+import io.parley.node.backup.ContinuousBackup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -67,6 +68,7 @@ public class BackupResource {
     all.options().interval().ifPresent(interval -> json.add("interval", interval.toString()));
     all.next().ifPresent(next -> json.add("next", time(next)));
     backups.get().restoreWarning().ifPresent(text -> json.add("restore", text));
+    json.add("warnings", Json.strings(all.warnings()));
     JsonArrayBuilder items = Json.array();
     listing.items().forEach(one -> items.add(json(one)));
     return Responses.json(
@@ -84,7 +86,11 @@ public class BackupResource {
                     .add(
                         "ageSeconds",
                         Math.max(0, ChronoUnit.SECONDS.between(upTo, Instant.now()))));
-    return json;
+    backups
+        .continuous()
+        .flatMap(ContinuousBackup::checkedWithin)
+        .ifPresent(limit -> json.add("checkSeconds", limit.toSeconds()));
+    return backups.isCopy() ? json.add("copy", true) : json;
   }
 
   /** Ends the warning about the latest restore. */

@@ -54,6 +54,10 @@ public class StatusResource {
         .full()
         .keptUntil(erasures.get().latest())
         .ifPresent(until -> progress.add("backupsUntil", BackupResource.time(until)));
+    List<String> unmanaged = backups.get().unmanaged();
+    if (!unmanaged.isEmpty()) {
+      progress.add("otherBackups", Json.strings(unmanaged));
+    }
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())

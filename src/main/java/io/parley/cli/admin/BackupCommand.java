@@ -85,7 +85,10 @@ public final class BackupCommand extends NodeCommand {
             ? "up to %s (%s s ago)"
                 .formatted(
                     Units.time(backup.text("upTo")), Units.number(backup.number("ageSeconds")))
-            : "none yet");
+            : "none yet")
+        + (backup.has("checkSeconds")
+            ? "; damage is found within %d min".formatted((backup.number("checkSeconds") + 59) / 60)
+            : "");
   }
 
   private void show(Fields backups) {
@@ -100,6 +103,7 @@ public final class BackupCommand extends NodeCommand {
     facts.row("keep", backups.text("keep"));
     facts.row(
         "next", Units.time(backups.text("next")) + (backups.flag("overdue") ? " (overdue)" : ""));
+    backups.texts("warnings").forEach(text -> facts.row("warning", text));
     facts.print(terminal());
     terminal().print("");
     Table table = new Table("BACKUP", "STARTED", ">SIZE", "STATE");

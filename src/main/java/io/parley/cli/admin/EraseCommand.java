@@ -314,7 +314,10 @@ public final class EraseCommand extends NodeCommand {
     boolean linked = progress.flag("linked");
     if (finished) {
       terminal()
-          .print(sites.isEmpty() && !linked ? "Finished everywhere" : "Finished in this cluster");
+          .print(
+              sites.isEmpty() && !linked && !progress.has("otherBackups")
+                  ? "Finished everywhere"
+                  : "Finished in this cluster");
     } else {
       terminal().print(summary(progress));
       holds(progress).forEach(hold -> terminal().print("  held by " + hold));
@@ -327,6 +330,9 @@ public final class EraseCommand extends NodeCommand {
                   + Units.time(progress.text("backupsUntil"))
                   + ". Each parley backup brings that forward.");
     }
+    progress
+        .texts("otherBackups")
+        .forEach(where -> terminal().print("Erased bodies may remain in backups: " + where));
     keptFromSites.forEach(warning -> terminal().error("warning: " + warning));
     if (linked) {
       terminal()

@@ -89,6 +89,10 @@ public final class StatusCommand extends NodeCommand {
     }
     if (status.has("backup")) {
       facts.row("backup", BackupCommand.summary(status.object("backup")));
+      if (status.object("backup").flag("copy")) {
+        facts.row(
+            "test copy", "restored from another node's backup, with a signing key of its own");
+      }
     }
     if (status.has("erasures")) {
       Fields erasures = status.object("erasures");

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +76,36 @@ public final class Backups {
     default List<String> warnings() {
       return List.of();
     }
+
+    /** When the backups were taken that the database has taken over from before its restore. */
+    default List<Instant> inherited() {
+      return List.of();
+    }
+
+    /** Leaves this many of those. */
+    default void pruneInherited(int keep) throws IOException {}
+
+    /** Warns of the backups in the folder that no schedule deletes. */
+    default List<String> unmanaged() {
+      return List.of();
+    }
   }
 
-  /** The values of {@link BackupSettings}. */
-  public record Options(Optional<BackupFolder> folder, Optional<Duration> interval, int keep) {
+  /**
+   * The values of {@link BackupSettings}.
+   *
+   * @param data a folder on the disk that scheduled backups should not be on
+   */
+  public record Options(
+      Optional<BackupFolder> folder, Optional<Duration> interval, int keep, Optional<Path> data) {
+    public Options(Optional<BackupFolder> folder, Optional<Duration> interval, int keep) {
+      this(folder, interval, keep, Optional.empty());
+    }
+
+    public Options apartFrom(Optional<Path> disk) {
+      return new Options(folder, interval, keep, disk.filter(any -> interval.isPresent()));
+    }
+
     public static Options of(Settings settings) {
       return new Options(
           settings
@@ -114,6 +141,8 @@ public final class Backups {
 
   private volatile @Nullable Backup newest;
   private volatile @Nullable String problem;
+  private volatile @Nullable String sameDisk;
+  private volatile @Nullable String ofFormerDisk;
 
   /** When the backups in the folder were taken. */
   private volatile List<Instant> times = List.of();
@@ -298,17 +327,31 @@ public final class Backups {
             .map(Backup::of)
             .orElse(null);
     listTimes();
+    sameDisk = options.data().flatMap(folder()::sameDisk).orElse(null);
     folder().deletePartial();
     folder().requireWritable();
   }
 
   private void listTimes() throws IOException {
     times = folder().list().stream().map(BackupFolder.Item::taken).toList();
+    Instant first = times.isEmpty() ? Instant.EPOCH : source.orElseThrow().first(clock.get());
+    ofFormerDisk =
+        times.stream()
+            .filter(first::isAfter)
+            .findFirst()
+            .map(taken -> folder().path().resolve(folder().name(taken)))
+            .map(
+                file ->
+                    file
+                        + " is the backup of a former disk. No schedule deletes it, and no erasure"
+                        + " reaches it, so delete it once nobody needs it")
+            .orElse(null);
   }
 
   /** When the schedule deletes the last backup that began before a time; empty if none did. */
   public Optional<Instant> keptUntil(Instant time) {
-    List<Instant> all = times;
+    List<Instant> all = new ArrayList<>(times);
+    source.ifPresent(one -> all.addAll(one.inherited()));
     long later = all.stream().filter(time::isBefore).count();
     long intervals = Math.max(0, options.keep() - 1 - later);
     return next()
@@ -358,6 +401,7 @@ public final class Backups {
                       Level.WARNING,
                       "Backup {0} is of an earlier database, and stays until you delete it",
                       file.name()));
+      source.orElseThrow().pruneInherited(Math.max(0, keep - folder().list().size()));
       return null;
     } catch (IOException e) {
       return "old backups cannot be deleted: " + e;
@@ -392,7 +436,23 @@ public final class Backups {
 
   /** Whether something has failed since the last success. */
   public boolean isFailing() {
-    return problem != null || source.filter(one -> !one.warnings().isEmpty()).isPresent();
+    return problem != null
+        || source
+            .filter(one -> !one.warnings().isEmpty() || !one.unmanaged().isEmpty())
+            .isPresent();
+  }
+
+  /** Whether scheduled backups go to the disk that they should protect. */
+  public boolean isOnSameDisk() {
+    return sameDisk != null;
+  }
+
+  /** Warns of the backups that keep erased data until somebody deletes them. */
+  public List<String> unmanaged() {
+    return Stream.concat(
+            Stream.ofNullable(ofFormerDisk),
+            source.stream().flatMap(one -> one.unmanaged().stream()))
+        .toList();
   }
 
   /** Whether two intervals have passed without a backup. */
@@ -415,6 +475,8 @@ public final class Backups {
       warnings.add("backup: overdue, none has succeeded since " + lastOrOpened());
     }
     source.ifPresent(one -> one.warnings().forEach(text -> warnings.add("backup: " + text)));
+    Stream.concat(Stream.ofNullable(sameDisk), unmanaged().stream())
+        .forEach(text -> warnings.add("backup: " + text));
     return warnings.stream().distinct().toList();
   }
 

@@ -11,12 +11,11 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.time.Instant;
@@ -24,6 +23,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipInputStream;
@@ -51,9 +51,18 @@ final class Chain {
   private static final byte[] FORMAT = "parley-backup 1\n".getBytes(UTF_8);
   private static final int BLOCK = 16;
   private static final int HEADER = FORMAT.length + 2 * BLOCK;
-  private static final int TRAILER = Long.BYTES + Hash.SIZE;
+  static final int TRAILER = Long.BYTES + Hash.SIZE;
   private static final int BUFFER = 1 << 16;
   private static final int ITERATIONS = 600_000;
+  private static final long FAT32_LIMIT = 1L << 32;
+
+  /** What a part's header says about its key. */
+  enum Key {
+    FITS,
+    PLAIN,
+    OTHER,
+    UNREADABLE
+  }
 
   /** Fills a part, and returns the time up to which it has all writes. */
   interface Content {
@@ -112,14 +121,31 @@ final class Chain {
     return encrypted ? Arrays.copyOf(key("id"), BLOCK) : new byte[BLOCK];
   }
 
-  /** Whether a part's header is for this passphrase; empty if it has no header. */
-  Optional<Boolean> fitsPassphrase(long part) {
+  /** A key id that is mostly right counts, so that damage is not taken for another passphrase. */
+  Key keyOf(long part) {
     try (InputStream in = Files.newInputStream(file(part))) {
-      boolean hasHeader =
-          Files.size(file(part)) >= HEADER && Arrays.equals(in.readNBytes(FORMAT.length), FORMAT);
-      return hasHeader
-          ? Optional.of(Arrays.equals(in.readNBytes(BLOCK), keyId()))
-          : Optional.empty();
+      if (Files.size(file(part)) < HEADER || !Arrays.equals(in.readNBytes(FORMAT.length), FORMAT)) {
+        return Key.UNREADABLE;
+      }
+      byte[] id = in.readNBytes(BLOCK);
+      if (resembles(id, keyId())) {
+        return Key.FITS;
+      }
+      return resembles(id, new byte[BLOCK]) ? Key.PLAIN : Key.OTHER;
+    } catch (IOException e) {
+      return Key.UNREADABLE;
+    }
+  }
+
+  private static boolean resembles(byte[] one, byte[] other) {
+    return IntStream.range(0, BLOCK).filter(i -> one[i] == other[i]).count() >= BLOCK / 2;
+  }
+
+  /** The time that a part claims, which only {@link #verify} proves. */
+  Optional<Instant> claimedTime(long part) {
+    try (var file = new RandomAccessFile(file(part).toFile(), "r")) {
+      file.seek(file.length() - TRAILER);
+      return Optional.of(Instant.ofEpochMilli(file.readLong()));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -178,26 +204,29 @@ final class Chain {
       }
       signed.write(ByteBuffer.allocate(Long.BYTES).putLong(time.toEpochMilli()).array());
       file.write(mac.doFinal());
+    } catch (IOException e) {
+      long size = target.toFile().length();
+      if (size <= FAT32_LIMIT && size >= FAT32_LIMIT - 2 * BUFFER) {
+        throw new IOException(
+            "the disk of %s takes no file above 4 GiB, which is the limit of FAT32. Use a disk with exFAT or ext4"
+                .formatted(full.resolveSibling("")),
+            e);
+      }
+      throw e;
     }
   }
 
   /** Checks every byte of a part, and returns its time. The exception names the file. */
-  Instant verify(Path file, long part, LongConsumer progress) throws IOException {
-    Mac mac = mac(part);
-    try (InputStream in = counted(file, progress)) {
-      for (long left = Files.size(file) - TRAILER; left > 0; left -= BUFFER) {
-        mac.update(in.readNBytes((int) Math.min(left, BUFFER)));
-      }
-      byte[] time = in.readNBytes(Long.BYTES);
-      if (MessageDigest.isEqual(mac.doFinal(time), in.readAllBytes())) {
-        return Instant.ofEpochMilli(ByteBuffer.wrap(time).getLong());
-      }
-    } catch (NoSuchFileException e) {
-      throw new IOException(file + " is missing", e);
-    } catch (IOException e) {
-      throw new IOException(file + " cannot be read: " + e, e);
+  Instant verify(Path file, long part, FileReads reads, LongConsumer progress) throws IOException {
+    PartCheck check = check(file, part, reads);
+    while (check.time().isEmpty()) {
+      progress.accept(check.advance());
     }
-    throw new IOException(file + " is damaged or truncated");
+    return check.time().orElseThrow();
+  }
+
+  PartCheck check(Path file, long part, FileReads reads) {
+    return new PartCheck(file, mac(part), reads);
   }
 
   ZipInputStream read(long part, LongConsumer progress) throws IOException {

@@ -75,6 +75,11 @@ final class ChainWriter {
     objects.add(key);
   }
 
+  /** Asks for an increment even if nothing has changed. */
+  void touch() {
+    savedLocal = new byte[0];
+  }
+
   boolean hasChanges() throws IOException {
     return node.host().read(this::hasWrites)
         || !objects.isEmpty()
@@ -94,7 +99,7 @@ final class ChainWriter {
                         && one.cells().stream().allMatch(ChainWriter::isHeartbeat));
   }
 
-  private static boolean isHeartbeat(Cell cell) {
+  static boolean isHeartbeat(Cell cell) {
     return cell instanceof NamedCell named && CellKinds.traits(named.kind()).isHeartbeat(named);
   }
 

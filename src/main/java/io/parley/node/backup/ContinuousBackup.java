@@ -33,7 +33,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,17 +40,20 @@ import org.jspecify.annotations.Nullable;
  * Keeps a complete backup of this node a few seconds behind it. Thread-safe.
  *
  * <p>A <b>chain</b> is a full backup with its increments, and each of those is a <b>part</b>. A
- * <b>series</b> is all chains of one database. Its name has a random id, which a restore keeps. So
- * nodes with one node id can share a folder, and a node that starts empty by mistake never deletes
- * or hides the backups of its lost disk.
+ * {@link Series} is all chains of one database. So nodes with one node id can share a folder, and a
+ * node that starts empty by mistake never deletes or hides the backups of its lost disk.
  *
  * <p>{@link Backups} schedules the full backups, and deletes old chains. This class adds an
  * increment to the latest chain every five seconds, after an administrator's change and at the
  * stop, unless nothing has changed. It goes on doing so while the next full backup is written.
  *
  * <p>After a restart or a failure, it continues at the {@link Position} in the folder, so a folder
- * that was full or absent catches up with one increment. It asks for a full backup if a part is
- * missing, the passphrase has changed, or the node has not grown from that position.
+ * that was full or absent catches up with one increment. It asks for a full backup if the folder is
+ * on another disk, the passphrase has changed, or the node has not grown from that position.
+ *
+ * <p>A {@link ChainCheck} reads the chain back. If that finds a part missing or damaged, {@link
+ * #upTo} goes back to the part before, and a full backup <b>mends</b> the series. The warning stays
+ * until the full backup after that one, so that somebody learns of a failing disk.
  *
  * <p>The folder's mount may hang, so only the backup's own threads touch it.
  */
@@ -61,8 +63,11 @@ public final class ContinuousBackup implements Backups.Source {
 
   static final String ID = "backup.id";
   private static final System.Logger LOG = System.getLogger(ContinuousBackup.class.getName());
-  private static final int PERIOD_TICKS = 5;
-  private static final Duration OVERDUE = Duration.ofMinutes(1);
+  private static final int PERIOD_TICKS = ChainCheck.STEP_SECONDS;
+  private static final int REVIEW_TICKS = 60;
+
+  /** A backup that is further behind gives a warning. */
+  static final Duration OVERDUE = Duration.ofMinutes(1);
 
   /**
    * What it needs of the node.
@@ -90,6 +95,8 @@ public final class ContinuousBackup implements Backups.Source {
   private final Parts node;
   private final BackupFolder folder;
   private final Path latest;
+  private final BackupMount mount;
+  private final OtherSeries others;
   private final String passphrase;
   private final ReplicaState opened;
   private final Instant started;
@@ -103,6 +110,19 @@ public final class ContinuousBackup implements Backups.Source {
   private final AtomicLong urged = new AtomicLong();
   private volatile @Nullable ChainWriter current;
   private volatile @Nullable ChainWriter next;
+  private volatile @Nullable ChainCheck check;
+  private final AtomicLong breaks = new AtomicLong();
+
+  /** The periods in which the chain was last read back, and the other series were last read. */
+  private long checked = -1;
+
+  private long reviewed = -1;
+
+  /** As {@link SettingRow#BACKUP_DAMAGE}. */
+  private volatile List<String> damage;
+
+  /** Whether the folder has lost what the status showed, and no full backup has replaced that. */
+  private volatile boolean lacking;
 
   /** The latest position that this run has written. */
   private volatile @Nullable Position saved;
@@ -118,21 +138,40 @@ public final class ContinuousBackup implements Backups.Source {
 
   /** Starts nothing before the first {@link #tick}. */
   public ContinuousBackup(Parts node, ExecutorService thread) {
+    this(node, thread, BackupFolder.free(node.settings().get(BackupSettings.FOLDER).orElseThrow()));
+  }
+
+  /** Asks {@code free} for the bytes that the folder's disk has left. */
+  public ContinuousBackup(Parts node, ExecutorService thread, LongSupplier free) {
     Settings settings = node.settings();
-    if (node.rows().setting(ID).isEmpty()) {
-      node.rows().set(Map.of(ID, HexFormat.of().toHexDigits(new SecureRandom().nextInt())));
-    }
-    String series =
-        settings.get(MemberSettings.NODE_ID) + "-" + node.rows().setting(ID).orElseThrow();
+    LocalRows rows = node.rows();
+    String id = keep(rows, ID, HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
+    String series = settings.get(MemberSettings.NODE_ID) + "-" + id;
+    Path path = settings.get(BackupSettings.FOLDER).orElseThrow();
     this.node = node;
-    this.folder =
-        BackupFolder.of(settings.get(BackupSettings.FOLDER).orElseThrow(), series, Chain.FULL);
+    this.folder = BackupFolder.of(path, series, Chain.FULL, free);
     this.latest = Position.file(folder.path(), series);
+    this.mount = new BackupMount(folder, latest, rows);
+    this.others =
+        new OtherSeries(
+            folder.path(),
+            series,
+            rows.setting(SettingRow.BACKUP_PARENT).flatMap(Series.Parent::parse),
+            Instant.parse(keep(rows, SettingRow.BACKUP_SINCE, node.clock().get().toString())));
+    this.damage = rows.setting(SettingRow.BACKUP_DAMAGE).stream().flatMap(String::lines).toList();
     this.passphrase = RestorePlan.passphrase(settings.get(BackupSettings.PASSPHRASE_FILE));
     this.opened = node.state().get();
     this.started = node.clock().get();
     this.thread = thread;
     this.task = new SerialTask(thread, this::increment);
+  }
+
+  /** Returns a stored setting, which gets this value if it has none. */
+  private static String keep(LocalRows rows, String name, String value) {
+    if (rows.setting(name).isEmpty()) {
+      rows.set(Map.of(name, value));
+    }
+    return rows.setting(name).orElseThrow();
   }
 
   public Backups.Options options() {
@@ -163,32 +202,15 @@ public final class ContinuousBackup implements Backups.Source {
 
   private synchronized void increment() {
     try {
-      requireFolder();
-      hasCopies = !new BackupFolder(folder.path(), opened.current().node()).list().isEmpty();
-      hasPlainChains =
-          !passphrase.isEmpty()
-              && folder.list().stream()
-                  .anyMatch(
-                      one ->
-                          new Chain(folder.path().resolve(one.name()), "")
-                              .fitsPassphrase(0)
-                              .orElse(false));
-      ChainWriter writer = current;
+      mount.require();
+      boolean appeared = survey();
       Position stored = Position.read(latest).orElse(null);
-      Position own = saved;
-      shared |=
-          own != null
-              && stored != null
-              && stored.time().isAfter(own.time())
-              && !stored.history().equals(own.history());
-      if (writer == null && stored != null) {
-        writer = resume(stored);
-      }
-      if (writer == null || !canContinue(writer)) {
-        current = null;
-        needsFull = true;
-      } else {
-        append(writer, !writer.position().equals(stored) && !shared);
+      try {
+        extend(stored, appeared);
+      } catch (ChainCheck.BrokenException e) {
+        // The disk may have been unmounted or swapped during the check.
+        mount.require();
+        broken(e, Position.read(latest).orElse(null));
       }
       problem = null;
     } catch (IOException | RuntimeException e) {
@@ -201,15 +223,78 @@ public final class ContinuousBackup implements Backups.Source {
     }
   }
 
-  private @Nullable ChainWriter resume(Position stored) throws IOException {
+  /** Looks at the other files in the folder, and returns whether a series has appeared. */
+  private boolean survey() throws IOException {
+    hasCopies = !new BackupFolder(folder.path(), opened.current().node()).list().isEmpty();
+    long before = reviewed;
+    reviewed = ticks.get() / REVIEW_TICKS;
+    boolean appeared = others.look(reviewed != before);
+    hasPlainChains =
+        !passphrase.isEmpty()
+            && Stream.concat(
+                    folder.list().stream().map(one -> folder.path().resolve(one.name())),
+                    others.inherited().keySet().stream())
+                .anyMatch(full -> new Chain(full, "").keyOf(0) == Chain.Key.FITS);
+    return appeared;
+  }
+
+  private void extend(@Nullable Position stored, boolean touch) throws IOException {
+    Position own = saved;
+    shared |=
+        own != null
+            && stored != null
+            && stored.time().isAfter(own.time())
+            && !stored.history().equals(own.history());
+    if (own != null && !shared && !isAt(own, stored)) {
+      // Another disk may have another continuation of the same chain.
+      current = null;
+      check = null;
+    }
+    ChainWriter writer = current == null && stored != null ? resume(stored) : current;
+    if (writer == null
+        || !writer.position().history().equals(node.history())
+        || !writer.position().leadsTo(node.state().get())) {
+      if (upTo != null && (stored == null || (own != null && !own.equals(stored)))) {
+        lose(null);
+      }
+      current = null;
+      needsFull = true;
+      return;
+    }
+    if (touch) {
+      writer.touch();
+    }
+    append(writer, !writer.position().equals(stored) && !shared);
+    // An increment that an administrator's change has urged adds no step.
+    long period = (ticks.get() - 1) / PERIOD_TICKS;
+    if (period != checked) {
+      checked = period;
+      checkOf(writer).step();
+    }
+  }
+
+  /** Whether the folder still ends at a position, even if it has lost the file that says so. */
+  private boolean isAt(Position own, @Nullable Position stored) {
+    return stored != null
+        ? stored.equals(own)
+        : new Chain(folder.path().resolve(own.chain()), "")
+            .claimedTime(own.part())
+            .equals(Optional.of(own.time().truncatedTo(ChronoUnit.MILLIS)));
+  }
+
+  private @Nullable ChainWriter resume(Position stored) {
+    Position own = saved;
     // An older copy of the database could have reached the position with other writes by now.
-    if (needsFull || !stored.leadsTo(saved == null ? opened : node.state().get())) {
+    if (needsFull
+        || damage.contains(stored.chain())
+        || (own != null && !own.chain().equals(stored.chain()))
+        || !stored.leadsTo(own == null ? opened : node.state().get())) {
       return null;
     }
     Chain chain = new Chain(folder.path().resolve(stored.chain()), passphrase);
-    boolean whole =
-        LongStream.rangeClosed(0, stored.part()).allMatch(part -> Files.exists(chain.file(part)));
-    if (!whole || !chain.fitsPassphrase(0).orElse(false)) {
+    Chain.Key key = chain.keyOf(0);
+    // A crash leaves at most one part beyond the position, which the next increment replaces.
+    if (key == Chain.Key.PLAIN || key == Chain.Key.OTHER || chain.lastPart() > stored.part() + 1) {
       return null;
     }
     if (upTo == null) {
@@ -218,17 +303,22 @@ public final class ContinuousBackup implements Backups.Source {
     return new ChainWriter(node, chain, stored);
   }
 
-  private boolean canContinue(ChainWriter writer) {
-    Position end = writer.position();
-    return end.history().equals(node.history())
-        && end.leadsTo(node.state().get())
-        && Files.exists(writer.chain.file(0))
-        && Files.exists(writer.chain.file(end.part()));
+  /** A check outlasts a failure of the folder, so that its pass does not begin again. */
+  private ChainCheck checkOf(ChainWriter writer) throws ChainCheck.BrokenException {
+    ChainCheck known = check;
+    long last = writer.position().part();
+    if (known == null || !known.chain.name.equals(writer.chain.name) || known.last() > last) {
+      known = new ChainCheck(writer.chain, last, ticks::get);
+      check = known;
+    }
+    known.grow(last);
+    return known;
   }
 
   private void append(ChainWriter writer, boolean moved) throws IOException {
     Instant now = node.clock().get();
     current = writer;
+    checkOf(writer).compareEnds();
     HeadsState signed = node.host().heads();
     boolean changed = writer.hasChanges();
     if (changed) {
@@ -246,30 +336,36 @@ public final class ContinuousBackup implements Backups.Source {
     covered = writer.position().version();
   }
 
-  /** A bare mount point looks like an empty folder, but is on the disk that the backup protects. */
-  private void requireFolder() throws IOException {
-    folder.requireWritable();
-    String place = folder.path() + " on ";
-    Path mount = folder.path().toRealPath();
-    if (mount.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-      Object device = Files.getAttribute(mount, "unix:dev");
-      for (Path up = mount;
-          up != null && Files.getAttribute(up, "unix:dev").equals(device);
-          up = up.getParent()) {
-        mount = up;
-      }
-    }
-    String before = node.rows().setting(SettingRow.BACKUP_MOUNT).orElse("");
-    if (before.equals(place + mount)) {
+  /** Ends the current chain. It is damaged only if the folder knows of the part that it lacks. */
+  private void broken(ChainCheck.BrokenException fault, @Nullable Position stored) {
+    Chain chain = Objects.requireNonNull(current).chain;
+    if (stored == null || !stored.chain().equals(chain.name) || stored.part() < fault.part) {
+      lose(null);
       return;
     }
-    if (before.startsWith(place)
-        && Path.of(before.substring(place.length())).startsWith(mount)
-        && Files.notExists(latest)) {
-      throw new IOException(
-          before.substring(place.length()) + " is not mounted; mount it, or choose another folder");
-    }
-    node.rows().set(Map.of(SettingRow.BACKUP_MOUNT, place + mount));
+    Instant before = fault.part == 0 ? null : chain.claimedTime(fault.part - 1L).orElse(null);
+    lose(before);
+    breaks.incrementAndGet();
+    damage =
+        List.of(
+            chain.name,
+            "%s, so the times from %s to %s cannot be restored. Check that disk"
+                .formatted(
+                    fault.getMessage(),
+                    LocalTimes.format(before == null ? folder.taken(chain.name) : before),
+                    LocalTimes.format(node.clock().get())));
+    LOG.log(System.Logger.Level.WARNING, "{0}", FAILING + damage.get(1));
+    node.rows().set(Map.of(SettingRow.BACKUP_DAMAGE, String.join("\n", damage)));
+  }
+
+  /** Takes back what the status has shown, and asks for a full backup. */
+  private void lose(@Nullable Instant restorable) {
+    lacking = true;
+    upTo = restorable;
+    covered = VersionVector.EMPTY;
+    current = null;
+    check = null;
+    needsFull = true;
   }
 
   @Override
@@ -287,9 +383,10 @@ public final class ContinuousBackup implements Backups.Source {
         () -> progress.accept((int) Math.min(99, 100 * file.toFile().length() / expected));
     next = writer;
     try {
-      requireFolder();
+      mount.require();
+      others.writeParent();
       writer.write(file, report);
-      chain.verify(file, 0, bytes -> report.run());
+      chain.verify(file, 0, FileReads.uncached(file), bytes -> report.run());
     } catch (IOException e) {
       throw new UncheckedIOException(Backups.describe(e), e);
     }
@@ -303,9 +400,51 @@ public final class ContinuousBackup implements Backups.Source {
       current = null;
       throw e;
     }
+    if (!needsFull && !damage.isEmpty()) {
+      node.rows().set(Map.of(SettingRow.BACKUP_DAMAGE, ""));
+      damage = List.of();
+    }
     next = null;
     needsFull = false;
+    lacking = false;
     problem = null;
+  }
+
+  /** Until the restore is confirmed, this node may be only a test of its parent's backup. */
+  @Override
+  public void pruneInherited(int keep) throws IOException {
+    synchronized (this) {
+      if (RestoreWarning.isConfirmed(node.rows())) {
+        others.prune(keep);
+      }
+    }
+  }
+
+  @Override
+  public List<Instant> inherited() {
+    return List.copyOf(others.inherited().values());
+  }
+
+  @Override
+  public List<String> unmanaged() {
+    List<String> all = new ArrayList<>(others.warnings());
+    if (hasCopies) {
+      all.add(
+          "no schedule deletes the *.mv.db files in "
+              + folder.path()
+              + " any more, and no erasure reaches them; delete them");
+    }
+    return all;
+  }
+
+  /** How often this run has found its chain broken. */
+  public long breaks() {
+    return breaks.get();
+  }
+
+  /** The time within which the status warns if a file of the backup is damaged now. */
+  public Optional<Duration> checkedWithin() {
+    return Optional.ofNullable(check).map(ChainCheck::limit);
   }
 
   @Override
@@ -332,13 +471,25 @@ public final class ContinuousBackup implements Backups.Source {
       all.add(
           upTo()
               .map(time -> "it lacks the writes since " + time.truncatedTo(ChronoUnit.SECONDS))
-              .orElse("none has been completed since the start"));
+              .orElse(
+                  lacking ? "it may lack all writes" : "none has been completed since the start"));
     }
-    if (hasCopies) {
+    List<String> found = damage;
+    if (!found.isEmpty()) {
       all.add(
-          "no schedule deletes the *.mv.db files in "
-              + folder.path()
-              + " any more, and no erasure reaches them; delete them");
+          found.get(1)
+              + (needsFull || upTo == null
+                  ? ". A new full backup is not complete yet"
+                  : ". A new full backup has mended the backup, and the next ends this warning"));
+    }
+    if (lacking && found.isEmpty()) {
+      all.add(folder.path() + " lacks the latest backup, and a new full one is not complete yet");
+    }
+    ChainCheck reading = check;
+    if (reading != null && current != null && reading.isLate()) {
+      all.add(
+          "it has not been read back completely for %d minutes, so damage may be unnoticed"
+              .formatted(reading.limit().toMinutes()));
     }
     if (hasPlainChains) {
       all.add(
@@ -346,7 +497,7 @@ public final class ContinuousBackup implements Backups.Source {
     }
     if (shared) {
       all.add(
-          "a restored copy of this node writes to "
+          "a copy of this node writes to "
               + folder.path()
               + " too. Stop one of them, and restart the other");
     }

@@ -104,12 +104,37 @@ public record NodeFiles(SortedMap<String, byte[]> contents) {
     return files;
   }
 
+  /** Leaves out what would let a copy sign or serve as the original, or read its backups. */
+  public NodeFiles forCopy() {
+    List<byte[]> keys =
+        Stream.of(SigningSettings.KEY_FILE.name(), "parley.https.key")
+            .flatMap(setting -> Stream.ofNullable(contents.get(FILE + setting)))
+            .toList();
+    NodeFiles files = new NodeFiles(new TreeMap<>(contents));
+    files
+        .contents
+        .entrySet()
+        .removeIf(
+            one ->
+                one.getKey().matches(HOME + "(n\\d+\\.key|.*passphrase)")
+                    || keys.stream().anyMatch(key -> Arrays.equals(key, one.getValue())));
+    return files;
+  }
+
+  /** The launcher's data folder at the time of the backup. */
+  public Optional<Path> home() {
+    return Optional.ofNullable(contents.get(VALUE + BackupSettings.HOME.name()))
+        .map(bytes -> Path.of(new String(bytes, UTF_8)));
+  }
+
   /** The signing key, if it was in a file. */
   Optional<byte[]> signingKey() {
     return Optional.ofNullable(contents.get(FILE + SigningSettings.KEY_FILE.name()))
-        .map(
-            bytes ->
-                HexFormat.of().parseHex(new String(bytes, UTF_8).replaceAll("\\P{XDigit}", "")));
+        .map(NodeFiles::seed);
+  }
+
+  static byte[] seed(byte[] keyFile) {
+    return HexFormat.of().parseHex(new String(keyFile, UTF_8).replaceAll("\\P{XDigit}", ""));
   }
 
   /** Writes the missing files of a data folder, and returns what is not as in the backup. */

@@ -1,7 +1,5 @@
 package io.parley.node.backup;
 
-import io.parley.crdt.VersionVector;
-import io.parley.persistence.h2.BackupFolder;
 import io.parley.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -10,18 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.ZipInputStream;
 
 /**
@@ -30,7 +21,8 @@ import java.util.zip.ZipInputStream;
  * only Java's own classes, because the launcher runs it too.
  */
 public final class RestorePlan {
-  private static final Pattern FULL = Pattern.compile("(.+-[0-9a-f]{8})-\\d{8}T[\\d.]+Z\\.full");
+  /** A chain, and the number of the last part that it should have. */
+  record Candidate(Path full, Instant began, long known) {}
 
   final Chain chain;
 
@@ -39,17 +31,23 @@ public final class RestorePlan {
 
   long bytes;
 
+  /** The number of the chain's last part, which may be beyond {@link #last}. */
+  final long end;
+
   /** The latest entry {@code local} among the parts. */
   byte[] local = {};
 
-  private final String series;
-  private final List<String> faults;
+  /** The chains that follow this one, the oldest first. */
+  final List<Candidate> later = new ArrayList<>();
+
+  final Series chosen;
+  private final List<String> faults = new ArrayList<>();
   private Instant time = Instant.EPOCH;
 
-  private RestorePlan(String series, Chain chain, List<String> faults) {
-    this.series = series;
+  RestorePlan(Series chosen, Chain chain, long known) {
+    this.chosen = chosen;
     this.chain = chain;
-    this.faults = faults;
+    this.end = Math.max(known, chain.lastPart());
   }
 
   /** Reads a passphrase, or returns an empty one without a file. */
@@ -65,23 +63,20 @@ public final class RestorePlan {
     }
   }
 
-  /** The full backups in a folder by their series, the newest first. */
-  public static SortedMap<String, List<Path>> list(Path folder) throws IOException {
-    String[] names = folder.toFile().list();
-    if (names == null) {
-      throw new IOException(folder + " is not a folder that this user may read");
-    }
-    Arrays.sort(names, Comparator.reverseOrder());
-    SortedMap<String, List<Path>> all = new TreeMap<>();
-    for (String name : names) {
-      Matcher full = FULL.matcher(name);
-      if (full.matches()) {
-        all.computeIfAbsent(full.group(1), any -> new ArrayList<>()).add(folder.resolve(name));
-      } else if (name.matches(".+-[0-9a-f]{8}\\.latest")) {
-        all.putIfAbsent(name.substring(0, name.lastIndexOf('.')), new ArrayList<>());
-      }
-    }
-    return all;
+  /** Whether a folder has a continuous backup. */
+  public static boolean exists(Path folder) throws IOException {
+    return !Series.names(folder).isEmpty();
+  }
+
+  /** Names the folders nearby that have a backup, as a sentence's end. It is empty if none has. */
+  public static String nearby(Path folder) {
+    return BackupListing.nearby(folder);
+  }
+
+  /** Verifies all chains, and returns the lines that say which times can be restored. */
+  public static List<String> list(Path folder, String passphrase, LongConsumer progress)
+      throws IOException {
+    return BackupListing.of(folder, passphrase, progress);
   }
 
   /**
@@ -93,111 +88,143 @@ public final class RestorePlan {
   public static RestorePlan of(
       Path folder, String node, Optional<Instant> until, String passphrase, LongConsumer progress)
       throws IOException {
-    SortedMap<String, List<Path>> all = list(folder);
-    String series = choose(folder, all.keySet(), node);
-    List<Path> fulls = all.getOrDefault(series, new ArrayList<>());
-    List<String> faults = new ArrayList<>();
-    Position end = Position.read(Position.file(folder, series)).orElse(null);
-    if (end == null) {
-      faults.add(
-          Position.file(folder, series)
+    SortedMap<String, Series> all = Series.read(folder, any -> true);
+    Series series = BackupListing.choose(folder, all, node);
+    List<Candidate> chains = new ArrayList<>();
+    series.history(all).forEach(one -> chains.addAll(candidates(one)));
+    RestorePlan plan = best(series, chains, until, passphrase, progress);
+    if (series.end().isEmpty() && plan.last == plan.end && plan.later.isEmpty()) {
+      plan.faults.add(
+          Position.file(folder, series.name())
               + " is missing or damaged, so later increments may be missing too");
-    } else {
-      // A wrong clock may have given an older chain a later name.
-      fulls.remove(folder.resolve(end.chain()));
-      fulls.add(0, folder.resolve(end.chain()));
     }
-    for (Path full : fulls) {
-      // A later chain may have another passphrase.
-      if (until.isPresent()
-          && BackupFolder.of(folder, series, Chain.FULL)
-                  .name(until.get())
-                  .compareTo(String.valueOf(full.getFileName()))
-              < 0) {
+    for (Series next : series.successors(all)) {
+      List<Candidate> newest = candidates(next);
+      int at = plan.later.size();
+      newest.forEach(one -> plan.later.add(at, one));
+      if (!next.hasSuccessor(all) && until.orElse(Instant.MAX).isAfter(series.written())) {
+        plan.faults.add(
+            "%s was restored before, and that node has written on until %s. To get its writes, choose %s"
+                .formatted(series.name(), LocalTimes.format(next.written()), next.name()));
+      }
+    }
+    return plan;
+  }
+
+  /** A series' chains, the newest first. */
+  static List<Candidate> candidates(Series series) {
+    return series.chains().stream()
+        .map(
+            full ->
+                new Candidate(
+                    full,
+                    series.began(full),
+                    series
+                        .end()
+                        .filter(end -> full.endsWith(end.chain()))
+                        .map(Position::part)
+                        .orElse(0L)))
+        .toList();
+  }
+
+  private static RestorePlan best(
+      Series series,
+      List<Candidate> chains,
+      Optional<Instant> until,
+      String passphrase,
+      LongConsumer progress)
+      throws IOException {
+    Instant limit = until.orElse(Instant.MAX);
+    List<String> skipped = new ArrayList<>();
+    RestorePlan best = null;
+    for (Candidate one : chains) {
+      // After a fault, only a full backup that the series does not name yet can reach further.
+      if (one.began().isAfter(limit) || (best != null && !one.began().isAfter(best.time))) {
         continue;
       }
-      Chain chain = open(full, passphrase);
-      long known = end != null && end.chain().equals(chain.name) ? end.part() : 0;
-      RestorePlan plan = new RestorePlan(series, chain, faults);
-      try {
-        plan.extend(Math.max(known, chain.lastPart()), until.orElse(Instant.MAX), progress);
-      } catch (IOException e) {
-        faults.add(String.valueOf(e.getMessage()));
+      // Each chain has its own passphrase, so only those that are needed are opened.
+      RestorePlan plan = new RestorePlan(series, open(one.full(), passphrase), one.known());
+      plan.extend(limit, progress);
+      if (plan.last < 0) {
+        skipped.addAll(plan.faults);
+        continue;
       }
-      if (plan.last >= 0) {
-        return plan;
+      chains.subList(0, chains.indexOf(one)).forEach(newer -> plan.later.add(0, newer));
+      best = plan;
+      if (plan.faults.isEmpty()) {
+        break;
       }
     }
-    until.ifPresent(time -> faults.add("no intact full backup is as old as " + time));
-    throw new IOException("nothing can be restored: " + String.join("; ", faults));
+    if (best == null) {
+      until.ifPresent(
+          time -> skipped.add("no intact full backup is as old as " + LocalTimes.format(time)));
+      throw new IOException("nothing can be restored: " + String.join("; ", skipped));
+    }
+    best.faults.addAll(0, skipped);
+    return best;
   }
 
-  private static String choose(Path folder, Set<String> all, String node) throws IOException {
-    List<String> fitting =
-        all.stream()
-            .filter(one -> node.isEmpty() || one.equals(node) || node(one).equals(node))
-            .toList();
-    if (fitting.size() == 1) {
-      return fitting.get(0);
+  static Chain open(Path full, String passphrase) throws IOException {
+    Chain chain = new Chain(full, passphrase);
+    Chain.Key key = chain.keyOf(0);
+    if (key == Chain.Key.FITS || key == Chain.Key.UNREADABLE || chain.keyOf(1) == Chain.Key.FITS) {
+      return chain;
     }
-    StringJoiner found = new StringJoiner(", ");
-    for (String one : all) {
-      found.add(
-          one
-              + Position.read(Position.file(folder, one))
-                  .map(
-                      end ->
-                          " (%d writes up to %s)"
-                              .formatted(VersionVector.EMPTY.lacks(end.version()), end.time()))
-                  .orElse(""));
+    // With a passphrase, a chain without one is refused too, because anybody could have written it.
+    if (key == Chain.Key.PLAIN) {
+      throw new IOException(full + " is not encrypted; leave out the passphrase");
     }
     throw new IOException(
-        folder
-            + (all.isEmpty()
-                ? " has no continuous backup"
-                : " has the backups " + found + "; choose one with --node or parley.restore.node"));
+        full
+            + (passphrase.isEmpty()
+                ? " is encrypted; give its passphrase with --passphrase-file or parley.backup.passphrase-file"
+                : " was encrypted with another passphrase")
+            + ". The node kept it in the file backup-passphrase of its data folder, and nothing can"
+            + " be restored without it");
   }
 
-  private static Chain open(Path full, String passphrase) throws IOException {
-    // With a passphrase, a chain without one is refused too, because anybody could have written it.
-    Chain chain = new Chain(full, passphrase);
-    if (!chain.fitsPassphrase(0).orElse(true) && !chain.fitsPassphrase(1).orElse(false)) {
-      throw new IOException(
-          full
-              + (passphrase.isEmpty()
-                  ? " is encrypted or damaged; give --passphrase-file or parley.backup.passphrase-file"
-                  : " was not written with this passphrase, or is damaged"));
-    }
-    return chain;
-  }
-
-  private void extend(long end, Instant until, LongConsumer progress) throws IOException {
-    for (long part = 0; part <= end; part++) {
-      Instant reached = chain.verify(chain.file(part), part, progress);
-      if (reached.isAfter(until)) {
-        return;
-      }
-      try (ZipInputStream zip = chain.read(part, count -> {})) {
-        if (Objects.requireNonNull(zip.getNextEntry()).getName().equals("local")) {
-          local = zip.readAllBytes();
+  /** Takes the parts up to a time, or up to a fault. */
+  void extend(Instant until, LongConsumer progress) {
+    FileReads reads = FileReads.cached();
+    try {
+      for (long part = 0; part <= end; part++) {
+        Instant reached = chain.verify(chain.file(part), part, reads, progress);
+        if (reached.isAfter(until)) {
+          return;
         }
+        try (ZipInputStream zip = chain.read(part, count -> {})) {
+          if (Objects.requireNonNull(zip.getNextEntry()).getName().equals("local")) {
+            local = zip.readAllBytes();
+          }
+        }
+        bytes += Files.size(chain.file(part));
+        time = reached;
+        last = part;
       }
-      bytes += Files.size(chain.file(part));
-      time = reached;
-      last = part;
+    } catch (IOException e) {
+      faults.add(e.getMessage() + skips());
     }
+  }
+
+  private String skips() {
+    long count = end - Math.max(0, last);
+    Optional<Instant> went =
+        chosen
+            .end()
+            .filter(position -> position.chain().equals(chain.name))
+            .map(Position::time)
+            .or(() -> chain.claimedTime(end).filter(any -> end > last + 1));
+    return (last < 0 ? ", so it is skipped with its %d increment%s" : ", so %d increment%s skipped")
+            .formatted(count, last < 0 ? (count == 1 ? "" : "s") : (count == 1 ? " is" : "s are"))
+        + went.map(time -> ". The backup went up to " + LocalTimes.format(time)).orElse("");
   }
 
   public String series() {
-    return series;
+    return chosen.name();
   }
 
   public String node() {
-    return node(series);
-  }
-
-  private static String node(String series) {
-    return series.substring(0, series.lastIndexOf('-'));
+    return Series.node(chosen.name());
   }
 
   /** The time of the last part. */
@@ -205,7 +232,7 @@ public final class RestorePlan {
     return time;
   }
 
-  /** The missing and damaged files that keep it from reaching a later time. */
+  /** What keeps it from reaching the time that was asked for, such as a damaged file. */
   public List<String> faults() {
     return faults;
   }
@@ -214,6 +241,12 @@ public final class RestorePlan {
     return NodeFiles.read(new DataInputStream(new ByteArrayInputStream(local)));
   }
 
+  /** Names the backup and its time for a person. */
+  public String describe() {
+    return "the backup %s, up to %s".formatted(series(), LocalTimes.format(time));
+  }
+
+  /** A database whose restore was interrupted has this text, so it must not change. */
   @Override
   public String toString() {
     return "%s and %d increment%s, up to %s"

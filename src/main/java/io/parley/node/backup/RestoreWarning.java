@@ -7,28 +7,49 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Says what a restore may have undone, until an administrator confirms it. Thread-safe. */
+/** Says what is left to do after a restore, until an administrator confirms it. Thread-safe. */
 public final class RestoreWarning {
   /** Begins the warning in the status and in the log. */
   public static final String PREFIX = "restore: ";
 
+  /** The stored setting that marks a test copy. It stays when that is restored in turn. */
+  static final String COPY = "restore.copy";
+
   private static final int MAX_DETAIL_CHARS = 3000;
+  private static final String OF_A_DATABASE_COPY =
+      text(
+          "from a copy of its database",
+          List.of(
+              "Unless a peer has them, repeat the later entries, corrections, prices, closings,"
+                  + " erasures, revocations and changes of users"));
+
   private final LocalRows rows;
-  private final String restored;
+  private final boolean copy;
   private volatile String text;
 
   public RestoreWarning(LocalRows rows) {
     this.rows = rows;
-    this.restored = rows.setting(SettingRow.RESTORED).orElse("");
+    this.text = stored(rows);
+    this.copy = rows.setting(COPY).isPresent();
+    if (!text.isEmpty()) {
+      System.getLogger(RestoreWarning.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              "{0}",
+              PREFIX + text.split("\\. ", 2)[0] + ". The status lists the steps that are left");
+    }
+  }
+
+  private static String stored(LocalRows rows) {
     // A copy of the database brings the record of an earlier restore with it.
     String[] stored = rows.setting(SettingRow.RESTORE_WARNING).orElse(" ").split(" ", 2);
-    this.text =
-        stored[0].equals(restored) ? stored[1] : text("from a copy of its database", List.of());
-    get()
-        .ifPresent(
-            one ->
-                System.getLogger(RestoreWarning.class.getName())
-                    .log(System.Logger.Level.WARNING, "{0}", PREFIX + one));
+    return stored[0].equals(rows.setting(SettingRow.RESTORED).orElse(""))
+        ? stored[1]
+        : OF_A_DATABASE_COPY;
+  }
+
+  static boolean isConfirmed(LocalRows rows) {
+    return stored(rows).isEmpty();
   }
 
   static String text(String how, List<String> details) {
@@ -37,15 +58,21 @@ public final class RestoreWarning {
         + how
         + ". "
         + all.substring(0, Math.min(all.length(), MAX_DETAIL_CHARS))
-        + "Unless a peer has them, later entries, corrections, prices, statements and erasures are lost, and tokens, sites, users and passwords that were removed later are back. Repeat those changes, and then run parley backup --confirm-restore";
+        + "To end this warning, run parley backup --confirm-restore";
   }
 
   public Optional<String> get() {
     return Optional.of(text).filter(one -> !one.isEmpty());
   }
 
+  /** Whether the node was restored as a test copy. */
+  public boolean isCopy() {
+    return copy;
+  }
+
   public void confirm() {
-    rows.set(Map.of(SettingRow.RESTORE_WARNING, restored + " "));
+    rows.set(
+        Map.of(SettingRow.RESTORE_WARNING, rows.setting(SettingRow.RESTORED).orElse("") + " "));
     text = "";
   }
 }

@@ -2,8 +2,6 @@ package io.parley.node.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.archive.ObjectStore;
-import io.parley.archive.store.FolderStore;
 import io.parley.checkpoint.ChunkStore;
 import io.parley.export.ExportException;
 import io.parley.export.Importer;
@@ -26,17 +24,18 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -52,18 +51,21 @@ public final class Restorer {
   /** Begins the log's messages that the launcher shows. */
   public static final String PROGRESS = "Restore: ";
 
+  /** These follow that beginning in a message about what is not back, and about a next step. */
+  public static final String FAULT = "warning: ";
+
+  public static final String STEP = "next: ";
+
   /** The last of them, once the database is closed. */
   public static final String FINISHED = "finished";
 
   private static final System.Logger LOG = System.getLogger(Restorer.class.getName());
   private static final int REPORT_EVERY_SECONDS = 5;
-  private static final String WITH_ARCHIVE = " with its archive";
 
   /**
    * The node's database.
    *
    * @param upkeep does the store's work of one second
-   * @param isolate stages what keeps a copy away from the original's sinks and headquarters
    */
   public record Parts(
       Settings settings,
@@ -72,12 +74,15 @@ public final class Restorer {
       ChunkStore chunks,
       LocalRows rows,
       Runnable upkeep,
-      BiConsumer<WriteBatch, Store> isolate,
+      RestoredApplications applications,
       LongSupplier time) {}
 
   private final Parts node;
   private final Settings settings;
   private final Replica replica;
+  private final ArchiveRestore archive;
+  private final RestoreReport report = new RestoreReport();
+  private final boolean copy;
   private HeadsState signed = HeadsState.EMPTY;
   private List<String> state = List.of();
   private long read;
@@ -87,6 +92,8 @@ public final class Restorer {
   private Restorer(Parts node) {
     this.node = node;
     this.settings = node.settings();
+    this.archive = new ArchiveRestore(ChainWriter.archiveFolder(settings));
+    this.copy = settings.get(RestoreSettings.COPY);
     SecureRandom random = new SecureRandom();
     this.replica =
         Replica.open(
@@ -123,12 +130,13 @@ public final class Restorer {
 
   private void restore(Path folder, Optional<String> unfinished) throws IOException {
     String id = settings.get(MemberSettings.NODE_ID);
+    String passphrase = RestorePlan.passphrase(settings.get(BackupSettings.PASSPHRASE_FILE));
     RestorePlan plan =
         RestorePlan.of(
             folder,
             settings.get(RestoreSettings.NODE).orElse(id),
             settings.get(RestoreSettings.UNTIL),
-            RestorePlan.passphrase(settings.get(BackupSettings.PASSPHRASE_FILE)),
+            passphrase,
             count -> upkeep());
     if (!plan.node().equals(id)) {
       throw new IOException(
@@ -137,47 +145,43 @@ public final class Restorer {
     if (!unfinished.orElse(plan.toString()).startsWith(plan.toString())) {
       throw new IOException("the database has a part of " + unfinished.get() + "; empty it first");
     }
-    Optional<Path> archive = ChainWriter.archiveFolder(settings);
-    // An archive that has survived is newer, and older objects would bring erased bodies back.
-    boolean withArchive =
-        unfinished
-            .map(mark -> mark.endsWith(WITH_ARCHIVE))
-            .orElseGet(
-                () ->
-                    archive.isEmpty() || new FolderStore(archive.get()).list("", "", 1).isEmpty());
+    plan.faults().forEach(report::fault);
+    requireWhole();
     DataInputStream local = new DataInputStream(new ByteArrayInputStream(plan.local));
     NodeFiles files = NodeFiles.read(local);
-    List<String> differences = files.restore(settings);
-    differences.forEach(Restorer::report);
-    node.rows().set(Map.of(SettingRow.RESTORING, plan + (withArchive ? WITH_ARCHIVE : "")));
+    List<String> differences = (copy ? files.forCopy() : files).restore(settings);
+    differences.forEach(report::difference);
+    requireWhole();
+    node.rows().set(Map.of(SettingRow.RESTORING, plan.toString()));
     for (long part = 0; part <= plan.last; part++) {
       try (ZipInputStream zip = plan.chain.read(part, count -> progress(count, plan))) {
-        merge(zip, withArchive);
+        merge(zip);
       } catch (ExportException e) {
         throw new IOException(plan.chain.file(part) + ": " + e.getMessage(), e);
       }
     }
     node.rows().restore(local);
-    if (settings.get(SigningSettings.KEY_FILE).isEmpty()) {
-      files.signingKey().ifPresent(seed -> node.heads().saveSeed(id, seed));
+    restoreKeys(id, files);
+    // An interrupted restore may have added writes of its own, after this check.
+    if (replica.state().version().get(replica.state().current()) == 0
+        && !replica.digest().stateDigest().hex().equals(state.get(0))) {
+      report.fault("The restored state has another digest than the node had");
     }
-    List<String> faults = new ArrayList<>(plan.faults());
-    if (!replica.digest().stateDigest().hex().equals(state.get(0))) {
-      faults.add("The restored state has another digest than the node had");
-    }
-    if (settings.get(LinkSettings.URL).isPresent()
-        && (!plan.faults().isEmpty() || settings.get(RestoreSettings.UNTIL).isPresent())) {
-      faults.add(
-          "Headquarters may have later entries, so send again only those with an id, or they count twice");
-    }
-    if (!differences.isEmpty()) {
-      faults.add(
-          "Some settings or files are not as in the backup, and the server's log names them");
-    }
-    finish(plan.time(), faults);
+    requireWhole();
+    boolean wentBack = reapply(plan, passphrase);
+    requireWhole();
+    addSteps(plan, wentBack);
+    finish(plan);
   }
 
-  private void merge(ZipInputStream zip, boolean withArchive) throws IOException {
+  private void requireWhole() throws IOException {
+    if (settings.get(RestoreSettings.STRICT) && !report.faults().isEmpty()) {
+      throw new IOException(
+          "not everything can be restored: " + String.join("; ", report.faults()));
+    }
+  }
+
+  private void merge(ZipInputStream zip) throws IOException {
     for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
       String[] name = entry.getName().split("/", 2);
       if (name[0].equals("export")) {
@@ -188,29 +192,36 @@ public final class Restorer {
         node.rows().restore(zip);
       } else if (name[0].equals("state")) {
         state = new String(zip.readAllBytes(), UTF_8).lines().toList();
-      } else if (name.length == 2 && withArchive) {
-        ObjectStore archive =
-            new FolderStore(
-                ChainWriter.archiveFolder(settings)
-                    .orElseThrow(
-                        () ->
-                            new IOException(
-                                "the backup has an archive; set parley.archive.url to an empty folder")));
+      } else if (name[0].equals("archive")) {
+        archive.put(name[1], zip.readAllBytes());
+      } else if (name[0].equals("deleted")) {
         archive.delete(name[1]);
-        if (name[0].equals("archive")) {
-          archive.put(name[1], zip.readAllBytes(), null);
-        }
       }
     }
   }
 
-  private void finish(Instant reached, List<String> faults) {
+  private void restoreKeys(String id, NodeFiles files) throws IOException {
+    Optional<Path> keyFile = settings.get(SigningSettings.KEY_FILE);
+    if (copy) {
+      byte[] original = files.signingKey().or(() -> node.heads().seed(id)).orElse(new byte[0]);
+      // The node makes a new key at its start, and keeps the old public keys for earlier receipts.
+      node.heads().deleteSeed();
+      if (keyFile.filter(Files::exists).isPresent()
+          && Arrays.equals(original, NodeFiles.seed(Files.readAllBytes(keyFile.get())))) {
+        throw new IOException(
+            "%s has the original's signing key, which a copy must not use; give %s another file"
+                .formatted(keyFile.get(), SigningSettings.KEY_FILE.name()));
+      }
+    } else if (keyFile.isEmpty()) {
+      files.signingKey().ifPresent(seed -> node.heads().saveSeed(id, seed));
+    }
     // The node signs the entries that it had appended since its last head, or a shop could not send
     // them.
     node.heads().saveKeys(signed.keys());
     node.heads()
         .save(
             replica.state().origins().keySet().stream()
+                .filter(one -> !one.equals(replica.state().current()))
                 .map(
                     one ->
                         new SignedLog(
@@ -220,27 +231,88 @@ public final class Restorer {
                             List.of()))
                 .toList(),
             true);
-    if (settings.get(RestoreSettings.COPY)) {
+  }
+
+  /** Returns whether the backup goes on after the restored time. */
+  private boolean reapply(RestorePlan plan, String passphrase) throws IOException {
+    if (plan.last < plan.end || !plan.later.isEmpty()) {
+      report("Reading the later erasures and revocations");
+    }
+    LaterParts later =
+        LaterParts.read(plan, passphrase, replica.state().version(), count -> upkeep());
+    String time = LocalTimes.format(plan.time());
+    report.fact(
+        String.format(
+            Locale.ROOT,
+            later.exist() || !plan.faults().isEmpty()
+                ? "Restored %,d entries, and all other data up to %s. Later writes are not back"
+                : "Restored %,d entries, and all else that the backup has. Its last change is from %s",
+            replica.state().entries(),
+            time));
+    Instant due = settings.get(RestoreSettings.UNTIL).orElse(Instant.EPOCH);
+    later
+        .firstWrite()
+        .filter(first -> first.plus(ContinuousBackup.OVERDUE).isBefore(due))
+        .filter(first -> plan.faults().isEmpty())
+        .ifPresent(
+            first ->
+                report.fault(
+                    "The backup has no increment between %s and the time that you asked for, although the node took writes from %s on"
+                        .formatted(time, LocalTimes.format(first))));
+    var revocations = new Revocations(node, replica, later, settings.get(RestoreSettings.REAPPLY));
+    revocations.run(LaterParts.usersIn(plan.local));
+    revocations.report(report);
+    return later.exist() || !plan.faults().isEmpty();
+  }
+
+  private void addSteps(RestorePlan plan, boolean wentBack) {
+    if (copy) {
+      report.fact("It is a test copy with a new signing key. Its sinks and its link are paused");
+      return;
+    }
+    boolean linked = settings.get(LinkSettings.URL).isPresent();
+    String from = LocalTimes.format(plan.time().minus(ContinuousBackup.OVERDUE));
+    if (!settings.hazelcast().isAlone()) {
+      report.fact("Its peers return the later writes that they have");
+      report.step(
+          "If no peer has kept its data, send the writes since %s again, and repeat later changes"
+              .formatted(from));
+    } else if (!wentBack) {
+      report.step("Let your tills and programs send their writes since %s again".formatted(from));
+    } else {
+      report.step(
+          "Send the writes since %s again%s, and repeat the later corrections and prices that you want to keep"
+              .formatted(
+                  from,
+                  linked ? ", but only those with an id, or headquarters counts them twice" : ""));
+    }
+    if (linked && wentBack) {
+      report.step("If parley link says forked, have headquarters run parley sites resync");
+    }
+    node.applications().stepsAfterRestore(node.store()).forEach(report::step);
+  }
+
+  private void finish(RestorePlan plan) {
+    Map<String, String> stored = new HashMap<>();
+    if (copy) {
       WriteBatch batch = replica.begin(node.time().getAsLong());
-      node.isolate().accept(batch, node.store());
+      node.applications().isolateCopy(batch, node.store());
       node.store().write(batch.changes());
-      node.rows().set(Map.of(ContinuousBackup.ID, ""));
-      faults.add("It is a copy, so its sinks and its link are paused");
+      stored.put(RestoreWarning.COPY, "true");
+    } else {
+      stored.put(
+          SettingRow.BACKUP_PARENT, new Series.Parent(plan.series(), plan.chosen.written()).text());
     }
     node.heads().force();
     String now = Long.toString(node.time().getAsLong());
-    String warning = RestoreWarning.text("to " + reached, faults);
-    node.rows()
-        .set(
-            Map.of(
-                SettingRow.RESTORED,
-                now,
-                SettingRow.RESTORE_WARNING,
-                now + " " + warning,
-                SettingRow.RESTORING,
-                ""));
-    report(String.format(Locale.ROOT, "100%%, %,d entries", replica.state().entries()));
-    report(warning);
+    String how = "to " + LocalTimes.format(plan.time()) + (copy ? ", as a test copy" : "");
+    // The original may still run, so this node begins a series of its own.
+    stored.put(ContinuousBackup.ID, "");
+    stored.put(SettingRow.RESTORED, now);
+    stored.put(SettingRow.RESTORE_WARNING, now + " " + RestoreWarning.text(how, report.open()));
+    stored.put(SettingRow.RESTORING, "");
+    node.rows().set(stored);
+    report.lines().forEach(Restorer::report);
   }
 
   private boolean upkeep() {

@@ -55,13 +55,19 @@ public final class BackupSettings {
           "parley.backup.passphrase-file",
           "A file with the passphrase that encrypts a continuous backup.");
 
+  public static final Setting<Boolean> SAME_DISK =
+      Setting.flag(
+          "parley.backup.same-disk",
+          false,
+          "Ends the warning that the folder is on the data's disk, if you copy it elsewhere yourself.");
+
   public static final Setting<Optional<Path>> HOME =
       Setting.folder(
           "parley.backup.home",
           "The data folder, whose settings and secrets the backup includes. The launcher sets it.");
 
   static final List<Setting<?>> ALL =
-      List.of(FOLDER, INTERVAL, KEEP, CONTINUOUS, PASSPHRASE_FILE, HOME);
+      List.of(FOLDER, INTERVAL, KEEP, CONTINUOUS, PASSPHRASE_FILE, SAME_DISK, HOME);
 
   private BackupSettings() {}
 

@@ -12,8 +12,11 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +26,21 @@ import org.jspecify.annotations.Nullable;
 public record LocalRows(Reads reads, Transactions transactions) {
   private static final int BATCH = 2000;
   private static final String ANSWERS = "parley_idempotent_answer";
+  private static final String USERS = "parley_user";
+
+  /**
+   * One of the node's own users.
+   *
+   * @param row differs after any change to the user
+   */
+  public record User(String name, List<String> roles, String row) {}
 
   /** The first column of each table is its key. */
   private record Batch(String table, List<String> columns, List<@Nullable Object[]> rows) {}
 
   /** Writes the node's own users, its peers, its stored settings and its signing key. */
   public void writeSmallTables(DataOutputStream out) throws IOException {
-    write(query("parley_user", "order by name"), out);
+    write(query(USERS, "order by name"), out);
     write(query("parley_peer", "order by node"), out);
     write(query("parley_signing", "where name = 'seed'"), out);
     Batch settings = query("parley_setting", "order by name");
@@ -124,6 +135,53 @@ public record LocalRows(Reads reads, Transactions transactions) {
 
   /** Stores all batches of a stream, in place of the rows with the same keys. */
   public void restore(InputStream stream) throws IOException {
+    read(stream, this::store);
+  }
+
+  private void store(Batch batch) {
+    String table = batch.table();
+    List<String> columns = batch.columns();
+    String delete = "delete from %s where %s = ?".formatted(table, columns.get(0));
+    String insert =
+        "insert into %s (%s) values (?%s)"
+            .formatted(table, String.join(",", columns), ",?".repeat(columns.size() - 1));
+    transactions.write(
+        "restore " + table,
+        em -> {
+          Statements.updateEach(em, delete, batch.rows(), row -> new Object[] {row[0]});
+          Statements.updateEach(em, insert, batch.rows(), row -> row);
+        });
+  }
+
+  /** The users in what {@link #writeSmallTables} wrote, by name. */
+  public static Map<String, User> users(InputStream stream) throws IOException {
+    Map<String, User> users = new TreeMap<>();
+    read(
+        stream,
+        batch -> {
+          if (batch.table().equals(USERS)) {
+            int roles = batch.columns().stream().map(LocalRows::lower).toList().indexOf("roles");
+            for (var row : batch.rows()) {
+              String name = String.valueOf(row[0]);
+              List<String> labels = List.of(String.valueOf(row[roles]).split(" "));
+              users.put(name, new User(name, labels, Arrays.toString(row)));
+            }
+          }
+        });
+    return users;
+  }
+
+  private static String lower(String column) {
+    return column.toLowerCase(Locale.ROOT);
+  }
+
+  public void deleteUser(String name) {
+    transactions.write(
+        "delete a user",
+        em -> Statements.update(em, "delete from " + USERS + " where name = ?", name));
+  }
+
+  private static void read(InputStream stream, Consumer<Batch> batches) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
     for (int width = in.read(); width > 0; width = in.read()) {
       String table = in.readUTF();
@@ -131,21 +189,15 @@ public record LocalRows(Reads reads, Transactions transactions) {
       if (!table.matches("parley_\\w+") || !columns.matches("[\\w,]+")) {
         throw new IOException("The backup has rows of an unknown table");
       }
-      List<Object[]> rows = Arrays.asList(new Object[in.readInt()][width]);
-      for (@Nullable Object[] row : rows) {
+      List<@Nullable Object[]> rows = new ArrayList<>();
+      for (int left = in.readInt(); left > 0; left--) {
+        @Nullable Object[] row = new Object[width];
         for (int i = 0; i < width; i++) {
           row[i] = value(in);
         }
+        rows.add(row);
       }
-      String delete = "delete from %s where %s = ?".formatted(table, columns.split(",", 2)[0]);
-      String insert =
-          "insert into %s (%s) values (?%s)".formatted(table, columns, ",?".repeat(width - 1));
-      transactions.write(
-          "restore " + table,
-          em -> {
-            Statements.updateEach(em, delete, rows, row -> new Object[] {row[0]});
-            Statements.updateEach(em, insert, rows, row -> row);
-          });
+      batches.accept(new Batch(table, List.of(columns.split(",")), rows));
     }
   }
 

@@ -73,10 +73,15 @@ public final class BackupFolder {
 
   /** For other backups than copies of an H2 database. */
   public static BackupFolder of(Path path, String series, String suffix) {
-    return new BackupFolder(path, series, suffix, free(path));
+    return of(path, series, suffix, free(path));
   }
 
-  private static LongSupplier free(Path path) {
+  public static BackupFolder of(Path path, String series, String suffix, LongSupplier free) {
+    return new BackupFolder(path, series, suffix, free);
+  }
+
+  /** Measures the bytes that a folder's disk has left. */
+  public static LongSupplier free(Path path) {
     // A file system that does not report its space has a total of 0.
     return () ->
         path.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : path.toFile().getUsableSpace();
@@ -94,6 +99,31 @@ public final class BackupFolder {
 
   public String name(Instant taken) {
     return prefix + TIME.format(taken) + suffix;
+  }
+
+  /** The reverse of {@link #name}. The epoch stands for any other name. */
+  public Instant taken(String name) {
+    try {
+      return TIME.parse(
+          name.substring(prefix.length(), name.length() - suffix.length()), Instant::from);
+    } catch (DateTimeParseException | IndexOutOfBoundsException e) {
+      return Instant.EPOCH;
+    }
+  }
+
+  /** The warning, if the folder would be lost together with this data. A missing one has none. */
+  public Optional<String> sameDisk(Path data) {
+    try {
+      return Disks.areShared(path, data)
+          ? Optional.of(
+              path
+                  + " is on the same disk as the data, so a lost disk loses both. Mount the backup's"
+                  + " disk, or choose a folder on another. If you copy the folder elsewhere"
+                  + " yourself, set parley.backup.same-disk=true")
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /** Fails unless it can take more. The folder is never created: its volume may not be mounted. */

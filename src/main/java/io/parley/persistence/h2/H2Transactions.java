@@ -10,6 +10,7 @@ import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -108,6 +109,10 @@ public final class H2Transactions implements Transactions {
 
   EmbeddedDatabase database() {
     return database;
+  }
+
+  public Path file() {
+    return database.file();
   }
 
   /** The size of the database's file and its redo log. */

@@ -42,6 +42,15 @@ public class SettingRow {
   /** The backup folder, and the mount point that it was on. */
   public static final String BACKUP_MOUNT = "backup.mount";
 
+  /** The chain that was last found broken, and on a second line the warning about it. */
+  public static final String BACKUP_DAMAGE = "backup.damage";
+
+  /** When this database began its series of backups. */
+  public static final String BACKUP_SINCE = "backup.since";
+
+  /** The series of backups that this database was restored from. */
+  public static final String BACKUP_PARENT = "backup.parent";
+
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
@@ -69,6 +78,9 @@ public class SettingRow {
           RESTORING,
           RESTORE_WARNING,
           BACKUP_MOUNT,
+          BACKUP_DAMAGE,
+          BACKUP_SINCE,
+          BACKUP_PARENT,
           LEASE,
           ANCHOR,
           IDENTITY,

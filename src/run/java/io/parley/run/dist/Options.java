@@ -26,8 +26,7 @@ record Options(
       Usage: parley-server [OPTION]...               Run a node until Ctrl-C or SIGTERM.
              sudo parley-server install [OPTION]...  Make it a systemd service, or upgrade that.
              parley-server invite NAME --address HOST[:PORT]  Write NAME.join for a new machine.
-             parley-server restore FOLDER [--until TIME] [--check] [--copy] [--replace]
-                 [--node ID] [--passphrase-file FILE]         Fill the data folder from a backup.
+             parley-server restore FOLDER [OPTION]...         Fill the data folder from a backup.
 
         --data FOLDER           The data, keys and settings (default: PARLEY_DATA, or ~/parley-data).
         -Dparley.NAME=VALUE     A setting for this start, such as -Dparley.run.http.port=8081.
@@ -45,6 +44,16 @@ record Options(
         --token-file FILE       The site's token.
         --cacert FILE           The private CA of headquarters.
         --join FILE             Join the cluster that wrote this invitation.
+
+      restore also takes --passphrase-file, and these:
+        --list                  Only list the times that can be restored.
+        --check                 Only verify the files that a restore would read.
+        --until TIME            Go back to a local time such as 2027-03-01T14:30, or a day's end.
+        --no-reapply            Undo the erasures and revocations after that time too.
+        --strict                Fail, and change nothing, unless everything can be restored.
+        --replace               Move the data folder's database, keys and settings aside.
+        --copy                  Make a test system, which cannot pass for the original.
+        --node ID               Choose one of several backups in the folder.
       """;
 
   record Link(URI url, Path tokenFile) {}
@@ -53,7 +62,10 @@ record Options(
   record Restoring(
       Path folder,
       Optional<String> until,
+      boolean list,
       boolean check,
+      boolean strict,
+      boolean reapply,
       boolean copy,
       boolean replace,
       Optional<String> node,
@@ -63,14 +75,15 @@ record Options(
   private static final String SAVED =
       "--link --token-file --cacert --backup --passphrase-file --address --certificate --key --join";
 
-  private static final List<String> FLAGS = List.of("--check", "--copy", "--replace");
+  private static final List<String> FLAGS =
+      List.of("--list", "--check", "--strict", "--no-reapply", "--copy", "--replace");
 
   /** A subcommand, with the name of its operand, if it has one, and its options. */
   enum Command {
     START("", SAVED),
     INSTALL("", SAVED),
     INVITE("NAME", "--address"),
-    RESTORE("FOLDER", "--until --check --copy --replace --node --passphrase-file");
+    RESTORE("FOLDER", "--until --node --passphrase-file " + String.join(" ", FLAGS));
 
     private final String operand;
     private final String options;
@@ -153,7 +166,10 @@ record Options(
     return new Restoring(
         path("FOLDER").orElseThrow(),
         value("--until"),
+        values.containsKey("--list"),
         values.containsKey("--check"),
+        values.containsKey("--strict"),
+        !values.containsKey("--no-reapply"),
         values.containsKey("--copy"),
         values.containsKey("--replace"),
         value("--node"),

@@ -1,25 +1,26 @@
 package io.parley.run.dist;
 
+import io.parley.node.backup.NodeFiles;
 import io.parley.node.backup.RestorePlan;
 import io.parley.node.config.RestoreSettings;
 import io.parley.persistence.h2.BackupFolder;
 import io.parley.run.Cluster;
-import io.parley.run.Directories;
 import io.parley.run.RestoreRun;
 import io.parley.run.RunFailure;
+import io.parley.run.Secrets;
 import io.parley.run.launch.Launch;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * {@code parley-server restore}. It checks the backup, writes the data folder's settings and
@@ -34,7 +35,7 @@ final class Restore {
 
   /** The settings by which a copy would reach the original's peers, witnesses and storage. */
   private static final String OF_THE_ORIGINAL =
-      "parley\\.((backup|hazelcast|archive|https)\\..*|db\\.url|tlog\\.witnesses|http\\.(advertised|public-url)|run\\.(address|https\\..*))";
+      "parley\\.((backup|hazelcast|archive|https)\\..*|db\\.url|tlog\\.(witnesses|key-file)|http\\.(advertised|public-url)|run\\.(address|https\\..*))";
 
   private final Path home;
   private final Path path;
@@ -48,101 +49,155 @@ final class Restore {
     this.path = path.toAbsolutePath().normalize();
     this.asked = options.restoring();
     this.given = options.settings();
-    this.until = RestoreSettings.UNTIL.value(asked.until().orElse(""));
+    try {
+      this.until = RestoreSettings.UNTIL.value(asked.until().orElse(""));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("--until: want " + RestoreSettings.UNTIL.allowed(), e);
+    }
   }
 
   void run() throws IOException, InterruptedException, RunFailure {
-    boolean continuous = !RestorePlan.list(asked.folder()).isEmpty();
-    RestorePlan plan = continuous ? check() : null;
-    if (plan != null && asked.check()) {
-      if (!plan.faults().isEmpty()) {
-        throw new RunFailure("the backup is incomplete");
+    boolean continuous = RestorePlan.exists(asked.folder());
+    if (asked.list()) {
+      list(continuous).forEach(System.out::println);
+    } else if (!continuous) {
+      Path source = databaseCopy();
+      replace(false, data -> copyDatabase(source));
+    } else {
+      RestorePlan plan =
+          RestorePlan.of(
+              asked.folder(), asked.node().orElse(""), until, passphrase(), this::progress);
+      if (asked.check()) {
+        check(plan);
+      } else if (asked.strict() && !plan.faults().isEmpty()) {
+        throw new RunFailure("not everything can be restored: " + String.join("; ", plan.faults()));
+      } else {
+        replace(true, data -> restore(plan, data));
       }
-      System.out.println("The backup is intact");
-      return;
-    }
-    Path source = continuous ? asked.folder() : databaseCopy();
-    DataFolder data = DataFolder.open(path, home);
-    FileChannel lock = Cluster.lock(path);
-    try (lock) {
-      Path aside = path.resolve("replaced-" + Instant.now().getEpochSecond());
-      setAside(aside, continuous);
-      if (continuous
-          && Files.exists(data.settingsFile())
-          && Files.mismatch(data.settingsFile(), home.resolve("lib/parley.properties")) < 0) {
-        Files.delete(data.settingsFile());
-      }
-      List<Path> kept = contents(path);
-      try {
-        Files.writeString(path.resolve(UNFINISHED), "");
-        if (plan != null) {
-          restore(plan, data);
-        } else {
-          Files.createDirectories(path.resolve("n1/data"));
-          Files.copy(source, path.resolve(DATABASE));
-          System.out.println(
-              "Copied "
-                  + source
-                  + ", which the start will check. Unless a peer has them, all later changes are lost");
-        }
-        Files.delete(path.resolve(UNFINISHED));
-      } catch (IOException | RunFailure | RuntimeException e) {
-        for (Path made : contents(path)) {
-          if (!kept.contains(made)) {
-            Directories.delete(made);
-          }
-        }
-        move(contents(aside), path);
-        Files.deleteIfExists(aside);
-        throw e;
-      }
-      if (Files.exists(aside)) {
-        System.out.println(
-            "Delete the former data in "
-                + aside
-                + " once the node runs, because no erasure reaches it");
-      }
-      System.out.println("Restored " + path + ". Start parley-server, or run its install again");
     }
   }
 
-  private RestorePlan check() throws IOException {
-    RestorePlan plan =
-        RestorePlan.of(
-            asked.folder(),
-            asked.node().orElse(""),
-            until,
-            RestorePlan.passphrase(asked.passphraseFile()),
-            bytes -> {
-              checked += bytes;
-              if (checked % REPORT_BYTES < bytes) {
-                System.out.println("Checked " + checked / REPORT_BYTES + " GiB");
-              }
-            });
+  /** Fills a data folder, and returns the steps that follow the node's start. */
+  private interface Filling {
+    List<String> fill(DataFolder data) throws IOException, InterruptedException, RunFailure;
+  }
+
+  private void replace(boolean all, Filling filling)
+      throws IOException, InterruptedException, RunFailure {
+    DataFolder data = DataFolder.open(path, home);
+    FileChannel lock = Cluster.lock(path);
+    try (lock) {
+      boolean interrupted = Files.exists(path.resolve(UNFINISHED));
+      boolean hasData = interrupted || Files.exists(path.resolve("n1"));
+      if (hasData && !interrupted && !asked.replace()) {
+        throw new RunFailure(
+            path + " has data. Give --data an empty folder, or --replace to move that data aside");
+      }
+      if (all
+          && !hasData
+          && Files.mismatch(data.settingsFile(), home.resolve("lib/parley.properties")) < 0) {
+        Files.delete(data.settingsFile());
+      }
+      ReplacedFiles former = new ReplacedFiles(path);
+      List<String> steps =
+          new ArrayList<>(List.of("Start parley-server, or run its install again"));
+      try {
+        Files.writeString(path.resolve(UNFINISHED), "");
+        if (hasData) {
+          former.moveAside(all, this::isNeeded);
+        }
+        steps.addAll(filling.fill(data));
+        Files.delete(path.resolve(UNFINISHED));
+      } catch (IOException | RunFailure | RuntimeException e) {
+        former.undo();
+        throw e;
+      }
+      steps.add("Run parley backup --confirm-restore");
+      former
+          .aside()
+          .map(
+              aside ->
+                  "Delete %s once you do not need its later writes, because no erasure reaches it"
+                      .formatted(aside))
+          .ifPresent(steps::add);
+      System.out.println("Restored " + path + ". Next:");
+      for (int i = 0; i < steps.size(); i++) {
+        System.out.println("  " + (i + 1) + ". " + steps.get(i));
+      }
+    }
+  }
+
+  private boolean isNeeded(Path file) {
+    return asked.folder().startsWith(file) || asked.passphraseFile().equals(Optional.of(file));
+  }
+
+  private String passphrase() {
+    return RestorePlan.passphrase(asked.passphraseFile());
+  }
+
+  private void progress(long bytes) {
+    checked += bytes;
+    if (checked % REPORT_BYTES < bytes) {
+      System.out.println("Checked " + checked / REPORT_BYTES + " GiB");
+    }
+  }
+
+  private List<String> list(boolean continuous) throws IOException, RunFailure {
+    List<String> lines =
+        continuous
+            ? RestorePlan.list(asked.folder(), passphrase(), this::progress)
+            : databaseCopies().stream()
+                .map(
+                    one ->
+                        RestoreSettings.SHOWN_TIME.format(
+                                one.taken().plusMillis(999).atZone(ZoneId.systemDefault()))
+                            + ", only the database: "
+                            + one.name())
+                .toList();
+    if (lines.isEmpty()) {
+      throw noBackup();
+    }
+    return lines;
+  }
+
+  private static void check(RestorePlan plan) throws RunFailure {
     plan.faults().forEach(fault -> System.err.println("warning: " + fault));
-    System.out.println("Found " + plan);
-    return plan;
+    System.out.println("Found " + plan.describe());
+    if (!plan.faults().isEmpty()) {
+      throw new RunFailure("the backup is incomplete");
+    }
+    System.out.println("The backup is intact");
+  }
+
+  private List<BackupFolder.Item> databaseCopies() throws IOException {
+    return new BackupFolder(asked.folder(), asked.node().orElse("n1")).list();
+  }
+
+  private RunFailure noBackup() throws IOException {
+    return new RunFailure(
+        asked.folder()
+            + (databaseCopies().isEmpty()
+                ? " has no backup"
+                    + asked.node().map(node -> " of " + node).orElse("")
+                    + RestorePlan.nearby(asked.folder())
+                : " has no backup from before " + asked.until().orElse("") + "; see --list"));
   }
 
   /** Finds a backup that is only a copy of an H2 database. */
   private Path databaseCopy() throws IOException, RunFailure {
-    String node = asked.node().orElse("n1");
-    Path file =
-        new BackupFolder(asked.folder(), node)
-            .list().stream()
-                .filter(one -> !one.taken().isAfter(until.orElse(Instant.MAX)))
-                .map(one -> asked.folder().resolve(one.name()))
-                .findFirst()
-                .orElseThrow(
-                    () ->
-                        new RunFailure(
-                            asked.folder()
-                                + " has no backup of "
-                                + node
-                                + until.map(time -> " from before " + time).orElse("")));
-    if (asked.check() || asked.copy()) {
+    List<BackupFolder.Item> early =
+        databaseCopies().stream()
+            .filter(one -> !one.taken().isAfter(until.orElse(Instant.MAX)))
+            .toList();
+    if (early.isEmpty()) {
+      throw noBackup();
+    }
+    Path file = asked.folder().resolve(early.get(0).name());
+    if (asked.check() || asked.copy() || asked.strict()) {
       throw new RunFailure(
-          "--check and --copy need a continuous backup, and " + file + " is only a database");
+          "--check, --copy and --strict need a continuous backup, and "
+              + file
+              + " is only a database");
     }
     if (Files.notExists(path.resolve("n1.key"))
         || (Files.notExists(path.resolve("n1"))
@@ -156,43 +211,33 @@ final class Restore {
     return file;
   }
 
-  private void setAside(Path aside, boolean all) throws IOException, RunFailure {
-    if (Files.exists(path.resolve("n1")) || Files.exists(path.resolve(UNFINISHED))) {
-      if (!asked.replace() && Files.notExists(path.resolve(UNFINISHED))) {
-        throw new RunFailure(
-            path + " has data. Give --data an empty folder, or --replace to move that data aside");
-      }
-      Predicate<Path> needed =
-          one ->
-              one.endsWith("lock")
-                  || one.endsWith("lost+found")
-                  || asked.folder().startsWith(one)
-                  || asked.passphraseFile().filter(file -> file.startsWith(one)).isPresent();
-      move(
-          contents(path).stream()
-              .filter(all ? needed.negate() : one -> one.endsWith("n1"))
-              .toList(),
-          aside);
-    }
+  private List<String> copyDatabase(Path source) throws IOException {
+    Files.createDirectories(path.resolve("n1/data"));
+    Files.copy(source, path.resolve(DATABASE));
+    System.out.println("Copied " + source + ", which the start will check");
+    return List.of("Unless a peer has them, repeat all later writes, erasures and revocations");
   }
 
-  private static List<Path> contents(Path folder) {
-    return Stream.ofNullable(folder.toFile().list())
-        .flatMap(Stream::of)
-        .map(folder::resolve)
-        .toList();
-  }
-
-  private static void move(List<Path> all, Path to) throws IOException {
-    for (Path one : all) {
-      Files.move(one, Files.createDirectories(to).resolve(one.getFileName()));
-    }
-  }
-
-  private void restore(RestorePlan plan, DataFolder data)
+  private List<String> restore(RestorePlan plan, DataFolder data)
       throws IOException, InterruptedException, RunFailure {
-
-    plan.files().restoreHome(path).forEach(one -> System.err.println("warning: " + one));
+    System.out.println("Restoring " + plan.series());
+    NodeFiles files = asked.copy() ? plan.files().forCopy() : plan.files();
+    List<String> differences = files.restoreHome(path);
+    if (asked.strict() && !differences.isEmpty()) {
+      throw new RunFailure("not everything can be restored: " + String.join("; ", differences));
+    }
+    differences.forEach(one -> System.err.println("warning: " + one));
+    files
+        .home()
+        .filter(original -> !asked.copy() && !original.equals(path))
+        .filter(original -> Files.exists(original.resolve("n1")))
+        .ifPresent(
+            original ->
+                System.err.println(
+                    "warning: %s still has the original node. Never start both; for a test, restore with --copy"
+                        .formatted(original)));
+    // Beside the user's files in n1, the launcher would take the new database for an existing one.
+    Secrets.file(path.resolve("database-password"));
     // The backup of a WAR on the user's own server has no file of settings.
     DataFolder.open(path, home);
     Map<String, String> changes = new TreeMap<>();
@@ -200,7 +245,9 @@ final class Restore {
       data.settings(Map.of()).stringPropertyNames().stream()
           .filter(name -> name.matches(OF_THE_ORIGINAL))
           .forEach(name -> changes.put(name, ""));
-      System.out.println("The copy goes without the settings " + changes.keySet());
+      if (!changes.isEmpty()) {
+        System.out.println("The copy goes without " + String.join(", ", changes.keySet()));
+      }
     }
     if (!plan.node().equals("n1")) {
       changes.put("parley.node-id", plan.node());
@@ -219,13 +266,18 @@ final class Restore {
                 until.map(Instant::toString).orElse(""),
                 "parley.restore.copy",
                 Boolean.toString(asked.copy()),
+                "parley.restore.strict",
+                Boolean.toString(asked.strict()),
+                "parley.restore.reapply",
+                Boolean.toString(asked.reapply()),
                 "parley.backup.passphrase-file",
                 asked.passphraseFile().map(Path::toString).orElse("")));
     settings.putIfAbsent("parley.sinks.secrets", path.resolve("sink-secrets").toString());
     // The new machine may not have its address yet.
     settings.remove(Address.SETTING);
     List<String> jvm = Server.prepare(settings, data, false);
-    RestoreRun.run(Launch.ofDistribution(home, path, jvm, ""), Server.forLauncher(settings));
+    List<String> steps =
+        RestoreRun.run(Launch.ofDistribution(home, path, jvm, ""), Server.forLauncher(settings));
     if (asked.copy()) {
       // With new secrets, the original's peers and clients refuse it.
       for (String secret : List.of("secret", "tls/secret", "tls/https.p12")) {
@@ -239,5 +291,6 @@ final class Restore {
               + backups
               + "; mount that, or start it with another --backup");
     }
+    return steps;
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.run.dist;
 
+import io.parley.persistence.h2.BackupFolder;
 import io.parley.run.Cluster;
 import io.parley.run.RunFailure;
 import io.parley.run.Secrets;
@@ -17,11 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Runs the launcher with the distribution's files and the settings of a data folder. */
 public final class Server {
   private static final String JVM = "parley.run.jvm";
+  private static final int DISK_WAIT_SECONDS = 3;
 
   /** The launcher has defaults for these settings, which a node would prefer to a variable. */
   private static final Pattern OVERRIDDEN =
@@ -92,6 +96,7 @@ public final class Server {
       }
       Address.explain(settings, data, System.out);
       backupWarning(settings).ifPresent(System.err::println);
+      diskWarning(settings, data).ifPresent(System.err::println);
       Cluster.run(Launch.ofDistribution(home, data.path(), jvm, command), forLauncher(settings));
     }
   }
@@ -114,6 +119,7 @@ public final class Server {
     Cluster.check(forLauncher(settings), stopped);
     Address.explain(settings, data, System.err);
     backupWarning(settings).ifPresent(System.err::println);
+    diskWarning(settings, data).ifPresent(System.err::println);
     System.out.print(ServiceUnit.of(home, data, settings));
   }
 
@@ -127,6 +133,29 @@ public final class Server {
         ? Optional.of(
             "warning: the backup is not encrypted and has the node's keys, so whoever can read it can act as an administrator. To encrypt it, add --passphrase-file FILE")
         : Optional.empty();
+  }
+
+  /** A share that is down must not hold the start up, and the node's status warns too. */
+  static Optional<String> diskWarning(Properties settings, DataFolder data) {
+    boolean scheduled =
+        Boolean.parseBoolean(settings.getProperty("parley.backup.continuous", "").strip())
+            || !settings.getProperty("parley.backup.interval", "").isBlank();
+    if (!scheduled
+        || Boolean.parseBoolean(settings.getProperty("parley.backup.same-disk", "").strip())) {
+      return Optional.empty();
+    }
+    Path folder = data.path().resolve(settings.getProperty("parley.backup.folder", "").strip());
+    return CompletableFuture.supplyAsync(
+            () -> new BackupFolder(folder, "").sameDisk(data.path()).map(one -> "warning: " + one),
+            Server::inBackground)
+        .completeOnTimeout(Optional.empty(), DISK_WAIT_SECONDS, TimeUnit.SECONDS)
+        .join();
+  }
+
+  private static void inBackground(Runnable work) {
+    Thread thread = new Thread(work);
+    thread.setDaemon(true);
+    thread.start();
   }
 
   /** Completes and checks the settings, and returns the options of the node's JVM. */

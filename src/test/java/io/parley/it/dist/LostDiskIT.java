@@ -100,6 +100,7 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
                 + day
                 + " --policy policy");
       }
+      goBackBeforeAnErasure();
       restoreACopy();
     }
   }
@@ -167,6 +168,27 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
     }
   }
 
+  private void goBackBeforeAnErasure() throws Exception {
+    sell("2020-02-01", "ann", 2_000_000);
+    eventually("ann at hq", () -> assertHas("2020-02-01", run("hq search sales --key ann")));
+    String token = run("shop tokens create stolen --role reader -o stolen").split("[ ,]", -1)[1];
+    run("shop backup");
+    Instant before = Instant.now();
+    run("shop tokens revoke " + token + "; shop erase --key ann --reason asked --wait");
+    running.get("shop").stop();
+    assertHas(" to ", run(restore("shop", "shop") + " --list"));
+    run("echo mine > shop/n1/data/shop.mv.db");
+    String said = run(restore("shop", "shop") + " --replace --strict --until " + before);
+    assertHas("1 erasure and 1 revocation", said);
+    assertTrue(said.lines().count() <= 12, said);
+    assertEquals("mine", run("cat shop/n1/data/shop.mv.db; rm -r shop/replaced-*").strip());
+    assertFalse(run("cat shop/n1/log/server.log").contains("the restore is finished"));
+    assertHas("the same disk", start("shop", "").ready().output());
+    assertFalse(run("shop tail sales --from-beginning --raw").contains("2000000"));
+    assertHas("revoked", run("! shop tail sales --token-file stolen"));
+    assertHas("the same disk", run("shop status"));
+  }
+
   private void restoreACopy() throws Exception {
     run(
         "shop sinks define hook --stream none --secret hook --webhook http://127.0.0.1:"
@@ -180,6 +202,8 @@ echo '{"streams":["sales"],"time":"/day","period":"day","values":{"sum":{"sum":"
     assertHas("paused", run("shop link"));
     assertHas("paused", run("shop sinks"));
     assertHas("no continuous backup", run("shop status"));
+    assertHas("test copy", run("shop status"));
+    run("test ! -e shop/backup-passphrase; ! cmp -s shop/n1.key shop/replaced-*/n1.key");
   }
 
   private long files() throws Exception {

@@ -54,6 +54,7 @@ class ServerTest {
     "--address localhost --certificate pom.xml, want a PEM file",
     "--join LICENSE, invite has written",
     "restore, needs a FOLDER",
+    "--strict, start does not take --strict",
     "-Dparley.run.server=payara, only wildfly",
     "-Dparley.run.dwh=postgresql, no PostgreSQL"
   })

@@ -2,7 +2,10 @@ package io.parley.app.statement.service;
 
 import io.parley.app.view.service.View;
 import io.parley.app.view.service.Views;
+import io.parley.json.DefinitionJson;
 import io.parley.node.state.DefinitionService;
+import io.parley.replica.Store;
+import io.parley.replica.internal.Definition;
 import java.util.Collection;
 import java.util.List;
 
@@ -44,6 +47,20 @@ final class Restores {
                         + " of its periods with parley close")
                     .formatted(view.name()))
         .toList();
+  }
+
+  /** The step that ends the hold of a restored store's views. No node runs on it yet. */
+  static List<String> steps(Store store) {
+    List<String> held =
+        DefinitionService.stored(store, Views.KIND).stream()
+            .filter(view -> DefinitionJson.parse(view.json()).get("grace") != null)
+            .map(Definition::name)
+            .toList();
+    return held.isEmpty()
+        ? List.of()
+        : List.of(
+            "Compare parley periods with your invoices, and close one period of %s with parley close. Until then, none closes by itself"
+                .formatted(String.join(" and of ", held)));
   }
 
   /** Finds the views that are held, and tells the other nodes if they do not know of it yet. */

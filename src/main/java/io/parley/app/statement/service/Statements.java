@@ -396,4 +396,9 @@ public final class Statements implements BilledPeriods, StatementHolds {
     }
     return warnings;
   }
+
+  /** As {@link io.parley.node.backup.RestoredApplications#stepsAfterRestore}. */
+  public static List<String> stepsAfterRestore(Store store) {
+    return Restores.steps(store);
+  }
 }

@@ -3,17 +3,21 @@ package io.parley.app.site.service.hub;
 import com.google.protobuf.ByteString;
 import io.parley.app.site.LinkException;
 import io.parley.app.site.Secret;
+import io.parley.app.site.Wire;
 import io.parley.app.site.exchange.SharedRecords;
 import io.parley.app.site.proto.SiteAccess;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
 
 /** The sites' tokens, credentials and revocations. Only hashes are stored. Thread-safe. */
 record Credentials(SharedRecords records) {
+  private static final String PREFIX = "access/";
+
   private static String record(String site) {
-    return "access/" + site;
+    return PREFIX + site;
   }
 
   SiteAccess of(String site) {
@@ -66,6 +70,24 @@ record Credentials(SharedRecords records) {
   static Stamp revoke(WriteBatch batch, String site) {
     return SharedRecords.write(
         batch, record(site), of(batch, site).toBuilder().setRevoked(true).build());
+  }
+
+  /** Takes over the later records that end a restored site's access, and returns their number. */
+  static int revokeAgain(WriteBatch batch, Map<String, byte[]> records) {
+    int count = 0;
+    for (var record : records.entrySet()) {
+      if (record.getKey().startsWith(PREFIX)) {
+        SiteAccess restored = of(batch, record.getKey().substring(PREFIX.length()));
+        SiteAccess later = Wire.decode(SiteAccess.parser(), record.getValue(), 0);
+        if (!restored.getTokenHash().isEmpty()
+            && !restored.getRevoked()
+            && (later.getRevoked() || !later.getTokenHash().equals(restored.getTokenHash()))) {
+          SharedRecords.write(batch, record.getKey(), later);
+          count++;
+        }
+      }
+    }
+    return count;
   }
 
   /** Uses up a token, and returns false if it was used for this credential before. */

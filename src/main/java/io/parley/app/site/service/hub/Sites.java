@@ -27,6 +27,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
 import io.parley.replica.internal.Patterns;
 import java.util.Collection;
@@ -130,6 +131,11 @@ public final class Sites implements SiteReports {
   public Write<Stamp> revoking(String name) {
     var unused = directory.get(name);
     return Host.atomic(batch -> Credentials.revoke(batch, name), 0);
+  }
+
+  /** As {@link io.parley.node.backup.RestoredApplications#revokeAgain}. */
+  public static int revokeAgain(WriteBatch batch, Map<String, byte[]> later) {
+    return Credentials.revokeAgain(batch, later);
   }
 
   /** Its entries, position and keys stay, so a site of the same name doubles nothing. */

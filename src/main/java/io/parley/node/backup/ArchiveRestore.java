@@ -1,0 +1,67 @@
+package io.parley.node.backup;
+
+import io.parley.archive.ObjectStore;
+import io.parley.archive.store.FolderStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Returns the objects that an archive folder lacks, as a restore meets their versions in order.
+ *
+ * <p>An object that has survived may be newer than the backup's, and the older one would bring
+ * erased bodies back. So a later version replaces an object only if that was missing, or equal to
+ * an earlier version. The same rule lets an interrupted restore continue.
+ */
+final class ArchiveRestore {
+  private final Optional<Path> folder;
+
+  /** The keys whose objects are as the backup last had them. */
+  private final Set<String> followed = new HashSet<>();
+
+  private @Nullable ObjectStore store;
+
+  ArchiveRestore(Optional<Path> folder) {
+    this.folder = folder;
+  }
+
+  void put(String key, byte[] bytes) throws IOException {
+    ObjectStore archive = store();
+    Optional<byte[]> present = archive.get(key).map(ObjectStore.Stored::bytes);
+    if (present.filter(one -> Arrays.equals(one, bytes)).isPresent()) {
+      followed.add(key);
+    } else if (present.isEmpty() || followed.contains(key)) {
+      followed.add(key);
+      archive.delete(key);
+      archive.put(key, bytes, null);
+    }
+  }
+
+  void delete(String key) throws IOException {
+    if (followed.contains(key)) {
+      store().delete(key);
+    }
+  }
+
+  private ObjectStore store() throws IOException {
+    if (store == null) {
+      Path root =
+          folder.orElseThrow(
+              () ->
+                  new IOException("the backup has an archive; set parley.archive.url to a folder"));
+      if (!Files.isDirectory(root)) {
+        throw new IOException(
+            "the backup has an archive, and its folder "
+                + root
+                + " is missing; create or mount it");
+      }
+      store = new FolderStore(root);
+    }
+    return store;
+  }
+}

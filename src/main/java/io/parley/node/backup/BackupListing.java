@@ -1,0 +1,133 @@
+package io.parley.node.backup;
+
+import io.parley.crdt.VersionVector;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says what a folder has, to somebody who looks for a backup or a time. */
+final class BackupListing {
+  private static final String ANY_BACKUP = ".+-\\d{8}T[\\d.]+Z\\.(full|mv\\.db)";
+
+  private BackupListing() {}
+
+  /** A node's id means its latest series, and a series' name means that series. */
+  static Series choose(Path folder, Map<String, Series> all, String node) throws IOException {
+    if (all.containsKey(node)) {
+      return all.get(node);
+    }
+    List<Series> latest = latest(all);
+    List<Series> fitting =
+        latest.stream()
+            .filter(one -> node.isEmpty() || Series.node(one.name()).equals(node))
+            .toList();
+    if (fitting.size() == 1) {
+      return fitting.get(0);
+    }
+    throw new IOException(
+        folder
+            + (all.isEmpty()
+                ? " has no continuous backup" + nearby(folder)
+                : latest.stream()
+                    .map(BackupListing::title)
+                    .collect(
+                        Collectors.joining(
+                            ", ",
+                            " has the backups ",
+                            "; choose one with --node or parley.restore.node"))));
+  }
+
+  private static List<Series> latest(Map<String, Series> all) {
+    return all.values().stream().filter(one -> !one.hasSuccessor(all)).toList();
+  }
+
+  private static String title(Series series) {
+    return Stream.concat(
+            series
+                .end()
+                .map(
+                    end ->
+                        "%d writes up to %s"
+                            .formatted(
+                                VersionVector.EMPTY.lacks(end.version()),
+                                LocalTimes.format(end.time())))
+                .stream(),
+            series.parent().map(parent -> "restored from " + parent.series()).stream())
+        .reduce((one, other) -> one + ", " + other)
+        .map(facts -> series.name() + " (" + facts + ")")
+        .orElse(series.name());
+  }
+
+  static List<String> of(Path folder, String passphrase, LongConsumer progress) throws IOException {
+    Map<String, Series> all = Series.read(folder, any -> true);
+    List<String> lines = new ArrayList<>();
+    for (Series latest : latest(all)) {
+      lines.add(title(latest));
+      for (Series series : latest.history(all)) {
+        for (RestorePlan.Candidate one : RestorePlan.candidates(series)) {
+          lines.add("  " + times(series, one, passphrase, progress));
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static String times(
+      Series series, RestorePlan.Candidate one, String passphrase, LongConsumer progress) {
+    Chain chain;
+    try {
+      chain = RestorePlan.open(one.full(), passphrase);
+    } catch (IOException e) {
+      // The times are not encrypted.
+      chain = new Chain(one.full(), "");
+      return range(chain, one, chain.claimedTime(chain.lastPart()).orElse(one.began()))
+          + (chain.keyOf(0) == Chain.Key.PLAIN
+              ? ", not checked: it has no passphrase"
+              : ", not checked: it needs its passphrase");
+    }
+    RestorePlan plan = new RestorePlan(series, chain, one.known());
+    plan.extend(Instant.MAX, progress);
+    return Stream.concat(
+            Stream.of(plan.last < 0 ? "nothing" : range(chain, one, plan.time())),
+            plan.faults().stream())
+        .collect(Collectors.joining(": "));
+  }
+
+  private static String range(Chain chain, RestorePlan.Candidate one, Instant end) {
+    return "%s to %s"
+        .formatted(
+            LocalTimes.format(chain.claimedTime(0).orElse(one.began())), LocalTimes.format(end));
+  }
+
+  /** Looks one folder up and two down. */
+  static String nearby(Path folder) {
+    File given = folder.toAbsolutePath().toFile();
+    List<File> below = folders(given).toList();
+    return Stream.of(
+            Stream.ofNullable(given.getParentFile()),
+            below.stream(),
+            below.stream().flatMap(BackupListing::folders))
+        .flatMap(some -> some)
+        .filter(
+            one ->
+                Stream.ofNullable(one.list())
+                    .flatMap(Stream::of)
+                    .anyMatch(name -> name.matches(ANY_BACKUP)))
+        .map(File::toString)
+        .sorted()
+        .reduce((one, other) -> one + " or " + other)
+        .map(found -> "; name the folder " + found)
+        .orElse("");
+  }
+
+  private static Stream<File> folders(File parent) {
+    return Stream.ofNullable(parent.listFiles(File::isDirectory)).flatMap(Stream::of);
+  }
+}

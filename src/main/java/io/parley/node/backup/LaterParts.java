@@ -1,0 +1,152 @@
+package io.parley.node.backup;
+
+import io.parley.crdt.VersionVector;
+import io.parley.export.ExportException;
+import io.parley.export.Importer;
+import io.parley.persistence.admin.LocalRows;
+import io.parley.replica.Cell;
+import io.parley.replica.CellKinds;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.UserCell;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the intact parts that a restore does not merge, because they are too late or follow a
+ * damaged one. It keeps what {@link Revocations} needs of them.
+ */
+final class LaterParts {
+  /** The erasures, and the latest write of each definition, user and record. */
+  final List<ErasureCell> erasures = new ArrayList<>();
+
+  final Map<String, NamedCell> definitions = new HashMap<>();
+  final Map<String, NamedCell> users = new HashMap<>();
+  final Map<String, NamedCell> records = new HashMap<>();
+
+  private final RestorePlan plan;
+  private final VersionVector restored;
+  private final LongConsumer progress;
+  private final FileReads reads = FileReads.cached();
+  private final List<String> unread = new ArrayList<>();
+  private @Nullable Map<String, LocalRows.User> ownUsers;
+  private long firstWrite = Long.MAX_VALUE;
+  private boolean any;
+
+  private LaterParts(RestorePlan plan, VersionVector restored, LongConsumer progress) {
+    this.plan = plan;
+    this.restored = restored;
+    this.progress = progress;
+  }
+
+  static LaterParts read(
+      RestorePlan plan, String passphrase, VersionVector restored, LongConsumer progress) {
+    LaterParts later = new LaterParts(plan, restored, progress);
+    later.read(plan.chain, plan.last + 1, plan.end);
+    for (RestorePlan.Candidate one : plan.later) {
+      try {
+        Chain chain = RestorePlan.open(one.full(), passphrase);
+        later.read(chain, 0, Math.max(one.known(), chain.lastPart()));
+      } catch (IOException e) {
+        later.any = true;
+        later.unread.add(one.full() + " has another passphrase");
+      }
+    }
+    return later;
+  }
+
+  private void read(Chain chain, long first, long last) {
+    for (long part = first; part <= last; part++) {
+      any = true;
+      try {
+        chain.verify(chain.file(part), part, reads, progress);
+        try (ZipInputStream zip = chain.read(part, progress)) {
+          read(zip);
+        }
+        // A full backup has all erasures and revocations before it.
+        if (part == 0) {
+          unread.clear();
+        }
+      } catch (IOException | ExportException e) {
+        unread.add(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  private void read(ZipInputStream zip) throws IOException {
+    for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+      if (entry.getName().equals("local")) {
+        ownUsers = usersIn(zip.readAllBytes());
+      } else if (entry.getName().equals("export")) {
+        Importer.readCells(zip, this::note);
+        return;
+      }
+    }
+  }
+
+  /** The node's own users in the entry {@code local} of a part. */
+  static Map<String, LocalRows.User> usersIn(byte[] local) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(local));
+    var unused = NodeFiles.read(in);
+    return LocalRows.users(in);
+  }
+
+  private void note(Cell cell) {
+    if (cell.version() <= restored.get(cell.origin()) || ChainWriter.isHeartbeat(cell)) {
+      return;
+    }
+    // A peer's write may have arrived long after its time.
+    if (cell.origin().node().equals(plan.node())) {
+      firstWrite = Math.min(firstWrite, cell.timestamp());
+    }
+    if (cell instanceof ErasureCell erasure) {
+      erasures.add(erasure);
+    } else if (cell instanceof UserCell user) {
+      keepLatest(users, user);
+    } else if (cell instanceof NamedCell named) {
+      if (named.kind().tag() == CellKinds.definitions().kind().tag()) {
+        keepLatest(definitions, named);
+      } else if (named.kind().tag() == CellKinds.records().kind().tag()) {
+        keepLatest(records, named);
+      }
+    }
+  }
+
+  private static void keepLatest(Map<String, NamedCell> all, NamedCell cell) {
+    all.merge(cell.name(), cell, (one, other) -> other.timestamp() < one.timestamp() ? one : other);
+  }
+
+  /** Whether the backup goes on after the restored time. */
+  boolean exist() {
+    return any;
+  }
+
+  /** The node's own users as the backup last had them, if they have changed. */
+  Optional<Map<String, LocalRows.User>> ownUsers() {
+    return Optional.ofNullable(ownUsers);
+  }
+
+  /** The time of the node's first write that is not restored. */
+  Optional<Instant> firstWrite() {
+    return firstWrite == Long.MAX_VALUE
+        ? Optional.empty()
+        : Optional.of(Instant.EPOCH.plus(firstWrite, ChronoUnit.MICROS));
+  }
+
+  /** Why it may have missed an erasure or a revocation. */
+  Optional<String> unread() {
+    return unread.stream().findFirst();
+  }
+}

@@ -1,0 +1,147 @@
+package io.parley.node.backup;
+
+import io.parley.persistence.h2.BackupFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * Watches the other {@link Series} with this node's id in its backup folder. One thread may touch
+ * the folder, and any thread may read the results.
+ *
+ * <p>Those that this node succeeds are <b>inherited</b>, and its schedule deletes them like its own
+ * older chains. It deletes no other series, because that may be all that is left of a lost disk.
+ * But no erasure reaches those either, so it names them.
+ *
+ * <p>Shops with the same node id may share a folder. So a series counts as a former disk's only if
+ * it has had no write since this database began its own, and every node answers a new series with
+ * an increment to show that it is alive.
+ */
+final class OtherSeries {
+  private final Path folder;
+  private final String own;
+  private final Optional<Series.Parent> parent;
+  private final Instant since;
+
+  private Set<String> names = Set.of();
+  private volatile List<Series> inherited = List.of();
+  private volatile List<String> warnings = List.of();
+
+  /**
+   * @param since when this database began its series
+   */
+  OtherSeries(Path folder, String own, Optional<Series.Parent> parent, Instant since) {
+    this.folder = folder;
+    this.own = own;
+    this.parent = parent;
+    this.since = since;
+  }
+
+  /** Tells restores what this node was restored from. Call it before a full backup. */
+  void writeParent() throws IOException {
+    if (parent.isPresent() && !parent.equals(Series.Parent.read(folder, own))) {
+      BackupFolder.replace(
+          Series.Parent.file(folder, own), draft -> Files.writeString(draft, parent.get().text()));
+    }
+  }
+
+  /**
+   * Returns whether a series has appeared.
+   *
+   * @param thorough whether to read the series again even if their names are the same
+   */
+  boolean look(boolean thorough) throws IOException {
+    Set<String> now =
+        Series.names(folder).keySet().stream().filter(this::isOther).collect(Collectors.toSet());
+    boolean appeared = !names.containsAll(now);
+    if (thorough || !names.equals(now)) {
+      review(Series.read(folder, this::isOther));
+    }
+    names = now;
+    return appeared;
+  }
+
+  private boolean isOther(String series) {
+    return !series.equals(own) && Series.node(series).equals(Series.node(own));
+  }
+
+  private void review(SortedMap<String, Series> all) {
+    List<Series> history =
+        new Series(folder, own, List.of(), Optional.empty(), parent).history(all);
+    List<String> found = new ArrayList<>();
+    for (Series one : all.values()) {
+      if (!history.contains(one) && !one.hasSuccessor(all)) {
+        describe(one).ifPresent(text -> found.add(text + removal(one, history, all)));
+      }
+    }
+    inherited = List.copyOf(history.subList(1, history.size()));
+    warnings = List.copyOf(found);
+  }
+
+  private Optional<String> describe(Series one) {
+    String last = LocalTimes.format(one.written());
+    if (parent.filter(link -> link.series().equals(one.name())).isPresent()) {
+      return Optional.of(
+          ("this node was restored from %s, whose node went on writing until %s. The two have the"
+                  + " same keys, so stop one, and use restore --copy for a test")
+              .formatted(one.name(), last));
+    }
+    if (one.isChildOf(own)) {
+      return Optional.of(
+          ("%s is of a node that was restored from this one's backup, and has the same keys. Stop"
+                  + " one of the two, and use restore --copy for a test")
+              .formatted(one.name()));
+    }
+    return Optional.of(
+            "%s has the backups of a former disk, which end at %s".formatted(one.name(), last))
+        .filter(text -> !one.written().isAfter(since));
+  }
+
+  private String removal(Series one, List<Series> kept, Map<String, Series> all) {
+    return one.history(all).stream()
+        .filter(series -> !kept.contains(series))
+        .map(series -> "'" + folder.resolve(series.name()).toString().replace("'", "'\\''") + "'*")
+        .collect(
+            Collectors.joining(
+                " ",
+                ". No schedule deletes those backups, and no erasure reaches them. Once nobody"
+                    + " needs them, run: rm -r ",
+                ""));
+  }
+
+  /** One for each series that keeps erased data until somebody deletes it. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  /** The inherited full backups, and when each began. */
+  Map<Path, Instant> inherited() {
+    Map<Path, Instant> all = new HashMap<>();
+    inherited.forEach(one -> one.fulls().forEach(full -> all.put(full, one.began(full))));
+    return all;
+  }
+
+  /** Leaves this many of the inherited chains. */
+  void prune(int keep) throws IOException {
+    var unused = look(true);
+    int left = keep;
+    for (Series one : inherited) {
+      var ignored = one.files().prune(left, Instant.EPOCH, one.written());
+      if (left == 0) {
+        Files.deleteIfExists(Position.file(folder, one.name()));
+        Files.deleteIfExists(Series.Parent.file(folder, one.name()));
+      }
+      left = Math.max(0, left - one.fulls().size());
+    }
+    unused = look(true);
+  }
+}

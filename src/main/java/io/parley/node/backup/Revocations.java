@@ -1,0 +1,206 @@
+package io.parley.node.backup;
+
+import io.parley.access.Role;
+import io.parley.export.internal.PendingErasures;
+import io.parley.merkle.Hash;
+import io.parley.node.state.DefinitionService;
+import io.parley.persistence.admin.LocalRows;
+import io.parley.replica.CellKinds;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Replica;
+import io.parley.replica.UserCell;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Definition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the erasures and revocations of the {@link LaterParts} to a restored replica, so that
+ * going back in time revives no erased person, revoked token or removed user.
+ *
+ * <p>They become writes of the node's new incarnation, because the log that first had them ends
+ * before them now. An erasure keeps its time, so it takes no entry that is written afterwards.
+ * Repeating all this changes nothing.
+ */
+final class Revocations {
+  private static final String OF_TOKENS = "token-revocation";
+
+  /** What makes two records the same erasure. */
+  private record Request(
+      Hash target,
+      @Nullable String stream,
+      @Nullable EntryRef entry,
+      @Nullable Object scope,
+      long time) {
+    static Request of(ErasureCell cell) {
+      return new Request(
+          cell.target(), cell.stream(), cell.entry(), cell.scope(), cell.absence().time());
+    }
+  }
+
+  private final Restorer.Parts node;
+  private final Replica replica;
+  private final LaterParts later;
+  private final boolean applies;
+  private int erasures;
+  private int revocations;
+  private int changedUsers;
+
+  /**
+   * @param applies false if it should only count them
+   */
+  Revocations(Restorer.Parts node, Replica replica, LaterParts later, boolean applies) {
+    this.node = node;
+    this.replica = replica;
+    this.later = later;
+    this.applies = applies;
+  }
+
+  /** Takes the node's own users as they were restored. */
+  void run(Map<String, LocalRows.User> ownUsers) {
+    erase();
+    write(this::revokeTokens);
+    write(this::removeUsers);
+    Map<String, byte[]> records = new HashMap<>();
+    later.records.forEach((name, cell) -> records.put(name, CellKinds.records().value(cell)));
+    write(batch -> revocations += node.applications().revokeAgain(batch, records));
+    later.ownUsers().ifPresent(last -> removeOwnUsers(ownUsers, last));
+  }
+
+  private void erase() {
+    Map<Request, ErasureCell> missing = new LinkedHashMap<>();
+    // Of two records of one erasure, the later spares more streams.
+    later.erasures.forEach(cell -> missing.put(Request.of(cell), cell));
+    replica.store().all(ErasureCell.KIND).forEach(cell -> missing.remove(Request.of(cell)));
+    Map<String, List<NamedCell>> byEntry = new HashMap<>();
+    later.records.forEach(
+        (name, cell) ->
+            byEntry
+                .computeIfAbsent(name.substring(name.indexOf('/') + 1), any -> new ArrayList<>())
+                .add(cell));
+    for (ErasureCell cell : missing.values()) {
+      EntryRef entry = cell.entry();
+      if (entry == null || entry.isCoveredBy(replica.state().version())) {
+        erasures++;
+        // The records that are named after an entry say how far its erasure reaches.
+        write(batch -> erase(batch, cell, byEntry.getOrDefault(String.valueOf(entry), List.of())));
+      }
+    }
+    PendingErasures.finish(replica);
+  }
+
+  private static void erase(WriteBatch batch, ErasureCell cell, List<NamedCell> records) {
+    batch.writeImplied(
+        stamp ->
+            new ErasureCell(
+                stamp,
+                cell.reason(),
+                cell.by(),
+                cell.target(),
+                cell.stream(),
+                cell.except(),
+                cell.entry(),
+                cell.absence().time(),
+                cell.narrowed(),
+                cell.scope()));
+    var kind = CellKinds.records();
+    for (NamedCell record : records) {
+      List<? extends NamedCell> present = batch.named(kind.kind(), record.name());
+      batch.writeImplied(stamp -> kind.cell(stamp, record.name(), present, kind.value(record)));
+    }
+  }
+
+  private void revokeTokens(WriteBatch batch) {
+    for (NamedCell cell : later.definitions.values()) {
+      Definition one = CellKinds.definitions().read(cell);
+      if (one != null
+          && one.kind().equals(OF_TOKENS)
+          && DefinitionService.present(batch, OF_TOKENS, one.name()).isEmpty()) {
+        revocations++;
+        DefinitionService.record(batch, OF_TOKENS, one.name(), one.json());
+      }
+    }
+  }
+
+  private void removeUsers(WriteBatch batch) {
+    for (NamedCell cell : later.users.values()) {
+      if (batch.named(UserCell.KIND, cell.name()).stream().noneMatch(UserCell::live)) {
+        continue;
+      }
+      if (cell.live()) {
+        changedUsers++;
+      } else {
+        revocations++;
+        batch.writeImplied(stamp -> new UserCell(stamp, cell.name(), null, List.of()));
+      }
+    }
+  }
+
+  private void removeOwnUsers(
+      Map<String, LocalRows.User> restored, Map<String, LocalRows.User> last) {
+    Set<String> staying = new HashSet<>(restored.keySet());
+    staying.retainAll(last.keySet());
+    // An administrator's replacement may be among the writes that are lost.
+    boolean hasAdministrator =
+        restored.values().stream().anyMatch(one -> staying.contains(one.name()) && isAdmin(one));
+    for (LocalRows.User user : restored.values()) {
+      if (staying.contains(user.name()) || (isAdmin(user) && !hasAdministrator)) {
+        changedUsers += user.equals(last.get(user.name())) ? 0 : 1;
+      } else {
+        revocations++;
+        if (applies) {
+          node.rows().deleteUser(user.name());
+        }
+      }
+    }
+  }
+
+  private static boolean isAdmin(LocalRows.User user) {
+    return user.roles().contains(Role.ADMIN.label());
+  }
+
+  private void write(Consumer<WriteBatch> work) {
+    WriteBatch batch = replica.begin(node.time().getAsLong());
+    work.accept(batch);
+    if (applies && !batch.isEmpty()) {
+      replica.store().write(batch.changes());
+      replica.install(batch);
+    }
+  }
+
+  /** Adds what it has done, and what is left to a person. */
+  void report(RestoreReport report) {
+    String counts =
+        "%d erasure%s and %d revocation%s of tokens, users or sites"
+            .formatted(
+                erasures, erasures == 1 ? "" : "s", revocations, revocations == 1 ? "" : "s");
+    if (erasures + revocations > 0) {
+      report.fact(
+          applies
+              ? "Applied again from after that time: " + counts
+              : "Undone as you asked: " + counts);
+    }
+    if (changedUsers > 0) {
+      report.step(
+          "Repeat the later changes to the passwords and rights of %d user%s"
+              .formatted(changedUsers, changedUsers == 1 ? "" : "s"));
+    }
+    later
+        .unread()
+        .filter(cause -> applies)
+        .ifPresent(
+            cause ->
+                report.fault(
+                    "Erasures and revocations may be undone"
+                        + (report.mentions(cause) ? " too" : ", because " + cause)));
+  }
+}

@@ -1,0 +1,61 @@
+package io.parley.persistence.h2;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells whether the loss of one disk would take two folders. */
+@NullMarked
+final class Disks {
+  private Disks() {}
+
+  /** On Linux, this also holds for two partitions, volumes or subvolumes of one disk. */
+  static boolean areShared(Path one, Path other) throws IOException {
+    if (!one.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+      return Files.getFileStore(one).equals(Files.getFileStore(other));
+    }
+    return device(one) == device(other) || !Collections.disjoint(disks(one), disks(other));
+  }
+
+  private static long device(Path folder) throws IOException {
+    return (Long) Files.getAttribute(folder, "unix:dev");
+  }
+
+  private static Set<Path> disks(Path folder) throws IOException {
+    long device = device(folder);
+    long major = (device >> 8) & 0xfff;
+    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+    Set<Path> all = below(Path.of("/sys/dev/block", major + ":" + minor));
+    // Btrfs gives each subvolume a number of its own, so only the mount names the device.
+    String source = Files.getFileStore(folder).name();
+    if (source.startsWith("/dev/")) {
+      Path named = Files.exists(Path.of(source)) ? Path.of(source).toRealPath() : Path.of(source);
+      all.addAll(below(Path.of("/sys/class/block", String.valueOf(named.getFileName()))));
+    }
+    return all;
+  }
+
+  /** The whole disks under a block device's folder in sysfs. */
+  static Set<Path> below(Path block) throws IOException {
+    Set<Path> all = new HashSet<>();
+    if (Files.isDirectory(block)) {
+      Path device = block.toRealPath();
+      if (Files.exists(device.resolve("partition"))) {
+        return below(device.resolveSibling(""));
+      }
+      Path lower = device.resolve("slaves");
+      for (String name : Objects.requireNonNullElse(lower.toFile().list(), new String[0])) {
+        all.addAll(below(lower.resolve(name)));
+      }
+      if (all.isEmpty()) {
+        all.add(device);
+      }
+    }
+    return all;
+  }
+}

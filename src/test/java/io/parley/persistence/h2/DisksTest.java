@@ -1,0 +1,41 @@
+package io.parley.persistence.h2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class DisksTest {
+  @TempDir Path folder;
+
+  @Test
+  void aFolderBesideTheDataIsOnTheSameDisk() throws IOException {
+    var backups = new BackupFolder(Files.createDirectory(folder.resolve("usb")), "a");
+    assertTrue(backups.sameDisk(folder).orElseThrow().contains("the same disk"));
+    assertEquals(Optional.empty(), new BackupFolder(folder.resolve("none"), "a").sameDisk(folder));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void anotherFileSystemIsNot() {
+    assertEquals(Optional.empty(), new BackupFolder(Path.of("/proc"), "a").sameDisk(folder));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aVolumeOnAPartitionIsOnThatPartitionsDisk() throws IOException {
+    Path partition = Files.createDirectories(folder.resolve("sda/sda2"));
+    Files.createFile(partition.resolve("partition"));
+    Path lower = Files.createDirectories(folder.resolve("dm-0/slaves"));
+    Files.createSymbolicLink(lower.resolve("sda2"), partition);
+    assertEquals(Set.of(folder.resolve("sda").toRealPath()), Disks.below(folder.resolve("dm-0")));
+  }
+}
