@@ -5,20 +5,21 @@ import io.parley.export.ExportException;
 import io.parley.export.Importer;
 import io.parley.persistence.admin.LocalRows;
 import io.parley.replica.Cell;
-import io.parley.replica.CellKinds;
-import io.parley.replica.ErasureCell;
+import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
-import io.parley.replica.UserCell;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -29,12 +30,8 @@ import org.jspecify.annotations.Nullable;
  * damaged one. It keeps what {@link Revocations} needs of them.
  */
 final class LaterParts {
-  /** The erasures, and the latest write of each definition, user and record. */
-  final List<ErasureCell> erasures = new ArrayList<>();
-
-  final Map<String, NamedCell> definitions = new HashMap<>();
-  final Map<String, NamedCell> users = new HashMap<>();
-  final Map<String, NamedCell> records = new HashMap<>();
+  /** The cells that no later one replaces, by their kind's tag and their name. */
+  private final Map<Integer, Map<String, List<NamedCell>>> kept = new HashMap<>();
 
   private final RestorePlan plan;
   private final VersionVector restored;
@@ -49,6 +46,7 @@ final class LaterParts {
     this.plan = plan;
     this.restored = restored;
     this.progress = progress;
+    Revocations.KINDS.forEach(kind -> kept.put(kind.tag(), new TreeMap<>()));
   }
 
   static LaterParts read(
@@ -111,21 +109,27 @@ final class LaterParts {
     if (cell.origin().node().equals(plan.node())) {
       firstWrite = Math.min(firstWrite, cell.timestamp());
     }
-    if (cell instanceof ErasureCell erasure) {
-      erasures.add(erasure);
-    } else if (cell instanceof UserCell user) {
-      keepLatest(users, user);
-    } else if (cell instanceof NamedCell named) {
-      if (named.kind().tag() == CellKinds.definitions().kind().tag()) {
-        keepLatest(definitions, named);
-      } else if (named.kind().tag() == CellKinds.records().kind().tag()) {
-        keepLatest(records, named);
+    if (cell instanceof NamedCell named && kept.containsKey(named.kind().tag())) {
+      List<NamedCell> rivals =
+          byName(named.kind()).computeIfAbsent(named.name(), any -> new ArrayList<>());
+      rivals.removeIf(one -> one.stamp().equals(named.stamp()) || named.replaces(one));
+      if (rivals.stream().noneMatch(one -> one.replaces(named))) {
+        rivals.add(named);
       }
     }
   }
 
-  private static void keepLatest(Map<String, NamedCell> all, NamedCell cell) {
-    all.merge(cell.name(), cell, (one, other) -> other.timestamp() < one.timestamp() ? one : other);
+  private Map<String, List<NamedCell>> byName(CellKind<?> kind) {
+    return Objects.requireNonNull(kept.get(kind.tag()));
+  }
+
+  /** The later cells of one of {@link Revocations#KINDS}, the oldest first. */
+  <C extends NamedCell> List<C> cells(CellKind<C> kind) {
+    return byName(kind).values().stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparingLong(NamedCell::timestamp))
+        .map(kind.type()::cast)
+        .toList();
   }
 
   /** Whether the backup goes on after the restored time. */

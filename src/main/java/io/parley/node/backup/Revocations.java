@@ -5,6 +5,7 @@ import io.parley.export.internal.PendingErasures;
 import io.parley.merkle.Hash;
 import io.parley.node.state.DefinitionService;
 import io.parley.persistence.admin.LocalRows;
+import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
@@ -13,13 +14,13 @@ import io.parley.replica.Replica;
 import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Definition;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,14 @@ import org.jspecify.annotations.Nullable;
  * Repeating all this changes nothing.
  */
 final class Revocations {
+  /** The kinds of the cells that it reads. */
+  static final List<CellKind<?>> KINDS =
+      List.of(
+          ErasureCell.KIND,
+          UserCell.KIND,
+          CellKinds.definitions().kind(),
+          CellKinds.records().kind());
+
   private static final String OF_TOKENS = "token-revocation";
 
   /** What makes two records the same erasure. */
@@ -67,38 +76,39 @@ final class Revocations {
 
   /** Takes the node's own users as they were restored. */
   void run(Map<String, LocalRows.User> ownUsers) {
-    erase();
+    Map<String, byte[]> records = new HashMap<>();
+    later
+        .cells(CellKinds.records().kind())
+        .forEach(cell -> records.put(cell.name(), CellKinds.records().value(cell)));
+    erase(records);
     write(this::revokeTokens);
     write(this::removeUsers);
-    Map<String, byte[]> records = new HashMap<>();
-    later.records.forEach((name, cell) -> records.put(name, CellKinds.records().value(cell)));
     write(batch -> revocations += node.applications().revokeAgain(batch, records));
     later.ownUsers().ifPresent(last -> removeOwnUsers(ownUsers, last));
   }
 
-  private void erase() {
+  private void erase(Map<String, byte[]> records) {
     Map<Request, ErasureCell> missing = new LinkedHashMap<>();
-    // Of two records of one erasure, the later spares more streams.
-    later.erasures.forEach(cell -> missing.put(Request.of(cell), cell));
+    later.cells(ErasureCell.KIND).forEach(cell -> missing.put(Request.of(cell), cell));
     replica.store().all(ErasureCell.KIND).forEach(cell -> missing.remove(Request.of(cell)));
-    Map<String, List<NamedCell>> byEntry = new HashMap<>();
-    later.records.forEach(
-        (name, cell) ->
+    Map<String, Map<String, byte[]>> byEntry = new HashMap<>();
+    records.forEach(
+        (name, value) ->
             byEntry
-                .computeIfAbsent(name.substring(name.indexOf('/') + 1), any -> new ArrayList<>())
-                .add(cell));
+                .computeIfAbsent(name.substring(name.indexOf('/') + 1), any -> new TreeMap<>())
+                .put(name, value));
     for (ErasureCell cell : missing.values()) {
       EntryRef entry = cell.entry();
       if (entry == null || entry.isCoveredBy(replica.state().version())) {
         erasures++;
         // The records that are named after an entry say how far its erasure reaches.
-        write(batch -> erase(batch, cell, byEntry.getOrDefault(String.valueOf(entry), List.of())));
+        write(batch -> erase(batch, cell, byEntry.getOrDefault(String.valueOf(entry), Map.of())));
       }
     }
     PendingErasures.finish(replica);
   }
 
-  private static void erase(WriteBatch batch, ErasureCell cell, List<NamedCell> records) {
+  private static void erase(WriteBatch batch, ErasureCell cell, Map<String, byte[]> records) {
     batch.writeImplied(
         stamp ->
             new ErasureCell(
@@ -113,14 +123,15 @@ final class Revocations {
                 cell.narrowed(),
                 cell.scope()));
     var kind = CellKinds.records();
-    for (NamedCell record : records) {
-      List<? extends NamedCell> present = batch.named(kind.kind(), record.name());
-      batch.writeImplied(stamp -> kind.cell(stamp, record.name(), present, kind.value(record)));
-    }
+    records.forEach(
+        (name, value) -> {
+          List<? extends NamedCell> present = batch.named(kind.kind(), name);
+          batch.writeImplied(stamp -> kind.cell(stamp, name, present, value));
+        });
   }
 
   private void revokeTokens(WriteBatch batch) {
-    for (NamedCell cell : later.definitions.values()) {
+    for (NamedCell cell : later.cells(CellKinds.definitions().kind())) {
       Definition one = CellKinds.definitions().read(cell);
       if (one != null
           && one.kind().equals(OF_TOKENS)
@@ -132,7 +143,7 @@ final class Revocations {
   }
 
   private void removeUsers(WriteBatch batch) {
-    for (NamedCell cell : later.users.values()) {
+    for (NamedCell cell : later.cells(UserCell.KIND)) {
       if (batch.named(UserCell.KIND, cell.name()).stream().noneMatch(UserCell::live)) {
         continue;
       }
