@@ -240,15 +240,15 @@ public final class Restorer {
     }
     LaterParts later =
         LaterParts.read(plan, passphrase, replica.state().version(), count -> upkeep());
+    boolean wentBack = later.exist() || !plan.faults().isEmpty();
     String time = LocalTimes.format(plan.time());
     report.fact(
         String.format(
             Locale.ROOT,
-            later.exist() || !plan.faults().isEmpty()
-                ? "Restored %,d entries, and all other data up to %s. Later writes are not back"
-                : "Restored %,d entries, and all else that the backup has. Its last change is from %s",
+            "Restored %,d entries and all other data up to %s%s. Later writes are not back",
             replica.state().entries(),
-            time));
+            time,
+            wentBack ? "" : ", which is the backup's last change"));
     Instant due = settings.get(RestoreSettings.UNTIL).orElse(Instant.EPOCH);
     later
         .firstWrite()
@@ -262,7 +262,7 @@ public final class Restorer {
     var revocations = new Revocations(node, replica, later, settings.get(RestoreSettings.REAPPLY));
     revocations.run(LaterParts.usersIn(plan.local));
     revocations.report(report);
-    return later.exist() || !plan.faults().isEmpty();
+    return wentBack;
   }
 
   private void addSteps(RestorePlan plan, boolean wentBack) {
@@ -278,7 +278,13 @@ public final class Restorer {
           "If no peer has kept its data, send the writes since %s again, and repeat later changes"
               .formatted(from));
     } else if (!wentBack) {
-      report.step("Let your tills and programs send their writes since %s again".formatted(from));
+      report.step(
+          "Let your tills and programs send their writes since %s again%s"
+              .formatted(
+                  from,
+                  linked
+                      ? ". If parley link reports lost entries, send only those with an id"
+                      : ""));
     } else {
       report.step(
           "Send the writes since %s again%s, and repeat the later corrections and prices that you want to keep"
