@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ class KafkaRecorder extends KafkaSample {
       one.start("parley.flush=36500d");
     }
     sendToAll(Batch.OPEN);
-    String counted = "events: " + BATCH_EVENTS * (Batch.OPEN.ordinal() + 1);
+    String counted = "events: " + BATCH_EVENTS * EnumSet.range(Batch.COMMITTED, Batch.OPEN).size();
     for (Pipeline one : rollUps) {
       eventually(counted, () -> assertHas(counted, one.command("status")));
       one.stop();
