@@ -25,6 +25,9 @@
     <wildfly.version>39.0.1.Final</wildfly.version>
     <undertow.version>2.3.27.Final</undertow.version>
     <resteasy.version>6.2.20.Final</resteasy.version>
+    <!-- For WildFly, whose own line 2.20 gets no fixes. The annotations have no patch number. -->
+    <wildfly.jackson.line>2.21</wildfly.jackson.line>
+    <wildfly.jackson.version>${wildfly.jackson.line}.9</wildfly.jackson.version>
     <payara.version>6.2025.10</payara.version>
     <payara7.version>7.2025.1</payara7.version>
     <hibernate.version>6.6.59.Final</hibernate.version>
@@ -1083,6 +1086,51 @@
                   <groupId>org.jboss.resteasy</groupId>
                   <artifactId>resteasy-multipart-provider</artifactId>
                   <version>${resteasy.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-annotations</artifactId>
+                  <version>${wildfly.jackson.line}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-core</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-databind</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.dataformat</groupId>
+                  <artifactId>jackson-dataformat-yaml</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jdk8</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jsr310</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.jakarta.rs</groupId>
+                  <artifactId>jackson-jakarta-rs-base</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.jakarta.rs</groupId>
+                  <artifactId>jackson-jakarta-rs-json-provider</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.module</groupId>
+                  <artifactId>jackson-module-jakarta-xmlbind-annotations</artifactId>
+                  <version>${wildfly.jackson.version}</version>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${servers}/wildfly-lib</outputDirectory>

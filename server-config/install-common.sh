@@ -156,6 +156,29 @@ key_store() {
     rm -f "$work/key-store-password" "$work/key-store"
 }
 
+# Overrides WildFly's modules in the folder $2 with the newer jars in $1. A jar of another release line is for another server.
+# All of Jackson 2 counts as one line, because its minor versions are compatible and only some of them get fixes.
+override_modules() {
+    copied=:
+    for newer in "$1"/*.jar; do
+        newer=${newer##*/}
+        case $newer in jackson-*) line=${newer%%.*} ;; *) line=${newer%.[0-9]*.jar} ;; esac
+        older=$(find "$2/system/layers/base" -name "$line.[0-9]*.jar")
+        if [ -n "$older" ] && [ "$(printf '%s\n' "${older##*/}" "$newer" | sort -V | tail -n 1)" != "${older##*/}" ]; then
+            own=$(dirname "$older")
+            module=$2/${own#"$2/system/layers/base/"}
+            root_alone "$module"
+            install -d "$module"
+            # A module may have several jars, and is copied only for the first of them.
+            case $copied in *":$own:"*) ;; *) install -m 644 "$own"/*.jar "$own/module.xml" "$module" ;; esac
+            copied=$copied$own:
+            install -m 644 "$1/$newer" "$module"
+            sed -i "s/${older##*/}/$newer/" "$module/module.xml"
+            rm "$module/${older##*/}"
+        fi
+    done
+}
+
 random_password() {
     od -An -tx1 -N24 /dev/urandom | tr -d ' \n'
 }

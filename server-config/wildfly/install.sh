@@ -85,21 +85,8 @@ if needs_postgresql_driver; then
 fi
 
 # Newer libraries override the server's vulnerable ones, see src/docs/guides/security.md. Modules directly in the modules folder take precedence.
-# A library of another release line is for another server.
 [ -d "$libraries/wildfly-lib" ] || fail "LIBRARIES: no wildfly-lib in $libraries"
-for newer in "$libraries"/wildfly-lib/*.jar; do
-    newer=${newer##*/}
-    line=${newer%.[0-9]*.jar}
-    older=$(find "$home/modules/system/layers/base" -name "$line.[0-9]*.jar")
-    if [ -n "$older" ] && [ "$(printf '%s\n' "${older##*/}" "$newer" | sort -V | tail -n 1)" != "${older##*/}" ]; then
-        own=$(dirname "$older")
-        module=$home/modules/${own#"$home/modules/system/layers/base/"}
-        root_alone "$module"
-        install -d "$module"
-        install -m 644 "$libraries/wildfly-lib/$newer" "$module"
-        sed "s/${older##*/}/$newer/" "$own/module.xml" | install -m 644 /dev/stdin "$module/module.xml"
-    fi
-done
+override_modules "$libraries/wildfly-lib" "$home/modules"
 
 put "$new/parley.war" < "$war"
 as_owner env "JBOSS_HOME=$home" \

@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,11 +18,13 @@ import java.util.stream.Stream;
  */
 final class NewerModules {
   /**
-   * Matches a jar's name, release line and patch number. A different line is for a different
-   * server.
+   * Matches a jar's name with its release line, and then the rest of its version. A different line
+   * is for a different server. All of Jackson 2 counts as one line, because its minor versions are
+   * compatible and only some of them get fixes.
    */
   private static final Pattern JAR =
-      Pattern.compile("([a-z0-9-]+)-([0-9]+\\.[0-9]+)\\.([0-9]+)(?:\\.Final)?\\.jar");
+      Pattern.compile(
+          "(jackson-[a-z0-9-]+-2|[a-z0-9-]+-[0-9]+\\.[0-9]+)\\.([0-9]+(?:\\.[0-9]+)?)(?:\\.Final)?\\.jar");
 
   private NewerModules() {}
 
@@ -30,12 +34,20 @@ final class NewerModules {
    */
   static void put(WildFly wildFly) throws IOException {
     Path own = wildFly.modules().resolve("system/layers/base");
-    for (Path newer : jars(wildFly.installation().libraries("wildfly"), 1)) {
-      for (Path older : jars(own, Integer.MAX_VALUE)) {
+    List<Path> newerJars = jars(wildFly.installation().libraries("wildfly"), 1);
+    Map<Path, Map<String, Path>> replacements = new HashMap<>();
+    for (Path older : jars(own, Integer.MAX_VALUE)) {
+      for (Path newer : newerJars) {
         if (replaces(newer, older)) {
-          put(newer, older, wildFly.modules().resolve(own.relativize(older.getParent())));
+          replacements
+              .computeIfAbsent(older.resolveSibling(""), module -> new HashMap<>())
+              .put(name(older), newer);
         }
       }
+    }
+    for (Map.Entry<Path, Map<String, Path>> one : replacements.entrySet()) {
+      override(
+          one.getKey(), one.getValue(), wildFly.modules().resolve(own.relativize(one.getKey())));
     }
   }
 
@@ -44,7 +56,7 @@ final class NewerModules {
       return List.of();
     }
     try (Stream<Path> files = Files.walk(folder, depth)) {
-      return files.filter(file -> JAR.matcher(name(file)).matches()).toList();
+      return files.filter(file -> name(file).endsWith(".jar")).sorted().toList();
     }
   }
 
@@ -58,18 +70,27 @@ final class NewerModules {
     return one.matches()
         && other.matches()
         && one.group(1).equals(other.group(1))
-        && one.group(2).equals(other.group(2))
-        && Integer.parseInt(one.group(3)) > Integer.parseInt(other.group(3));
+        && Arrays.compare(numbers(one.group(2)), numbers(other.group(2))) > 0;
   }
 
-  /** The server searches the top of its modules folder before its bundled modules. */
-  private static void put(Path newer, Path older, Path module) throws IOException {
+  private static int[] numbers(String version) {
+    return Stream.of(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+  }
+
+  /**
+   * Copies a module, with {@code newer} in place of the jars that it names. The server searches the
+   * top of its modules folder before its bundled modules.
+   */
+  private static void override(Path bundled, Map<String, Path> newer, Path module)
+      throws IOException {
     Files.createDirectories(module);
-    update(module.resolve(name(newer)), Files.readAllBytes(newer));
-    String description = Files.readString(older.resolveSibling("module.xml"));
-    update(
-        module.resolve("module.xml"),
-        description.replace(name(older), name(newer)).getBytes(StandardCharsets.UTF_8));
+    String description = Files.readString(bundled.resolve("module.xml"));
+    for (Path older : jars(bundled, 1)) {
+      Path jar = newer.getOrDefault(name(older), older);
+      update(module.resolve(name(jar)), Files.readAllBytes(jar));
+      description = description.replace(name(older), name(jar));
+    }
+    update(module.resolve("module.xml"), description.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Leaves an equal file alone, because another node may be reading it. */
