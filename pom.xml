@@ -1265,6 +1265,30 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <!-- The string literals of the server, from which a bundle for support knows Parley's words from the user's. -->
+          <execution>
+            <id>gather-messages</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <concat destfile="${project.build.outputDirectory}/io/parley/cli/admin/messages.txt" encoding="UTF-8" outputencoding="UTF-8" overwrite="false">
+                  <fileset dir="src/main/java" includes="**/*.java" excludes="io/parley/cli/**,io/parley/client/**"/>
+                  <filterchain>
+                    <tokenfilter>
+                      <containsregex pattern="^\s*+(?![*/]).*&quot;"/>
+                      <replaceregex pattern="\\.|'&quot;'|%[-,.$\d]*[a-z]" replace=" " flags="g"/>
+                      <replaceregex pattern="[^&quot;]*(?:&quot;([^&quot;]*)&quot;?)?" replace="\1 " flags="g"/>
+                    </tokenfilter>
+                    <sortfilter/>
+                    <uniqfilter/>
+                  </filterchain>
+                </concat>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>cut-libraries</id>
             <phase>prepare-package</phase>

@@ -203,16 +203,41 @@ class AdminCommandsTest extends CommandFixture {
     cluster.next("/link", LoopbackCluster.problem(404, "unknown-name", "no link"));
     Path file = folder.resolve("support.zip");
     parley("status --bundle", file).expect(0, "without status, backups");
+    StringBuilder all = unzipped(file);
+    assertFalse(all.toString().contains("PLANTED"), all::toString);
+    for (String kept : List.of("crm", "disk full", "HTTP 503", "not-running", "sync\": \"true")) {
+      assertTrue(all.toString().contains(kept), kept);
+    }
+  }
+
+  @Test
+  void aBundleKeepsTheWordsOfAWarningButNotTheUsers() throws IOException {
+    Map<String, String> shown =
+        Map.of(
+            "view \"time\": its periods cannot be closed: miller owes 1200 for {\"key\": not}",
+            "view [redacted]: its periods cannot be closed: [redacted] [redacted] [redacted] for [redacted]",
+            "backup: /mnt/ann/backup is full: 12 MiB are free",
+            "backup: [redacted] is full: 12 MiB are free",
+            "hazelcast: alone, though parley.hazelcast.members has [shop.example:5701]; check that they run",
+            "hazelcast: alone, though parley.hazelcast.members has [[redacted]]; check that they run",
+            "sink \"crm\": HTTP 503 from https://ann:key@hq/?key=no since 2027-01-03T10:00:00Z.",
+            "sink [redacted]: HTTP 503 from [redacted] since 2027-01-03T10:00:00Z.");
+    cluster.otherwise(
+        json(200, "{'warnings':%s}".formatted(Json.write(List.copyOf(shown.keySet())))));
+    Path file = folder.resolve("support.zip");
+    parley("status --bundle", file).expect(0);
+    String all = unzipped(file).toString();
+    shown.values().forEach(warning -> assertTrue(all.contains('"' + warning + '"'), all));
+  }
+
+  private static StringBuilder unzipped(Path file) throws IOException {
     StringBuilder all = new StringBuilder();
     try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
       while (zip.getNextEntry() != null) {
         all.append(new String(zip.readAllBytes(), UTF_8));
       }
     }
-    assertFalse(all.toString().contains("PLANTED"), all::toString);
-    for (String kept : List.of("crm", "disk full", "HTTP 503", "not-running", "sync\": \"true")) {
-      assertTrue(all.toString().contains(kept), kept);
-    }
+    return all;
   }
 
   @Test

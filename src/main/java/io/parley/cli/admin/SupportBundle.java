@@ -25,7 +25,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * A zip file that describes a node, without secrets, keys or payloads. An error may quote any of
- * those, so a text is left out unless it is known to be safe. Of a message, only fixed terms stay.
+ * those, so a text is left out unless it is known to be safe. A warning keeps Parley's own words,
+ * and any other message only fixed terms.
  */
 record SupportBundle(Api api) {
   private static final List<String> ROUTES =
@@ -37,6 +38,8 @@ record SupportBundle(Api api) {
   private static final Pattern SAFE_MEMBERS =
       Pattern.compile(
           "node|origin|release|platform|features|state|stateDigest|kind|severity|type|name|site|streams?|group|forked|splitFrom|unconfirmed|bytes|parley\\..*");
+
+  private static final Pattern WARNINGS = Pattern.compile("warnings?|problems?");
 
   private static final Pattern TIME =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z|PT[-\\d.HMS]+");
@@ -51,6 +54,7 @@ record SupportBundle(Api api) {
   /** Returns the parts that the node did not give. The file says why. */
   List<String> write(Path file) throws IOException {
     Fields missing = Fields.of();
+    OwnWords words = OwnWords.load();
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
       for (String route : ROUTES) {
         String name = route.replaceFirst("\\?.*", "");
@@ -62,7 +66,10 @@ record SupportBundle(Api api) {
                 "metrics.txt",
                 api.text(request).replaceAll("(?m)^(?!parley_|jvm_|process_|system_).*\n?", ""));
           } else {
-            add(zip, name + ".json", Json.write(redacted("", api.send(request).body().json())));
+            add(
+                zip,
+                name + ".json",
+                Json.write(redacted("", api.send(request).body().json(), words)));
           }
         } catch (ApiException e) {
           // Without a connection or a login, no other part would come either.
@@ -73,7 +80,7 @@ record SupportBundle(Api api) {
           if (name.equals("link") && e.status == 404) {
             continue;
           }
-          missing.json().add(name, redacted("", e.problem.with("status", e.status).json()));
+          missing.json().add(name, redacted("", e.problem.with("status", e.status).json(), words));
         }
       }
       String release = SupportBundle.class.getPackage().getImplementationVersion();
@@ -88,17 +95,20 @@ record SupportBundle(Api api) {
     zip.write(text.getBytes(UTF_8));
   }
 
-  private static JsonElement redacted(String member, JsonElement value) {
+  private static JsonElement redacted(String member, JsonElement value, OwnWords words) {
     if (value instanceof JsonObject object) {
       // Even the numbers and the member names of a definition may be prices or customers.
       object.remove("definition");
-      object.entrySet().forEach(one -> one.setValue(redacted(one.getKey(), one.getValue())));
+      object.entrySet().forEach(one -> one.setValue(redacted(one.getKey(), one.getValue(), words)));
     } else if (value instanceof JsonArray array) {
-      array.asList().replaceAll(one -> redacted(member, one));
+      array.asList().replaceAll(one -> redacted(member, one, words));
     } else if (value instanceof JsonPrimitive text
         && text.isString()
         && !SAFE_MEMBERS.matcher(member).matches()
         && !TIME.matcher(text.getAsString()).matches()) {
+      if (WARNINGS.matcher(member).matches()) {
+        return new JsonPrimitive(words.redact(text.getAsString()));
+      }
       Stream<String> terms = TERMS.matcher(text.getAsString()).results().map(MatchResult::group);
       return new JsonPrimitive("[redacted]" + terms.map(" "::concat).collect(Collectors.joining()));
     }
