@@ -9,13 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -30,10 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class PemCredentials implements Credentials.Source {
   /** Longer chains and lists of authorities are taken for a mistake. */
   private static final int MAX_BYTES = 1 << 20;
-
-  /** A signature algorithm for each usual type of key. */
-  private static final Map<String, String> SIGNATURES =
-      Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
   private final @Nullable String node;
   private final Path chain;
@@ -56,12 +49,12 @@ final class PemCredentials implements Credentials.Source {
     List<String> now = List.of(read(chain), secret, read(authorities));
     Credentials present = credentials;
     if (present == null || !now.equals(texts)) {
-      List<X509Certificate> shown = certificates(chain, now.get(0));
+      List<X509Certificate> given = certificates(chain, now.get(0));
+      PrivateKey own = privateKey(now.get(1));
+      List<X509Certificate> shown = CertificateChain.of(given, chain, own, key);
       if (node != null) {
         requireNode(shown.get(0));
       }
-      PrivateKey own = privateKey(now.get(1));
-      requirePair(own, shown.get(0).getPublicKey());
       present =
           new Credentials(
               own,
@@ -85,28 +78,6 @@ final class PemCredentials implements Credentials.Source {
     }
     if (!named.equals(node)) {
       throw refused(chain, "is for " + named + ", want one whose common name is " + node);
-    }
-  }
-
-  /** A renewal replaces two files, and this node may look between the two. */
-  private void requirePair(PrivateKey own, PublicKey shown) {
-    String algorithm = SIGNATURES.get(shown.getAlgorithm());
-    if (algorithm != null && !signsFor(algorithm, own, shown)) {
-      throw refused(key, "has another key, want the one of the certificate in " + chain);
-    }
-  }
-
-  private static boolean signsFor(String algorithm, PrivateKey own, PublicKey shown) {
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(own);
-      signature.update(shown.getEncoded());
-      byte[] signed = signature.sign();
-      signature.initVerify(shown);
-      signature.update(shown.getEncoded());
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false;
     }
   }
 

@@ -5,6 +5,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,5 +74,13 @@ final class SecretCredentials implements Credentials.Source {
       credentials = present;
     }
     return present;
+  }
+
+  /**
+   * One authority for each secret of the current credentials, beginning with the one that signs.
+   * The other forms of a secret are left out, because only the member port has to trust them.
+   */
+  List<X509Certificate> signers() {
+    return known.stream().map(one -> new SecretAuthority(one).anchor().getTrustedCert()).toList();
   }
 }

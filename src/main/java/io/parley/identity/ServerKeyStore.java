@@ -10,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
@@ -44,11 +43,12 @@ public final class ServerKeyStore {
     if (now.equals(written)) {
       return false;
     }
-    if (source instanceof SecretCredentials) {
+    if (source instanceof SecretCredentials own) {
       StringWriter text = new StringWriter();
       try (JcaPEMWriter pem = new JcaPEMWriter(text)) {
-        for (TrustAnchor authority : now.authorities()) {
-          pem.writeObject(authority.getTrustedCert());
+        // keytool imports only the first certificate of a file.
+        for (X509Certificate authority : own.signers()) {
+          pem.writeObject(authority);
         }
       }
       replace(file.resolveSibling("ca.pem"), text.toString().getBytes(StandardCharsets.US_ASCII));
