@@ -5,15 +5,21 @@ import io.parley.client.Parley;
 import io.parley.client.ReplicationLevel;
 import io.parley.text.TextFile;
 import io.parley.text.internal.DurationText;
+import io.parley.text.internal.PemText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -26,6 +32,7 @@ final class ConfiguredParley {
   private static final String FILE = "parley.client.password-file";
   private static final String TOKEN = "parley.client.token";
   private static final String TOKEN_FILE = "parley.client.token-file";
+  private static final String AUTHORITIES = "parley.client.authorities";
   private static final String DATA_SOURCE = "parley.client.data-source";
   private static final String HEALTH = "parley.client.health";
   private static final String LEVEL = "parley.client.level";
@@ -51,6 +58,9 @@ final class ConfiguredParley {
     Connection connection =
         Parley.at(nodes[0], Arrays.copyOfRange(nodes, 1, nodes.length)).level(level(config));
     logIn(connection, config);
+    config
+        .getOptionalValue(AUTHORITIES, String.class)
+        .ifPresent(file -> connection.tls(trusting(file)));
     config.getOptionalValue(TIMEOUT, String.class).ifPresent(text -> timeout(connection, text));
     return connection.connect();
   }
@@ -68,6 +78,26 @@ final class ConfiguredParley {
     } else {
       connection.login(
           required(config, USER, "the name of a user, or " + TOKEN_FILE).strip(), password(config));
+    }
+  }
+
+  /** Trusts only the certificates in the file. */
+  private static SSLContext trusting(String file) {
+    String text = read(AUTHORITIES, file);
+    try {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      for (X509Certificate authority : PemText.certificates(text)) {
+        store.setCertificateEntry("ca" + store.size(), authority);
+      }
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalArgumentException(
+          "%s: want PEM certificates in %s (%s)".formatted(AUTHORITIES, file, e.getMessage()), e);
     }
   }
 
