@@ -33,6 +33,7 @@ import io.parley.app.site.service.Transfers;
 import io.parley.app.statement.service.Statements;
 import io.parley.app.threshold.service.Thresholds;
 import io.parley.app.view.service.Views;
+import io.parley.identity.CertificateChain;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
 import io.parley.node.backup.NodeFiles;
@@ -421,6 +422,7 @@ class ArchitectureTest {
                   // DistributionIT and LostDiskIT run these without libraries.
                   .or(
                       belongToAnyOf(
+                          CertificateChain.class,
                           Settings.class,
                           Setting.class,
                           RestoreSettings.class,

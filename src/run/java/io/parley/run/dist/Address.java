@@ -17,6 +17,8 @@ record Address(String host, int port) {
   static final String SETTING = "parley.run.address";
   static final String BIND = "parley.run.https.bind";
   static final String CERTIFICATE = "parley.https.certificate";
+  static final String KEY = "parley.https.key";
+  static final String KEY_STORE = "tls/https.p12";
   static final String MEMBERS = "parley.hazelcast.members";
 
   static Optional<Address> of(Properties settings) throws RunFailure {
@@ -47,7 +49,7 @@ record Address(String host, int port) {
     String url = "https://" + host + (port == 443 ? "" : ":" + port);
     settings.putIfAbsent("parley.http.advertised", url);
     settings.putIfAbsent("parley.http.public-url", url);
-    settings.put("parley.https.key-store", data.path().resolve("tls/https.p12").toString());
+    settings.put("parley.https.key-store", data.path().resolve(KEY_STORE).toString());
     boolean clustered = !settings.getProperty(MEMBERS, "").isEmpty();
     if (clustered && !settings.containsKey("parley.hazelcast.bind")) {
       InetAddress own = InetAddress.getByName(host);

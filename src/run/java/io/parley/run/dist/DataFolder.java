@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 
 /** The folder that outlives a version. It is a local cluster's folder with a file of settings. */
 record DataFolder(Path path) {
+  static final String BACKUP = "parley.backup.folder";
   static final String LINK_URL = "parley.link.url";
   static final String LINK_TOKEN = "link.token";
 
@@ -43,7 +44,9 @@ record DataFolder(Path path) {
               + " belongs to one server; use install.sh for an installed node, or give --data the folder above n1");
     }
     if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-      throw new RunFailure(existing + " is not a folder that you may write to; see --data");
+      throw new RunFailure(
+          "%s is not a folder that you may write to (%s); see --data"
+              .formatted(existing, FolderCheck.denial(existing)));
     }
     DataFolder data = new DataFolder(Files.createDirectories(path));
     if (Files.notExists(data.settingsFile())) {
@@ -93,7 +96,10 @@ record DataFolder(Path path) {
     // Relative paths let the folder move, or be restored elsewhere.
     for (String name : settings.stringPropertyNames()) {
       String value = settings.getProperty(name).strip();
-      if (name.matches(PATHS) && !value.isEmpty() && Files.exists(path.resolve(value))) {
+      // The backup may be on a share that hangs, so it is not looked at.
+      if (name.matches(PATHS)
+          && !value.isEmpty()
+          && (name.equals(BACKUP) || Files.exists(path.resolve(value)))) {
         settings.setProperty(name, path.resolve(value).toString());
       }
     }

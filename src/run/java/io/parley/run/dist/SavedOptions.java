@@ -7,7 +7,6 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -35,6 +34,9 @@ final class SavedOptions {
     result.putAll(options.settings());
     result.values().removeIf(""::equals);
     Server.prepare(result, data, false);
+    if (options.command() == Options.Command.INSTALL) {
+      saved.checkCertificate(result);
+    }
     for (Map.Entry<String, String> file : saved.files.entrySet()) {
       data.write(data.path().resolve(file.getKey()), file.getValue().stripTrailing() + "\n");
     }
@@ -84,7 +86,20 @@ final class SavedOptions {
         throw new RunFailure("--key: others may read it; run chmod 600 " + key);
       }
       settings.put(Address.CERTIFICATE, portable(chain));
-      settings.put("parley.https.key", portable(key));
+      settings.put(Address.KEY, portable(key));
+    }
+  }
+
+  /** An upgrade goes ahead with broken files, because the node keeps its last good certificate. */
+  private void checkCertificate(Properties result) throws IOException, RunFailure {
+    String chain = result.getProperty(Address.CERTIFICATE);
+    boolean changed =
+        settings.containsKey(Address.CERTIFICATE) || settings.containsKey(Address.KEY);
+    if (chain != null
+        && result.containsKey(Address.SETTING)
+        && (changed || Files.notExists(data.path().resolve(Address.KEY_STORE)))) {
+      CertificateCheck.require(
+          data.path().resolve(chain), data.path().resolve(result.getProperty(Address.KEY, chain)));
     }
   }
 
@@ -122,17 +137,17 @@ final class SavedOptions {
     }
     Path folder = options.path("--backup").orElse(null);
     if (folder != null) {
-      // A missing parent may be a disk that is not mounted.
-      if (Files.notExists(folder) && Files.isWritable(folder.resolveSibling(""))) {
-        Files.createDirectory(
-            folder,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      String problem = FolderCheck.prepare(folder).orElse(null);
+      if (problem != null) {
+        String message = "--backup: cannot write to " + folder + ": " + problem;
+        // A service manager repeats its options at each start, which must not wait for a share.
+        String saved = data.settings(Map.of()).getProperty(DataFolder.BACKUP, "");
+        if (!Path.of(saved).normalize().equals(folder)) {
+          throw new RunFailure(message);
+        }
+        System.err.println("warning: " + message);
       }
-      if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-        throw new RunFailure(
-            "--backup: cannot write to " + folder + "; check its owner and its mount");
-      }
-      settings.put("parley.backup.folder", portable(folder));
+      settings.put(DataFolder.BACKUP, portable(folder));
       settings.put("parley.backup.continuous", "true");
     }
   }

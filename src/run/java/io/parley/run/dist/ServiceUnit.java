@@ -11,23 +11,35 @@ import java.util.stream.Stream;
 
 /** The systemd unit for a data folder, which {@code lib/install.sh} installs. */
 final class ServiceUnit {
+  private static final String DATABASE = "parley.db.url";
+
   private ServiceUnit() {}
 
   static String of(Path home, DataFolder data, Properties settings) throws IOException, RunFailure {
-    StringBuilder writable = new StringBuilder(quoted(data.path()));
-    for (String name : List.of("parley.backup.folder", "parley.archive.url", "parley.db.url")) {
+    Sandbox sandbox = new Sandbox(data.path(), Mounts.read());
+    for (String name : List.of(DataFolder.BACKUP, "parley.archive.url", DATABASE)) {
       String value =
-          settings.getProperty(name, "").replaceFirst("^jdbc:h2:(?:file:)?(/[^;]*)/.*", "$1");
+          settings
+              .getProperty(name, "")
+              .strip()
+              .replaceFirst("^jdbc:h2:(?:file:)?(/[^;]*)/.*", "$1");
       String folder = value.startsWith("file:") ? URI.create(value).getPath() : value;
-      if (folder.startsWith("/")) {
-        // With the dash, a missing disk does not keep the node from starting.
-        writable.append(' ').append(quoted("-" + folder));
+      if (!folder.startsWith("/")) {
+        continue;
+      }
+      if (name.equals(DATABASE)) {
+        sandbox.allow(Path.of(folder));
+      } else {
+        sandbox.follow(Path.of(folder));
       }
     }
     // A private /tmp would hide the files that the node has there.
     boolean usesTmp =
         Stream.concat(Stream.of(data.path()), settings.values().stream())
             .anyMatch(value -> value.toString().matches("(file:/*)?(/var)?/tmp/.*"));
+    if (usesTmp) {
+      sandbox.allow(Path.of("/tmp"));
+    }
     boolean lowPort = Address.of(settings).filter(address -> address.port() < 1024).isPresent();
     String unit =
         Files.readString(home.resolve("lib/parley.service"))
@@ -36,7 +48,7 @@ final class ServiceUnit {
             .replace("@JAVA@", quoted("JAVA_HOME=" + System.getProperty("service.java")))
             .replace("@ARGUMENT@", quoted(data.path()).replace("$", "$$"))
             .replace("@DATA@", quoted(data.path()))
-            .replace("@WRITABLE@", writable + (usesTmp ? " /tmp" : ""))
+            .replace("@SANDBOX@", sandbox.lines())
             .replace("@PRIVATE_TMP@", Boolean.toString(!usesTmp))
             .replace("@CAPABILITIES@", lowPort ? "CAP_NET_BIND_SERVICE" : "");
     // The rest of the sandbox is the same as for a server of the user's own.
@@ -47,7 +59,7 @@ final class ServiceUnit {
             .replaceAll("(?m)^(#|RemoveIPC|Capability|Ambient).*\n", "");
   }
 
-  private static String quoted(Object value) {
+  static String quoted(Object value) {
     return '"' + value.toString().replaceAll("[\"\\\\]", "\\\\$0").replace("%", "%%") + '"';
   }
 }

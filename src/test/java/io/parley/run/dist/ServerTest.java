@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.identity.CertificateFiles;
+import io.parley.identity.IssuedChain;
 import io.parley.run.RunFailure;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PrivateKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +65,36 @@ class ServerTest {
     DataFolder data = DataFolder.open(folder, HOME);
     assertRefused(reason, () -> save((Object[]) arguments.split(" ")));
     assertEquals(-1, Files.mismatch(HOME.resolve("lib/parley.properties"), data.settingsFile()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EC, true", "EC, false", "RSA, true", "RSA, false", "Ed25519, true"})
+  void installChecksTheChainAndItsKey(String algorithm, boolean pkcs8) throws Exception {
+    IssuedChain issued = new IssuedChain(algorithm);
+    PrivateKey own = issued.keys("leaf").getPrivate();
+    Path key =
+        CertificateFiles.write(
+            folder.resolve("key.pem"), pkcs8 ? new JcaPKCS8Generator(own, null) : own);
+    Path chain = folder.resolve("chain.pem");
+    Object[] install = {"install", "--address", "localhost", "--certificate", chain, "--key", key};
+
+    issued.write(chain, "middle root");
+    assertRefused("of the certificate in ", () -> save(install));
+    issued.write(chain, "leaf root");
+    assertRefused("lacks CN=middle", () -> save(install));
+    Files.writeString(chain, "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
+    assertRefused("is not PEM of certificates", () -> save(install));
+    assertEquals(
+        -1,
+        Files.mismatch(HOME.resolve("lib/parley.properties"), folder.resolve("parley.properties")));
+    issued.write(chain, "root leaf middle leaf");
+    save(install);
+
+    Files.delete(chain);
+    assertRefused("can read", () -> save("install"));
+    // A node that has a last good certificate can be upgraded.
+    Files.createFile(Files.createDirectory(folder.resolve("tls")).resolve("https.p12"));
+    save("install");
   }
 
   @Test
