@@ -1,27 +1,47 @@
 # shellcheck shell=sh disable=SC2154
-# Root's part of parley-server install, which sets $home and $java. All work in the data folder is left to its owner, because root
+# Root's part of parley-server install, which sets $home, $unit and $java. All work in the data folder is left to its owner, because root
 # would follow the links there. INSTALL_ROOT stands in for / in the system's paths.
 target=${INSTALL_ROOT:-}/opt/parley-server
-unit=${INSTALL_ROOT:-}/etc/systemd/system/parley.service
-data=${PARLEY_DATA:-} backup='' previous=''
+data=${PARLEY_DATA:-} backup='' join=false previous=''
 for argument in "$@"; do
     case $previous in --data | --backup) argument=$previous=$argument ;; esac
     case $argument in
         -h | --help | -V | --version) return ;;
         --data=[!-]*) data=${argument#*=} ;;
         --backup=[!-]*) backup=${argument#*=} ;;
+        --join | --join=*) join=true ;;
     esac
     previous=$argument
 done
 command -v systemctl > /dev/null || fail "this machine has no systemd; have its service manager run $home/bin/parley-server --data FOLDER"
 [ "$(id -u)" = 0 ] || fail 'install needs root; run it with sudo'
 
+# Root may have no rights on a share, so the folder's owner looks.
+holds() {
+    [ -e "$data" ] && owner=$(stat -L -c %u "$data") && setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups test -e "$data/$1"
+}
+
+# Creates a missing folder for the user, and gives up on a share that hangs. The launcher then says why a folder cannot be used.
+# The user tries first, because chown fails on FAT, on exFAT and under root_squash, where the user may be able to write all the same.
+provide() {
+    # shellcheck disable=SC2016
+    timeout -k 1 20 sh -c 'setpriv --reuid "$2" --regid "$3" --init-groups mkdir "$1" || [ -e "$1" ] ||
+        { mkdir "$1" && { chown -h "$2:$3" "$1" || rmdir "$1"; }; }' sh "$1" "$user" "$group" 2> /dev/null || true
+}
+
 user=${SUDO_USER:-root} installed='' running=false
 [ ! -e "$unit" ] || installed=$(sed -n 's/^# Data folder: //p' "$unit")
-data=${data:-$installed}
+if [ -z "$data" ] && [ -n "$installed" ]; then
+    data=$installed
+    holds parley.properties ||
+        fail "the service's data is not in $data; mount its disk, or give that folder to --data for a new, empty node"
+fi
 if [ -z "$data" ]; then
     [ ! -e "${INSTALL_ROOT:-}/etc/parley/parley.env" ] || fail 'upgrade the node of /etc/parley/parley.env with its install.sh, or give --data for a second node'
     data=$(getent passwd "$user" | cut -d: -f6)/parley-data
+    # The caller may have meant another folder, because sudo drops PARLEY_DATA without a word.
+    [ -z "${SUDO_USER:-}" ] || [ $join = true ] || holds n1 ||
+        fail "$data has no node, and sudo drops PARLEY_DATA; give --data the folder of your node, or an empty one for a new node"
 fi
 data=$(realpath -ms "$data")
 [ "${installed:-$data}" = "$data" ] || fail "the service has its data in $installed; to replace it, stop it and delete $unit"
@@ -29,12 +49,12 @@ case $data/ in "$home"/* | "$target"/*) fail "$data is inside the distribution, 
 [ ! -e "$data" ] || user=$(stat -L -c %U "$data")
 group=$(id -g "$user")
 [ "$user" != root ] || echo "warning: the node will run as root; to avoid that, give --data a folder that another user owns" >&2
-for folder in "$data" ${backup:+"$backup"}; do
-    [ -e "$folder" ] || { mkdir "$folder" && chown -h "$user:$group" "$folder"; } || fail "cannot give $folder to $user; is its disk mounted?"
-done
+[ -d "$(dirname "$data")" ] || fail "cannot give $data to $user; is its disk mounted?"
+provide "$data"
+[ -z "$backup" ] || provide "$backup"
 booted=${INSTALL_ROOT:-}/run/systemd/system
 [ ! -d "$booted" ] || case $(systemctl is-active parley 2> /dev/null) in active | activating) running=true ;; esac
-if [ -d "$data/n1" ]; then age=the; else age=new; fi
+if holds n1; then age=the; else age=new; fi
 echo "Installing the service parley for the user $user, with $age data in $data"
 
 # Root owns the copy, so the node cannot change its code. A running service is left alone until the options are checked.

@@ -24,9 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceIT {
   private static final String SHELL =
       """
-      export INSTALL_ROOT=$PWD PARLEY_DATA="$PWD/my data" SUDO_USER=daemon
+      export INSTALL_ROOT=$PWD PARLEY_DATA="$PWD/my data"
       unit=etc/systemd/system/parley.service
-      sudo() { "$@"; }
+      # Like the real one, it keeps only the variables that it is asked to keep.
+      sudo() {
+        kept=
+        case $1 in --preserve-env=*) kept=$(echo "${1#*=}" | tr , ' '); shift ;; esac
+        for name in INSTALL_ROOT $kept; do set -- "$name=$(printenv "$name")" "$@"; done
+        env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin SUDO_USER=daemon "$@"
+      }
       user='setpriv --reuid=daemon --regid=daemon --clear-groups'
       """;
   private static final String CERTIFY =
