@@ -25,6 +25,9 @@
     <wildfly.version>39.0.1.Final</wildfly.version>
     <undertow.version>2.3.27.Final</undertow.version>
     <resteasy.version>6.2.20.Final</resteasy.version>
+    <!-- For WildFly, whose own line 2.20 gets no fixes. The annotations have no patch number. -->
+    <wildfly.jackson.line>2.21</wildfly.jackson.line>
+    <wildfly.jackson.version>${wildfly.jackson.line}.9</wildfly.jackson.version>
     <payara.version>6.2025.10</payara.version>
     <payara7.version>7.2025.1</payara7.version>
     <hibernate.version>6.6.59.Final</hibernate.version>
@@ -1084,6 +1087,51 @@
                   <artifactId>resteasy-multipart-provider</artifactId>
                   <version>${resteasy.version}</version>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-annotations</artifactId>
+                  <version>${wildfly.jackson.line}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-core</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId>
+                  <artifactId>jackson-databind</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.dataformat</groupId>
+                  <artifactId>jackson-dataformat-yaml</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jdk8</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jsr310</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.jakarta.rs</groupId>
+                  <artifactId>jackson-jakarta-rs-base</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.jakarta.rs</groupId>
+                  <artifactId>jackson-jakarta-rs-json-provider</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.module</groupId>
+                  <artifactId>jackson-module-jakarta-xmlbind-annotations</artifactId>
+                  <version>${wildfly.jackson.version}</version>
+                </artifactItem>
               </artifactItems>
               <outputDirectory>${servers}/wildfly-lib</outputDirectory>
               <silent>true</silent>
@@ -1217,6 +1265,30 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <!-- The string literals of the server, from which a bundle for support knows Parley's words from the user's. -->
+          <execution>
+            <id>gather-messages</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <concat destfile="${project.build.outputDirectory}/io/parley/cli/admin/messages.txt" encoding="UTF-8" outputencoding="UTF-8" overwrite="false">
+                  <fileset dir="src/main/java" includes="**/*.java" excludes="io/parley/cli/**,io/parley/client/**"/>
+                  <filterchain>
+                    <tokenfilter>
+                      <containsregex pattern="^\s*+(?![*/]).*&quot;"/>
+                      <replaceregex pattern="\\.|'&quot;'|%[-,.$\d]*[a-z]" replace=" " flags="g"/>
+                      <replaceregex pattern="[^&quot;]*(?:&quot;([^&quot;]*)&quot;?)?" replace="\1 " flags="g"/>
+                    </tokenfilter>
+                    <sortfilter/>
+                    <uniqfilter/>
+                  </filterchain>
+                </concat>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>cut-libraries</id>
             <phase>prepare-package</phase>
