@@ -54,6 +54,8 @@ class BackupSimulationTest {
     SWAP
   }
 
+  private static final List<Fault> FAULTS = List.of(Fault.values());
+
   @TempDir Path home;
 
   @Test
@@ -103,7 +105,7 @@ class BackupSimulationTest {
       for (int step = 0; step < STEPS; step++) {
         trade(1 + random.nextInt(4));
         Duration stated = node.backup.checkedWithin().orElse(Duration.ZERO);
-        apply(Fault.values()[random.nextInt(Fault.values().length)]);
+        apply(FAULTS.get(random.nextInt(FAULTS.size())));
         assertRestoresOrWarnsWithin(stated.toSeconds());
         if (random.nextInt(3) > 0) {
           mend();
